@@ -11,6 +11,7 @@ tests:
       - {series: 'adn_condition{code="key-stolen", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="new-quorum-missing", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="signer-away", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="signer-refuses", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-network", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-governors", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="swap-blocked", severity="critical"}', values: 0x11 1x5 0x5}
@@ -49,6 +50,7 @@ tests:
           - {labels: '{alertname="AdnKeyStolen", code="key-stolen"}', value: 1}
           - {labels: '{alertname="AdnNewQuorumMissing", code="new-quorum-missing"}', value: 1}
           - {labels: '{alertname="AdnSignerAway", code="signer-away"}', value: 1}
+          - {labels: '{alertname="AdnSignerRefuses", code="signer-refuses"}', value: 1}
           - {labels: '{alertname="AdnOtherNetwork", code="other-network"}', value: 1}
           - {labels: '{alertname="AdnOtherGovernors", code="other-governors"}', value: 1}
           - {labels: '{alertname="AdnSwapBlocked", code="swap-blocked"}', value: 1}

@@ -108,6 +108,14 @@ groups:
           next_step: "Check that 'adn signer serve' runs, and that it can reach adn.signer.port."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/signer.md"
 
+      - alert: AdnSignerRefuses
+        expr: adn_condition{code="signer-refuses"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has a remote signer that refuses to sign its votes."
+          next_step: "Act on the signer's reason. 'adn signer log' on its host shows what it has refused."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/signer.md"
+
       - alert: AdnOtherNetwork
         expr: adn_condition{code="other-network"} == 1
         for: 15s

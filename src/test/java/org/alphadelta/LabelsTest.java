@@ -57,6 +57,7 @@ class LabelsTest {
             "database-trouble",
             "key-stolen",
             "signer-away",
+            "signer-refuses",
             "other-network",
             "histories-differ",
             "other-governors",

@@ -1,8 +1,12 @@
 package org.alphadelta.actor;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.BlockStore;
@@ -10,29 +14,45 @@ import org.alphadelta.ledger.sync.HeaderRange;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * The block stores that this node has open, so that it can serve their headers on every connection.
- * Thread-safe.
+ * The block stores that this node has open, so that it can serve their headers on every connection,
+ * and prove heights to its signer. Thread-safe.
  */
 public final class OpenStores {
-  private final Map<ChainId, BlockStore> stores = new HashMap<>();
+  private final Map<ChainId, BlockStore> stores = new ConcurrentHashMap<>();
+  private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
-  public synchronized void add(ChainId chain, BlockStore store) {
+  public void add(ChainId chain, BlockStore store) {
     stores.put(chain, store);
   }
 
   /** Waits for a read in progress. Call it before the store is closed. */
-  public synchronized void remove(BlockStore store) {
-    stores.values().remove(store);
+  public void remove(BlockStore store) {
+    lock.writeLock().lock();
+    try {
+      stores.values().remove(store);
+    } finally {
+      lock.writeLock().unlock();
+    }
   }
 
   /** Returns the headers of a range newest first, or none if any is missing. Blocks on the disk. */
-  public synchronized List<Header> headers(HeaderRange range) {
-    BlockStore store = stores.get(range.chain());
+  public List<Header> headers(HeaderRange range) {
+    return read(range.chain(), store -> Optional.of(range.read(store::header))).orElse(List.of());
+  }
+
+  /**
+   * Reads from a chain's store, or returns empty if it is not open. Readers do not wait for each
+   * other.
+   */
+  public <T> Optional<T> read(ChainId chain, Function<BlockStore, Optional<T>> reading) {
+    lock.readLock().lock();
     try {
-      return store == null ? List.of() : range.read(store::header);
+      return Optional.ofNullable(stores.get(chain)).flatMap(reading);
     } catch (StoreDamage reported) {
       // The store has reported the damage, and the node is stopping.
-      return List.of();
+      return Optional.empty();
+    } finally {
+      lock.readLock().unlock();
     }
   }
 }

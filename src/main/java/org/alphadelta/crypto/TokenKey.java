@@ -72,7 +72,7 @@ final class TokenKey {
         own.id() != null && own.id().length > 0
             ? AttributeVector.newPublicKey().id(own.id())
             : AttributeVector.newPublicKey().label(own.label());
-    Signature probe = sign(PROBE);
+    Signature probe = signUnchecked(PROBE);
     for (long candidate : session.findObjectsSingle(wanted, MAX_CANDIDATES)) {
       Optional<PublicKey> key = point(candidate);
       if (key.isPresent() && Ed25519.verifier().verify(key.get(), PROBE, probe)) {
@@ -98,7 +98,18 @@ final class TokenKey {
     return publicKey;
   }
 
+  /**
+   * Verifies the result, because a wrong signature in the signing state could never be replaced.
+   */
   Signature sign(Bytes message) throws PKCS11Exception {
+    Signature signature = signUnchecked(message);
+    if (!Ed25519.verifier().verify(publicKey, message, signature)) {
+      throw unfit("it has made an invalid signature");
+    }
+    return signature;
+  }
+
+  private Signature signUnchecked(Bytes message) throws PKCS11Exception {
     try {
       byte[] signature = session.signSingle(new Mechanism(CKM_EDDSA), handle, message.toArray());
       if (signature.length != Signature.LENGTH) {

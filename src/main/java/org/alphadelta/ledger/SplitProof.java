@@ -50,6 +50,11 @@ public record SplitProof(
         : Optional.of(new SplitProof(header, block.certificate(), next, after.roots()));
   }
 
+  /** Returns this proof without the state, for a verifier that follows only the committee. */
+  public CommitteeChange asChange() {
+    return new CommitteeChange(header, certificate, stayers);
+  }
+
   @Override
   public Bytes canonical() {
     return CODEC.encode(this);

@@ -190,7 +190,7 @@ public enum LogCode {
   SIGNER_APPROVAL_NEEDED(WARN, MANY, "In the signer's log: a request awaits 'adn signer approve'."),
   SIGNER_REQUEST_REFUSED(
       WARN, MANY, "In the signer's log: it has refused a request, such as one to sign twice."),
-  SIGNER_MARKED(WARN, MANY, "In the signer's log: a node has set a terminal mark."),
+  SIGNER_MARKED(WARN, MANY, "In the signer's log: a certified upgrade has set a terminal mark."),
   SEAT_TAKEN(INFO, MANY, "This machine holds the seat, and signs."),
   SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),
   SEAT_LOST(WARN, MANY, "This machine has lost the seat. Gives the reason."),

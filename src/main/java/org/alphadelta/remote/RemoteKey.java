@@ -15,10 +15,11 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 
 /** One of the validator's keys at the remote signer. It verifies every signature that it gets. */
-record RemoteKey(PublicKey publicKey, SignerLink link) implements RemoteSigner {
+record RemoteKey(PublicKey publicKey, SignerLink link) implements RemoteSigner, SignerChannels.Key {
   /** How long after a request {@link Request#poll} still waits. A near signer needs less. */
   private static final Duration POLL_WAIT = Duration.ofMillis(25);
 
@@ -27,6 +28,11 @@ record RemoteKey(PublicKey publicKey, SignerLink link) implements RemoteSigner {
 
   /** Handshakes use {@link #sign}, and outsiders start those. They must leave room for votes. */
   private static final int MAX_BLOCKING = SignerSession.MAX_OPEN / 2;
+
+  @Override
+  public SignerChannels channels() {
+    return link.channels();
+  }
 
   @Override
   public boolean isConnected() {

@@ -8,15 +8,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
@@ -26,34 +24,34 @@ import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.SigningFolder;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A validator's link to its remote signer, for the life of the process. It listens for the signer,
  * and supplies the {@link ValidatorKeys} whether or not the signer is there. The newest connection
  * replaces the one before, so a restarted signer need not wait for a timeout.
- *
- * <p>Terminal marks are read from the home's signing states, and sent once per connection. A mark
- * therefore reaches the signer whoever wrote it, and even if the signer was away at that time.
  */
 public final class SignerLink implements AutoCloseable {
   private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
-  /** How long a stopping node waits for the signer to confirm its last terminal marks. */
+  /**
+   * How long a stopping node waits for the signer to verify the blocks that set its terminal marks.
+   */
   private static final Duration LAST_MARKS = Duration.ofSeconds(1);
 
   private final HomeLayout home;
   private final ValidatorKeys keys;
   private final SignerPort port;
   private final AtomicReference<@Nullable SignerSession> current = new AtomicReference<>();
-  private final Set<SignerMessage.Mark> confirmed = ConcurrentHashMap.newKeySet();
+  private final SignerChannels channels =
+      new SignerChannels(this::session, MonotonicClock.system());
   private volatile List<String> awaitingApproval = List.of();
 
   /**
@@ -80,6 +78,10 @@ public final class SignerLink implements AutoCloseable {
     return keys;
   }
 
+  SignerChannels channels() {
+    return channels;
+  }
+
   Optional<SignerSession> session() {
     return Optional.ofNullable(current.get());
   }
@@ -101,7 +103,7 @@ public final class SignerLink implements AutoCloseable {
             hello -> {
               learn(hello);
               if (pinger.get() == null) {
-                confirmed.clear();
+
                 Optional.ofNullable(current.getAndSet(session))
                     .ifPresent(earlier -> earlier.end("the signer has connected again"));
                 LogCode.SIGNER_CONNECTED.log("the remote signer has connected from {}", from);
@@ -176,60 +178,28 @@ public final class SignerLink implements AutoCloseable {
                         awaitingApproval = awaiting;
                       }
                     });
-        unused = sendMarks(session);
-      } catch (SignerUnavailable | DiskFailure notNow) {
+        unused = channels.showDepartures();
+      } catch (SignerUnavailable notNow) {
         // The next turn repeats both.
       }
       LockSupport.parkNanos(PING_INTERVAL.toNanos());
     }
   }
 
-  private CompletableFuture<Void> sendMarks(SignerSession session) {
-    return CompletableFuture.allOf(
-        marks()
-            .filter(mark -> !confirmed.contains(mark))
-            .map(
-                mark ->
-                    session
-                        .ask(mark, SignerSession.MAX_OPEN)
-                        .thenAccept(
-                            answer -> {
-                              if (answer instanceof SignerMessage.State) {
-                                confirmed.add(mark);
-                              }
-                            }))
-            .toArray(CompletableFuture<?>[]::new));
-  }
-
-  private Stream<SignerMessage.Mark> marks() {
-    return new SigningFolder(home)
-        .entries().stream()
-            .filter(SigningFolder.State.class::isInstance)
-            .map(entry -> ((SigningFolder.State) entry).record())
-            .flatMap(
-                record ->
-                    record
-                        .lastHeight()
-                        .map(last -> new SignerMessage.Mark(record.chain(), last))
-                        .stream());
-  }
-
-  /** Sends the last terminal marks, as a node that hands over must, and closes the link. */
+  /**
+   * Shows the signer the last blocks of chains that were left, as before a handover, and closes the
+   * link.
+   */
   @Override
   public void close() {
     port.close();
-    SignerSession last = current.getAndSet(null);
-    if (last != null) {
-      try {
-        var unused =
-            sendMarks(last)
-                .handle((done, lost) -> true)
-                .completeOnTimeout(false, LAST_MARKS.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-      } catch (SignerUnavailable | DiskFailure notNow) {
-        // The next start sends them.
-      }
-      last.end("the node is stopping");
-    }
+    var unused =
+        channels
+            .showDepartures()
+            .handle((done, lost) -> true)
+            .completeOnTimeout(false, LAST_MARKS.toMillis(), TimeUnit.MILLISECONDS)
+            .join();
+    Optional.ofNullable(current.getAndSet(null))
+        .ifPresent(last -> last.end("the node is stopping"));
   }
 }

@@ -11,13 +11,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
 import org.jspecify.annotations.Nullable;
 
 /** One connection to the signer, which matches answers to their requests. Thread-safe. */
-final class SignerSession {
+final class SignerSession implements SignerChannels.Session {
   /** The most requests that await an answer. */
   static final int MAX_OPEN = 256;
 
@@ -59,6 +60,11 @@ final class SignerSession {
       end(String.valueOf(e.getMessage()));
     }
     return sent.answer();
+  }
+
+  @Override
+  public CompletableFuture<SignerMessage> ask(SignerMessage request) {
+    return ask(request, MAX_OPEN);
   }
 
   /** Reads until the connection ends, and returns the reason. */

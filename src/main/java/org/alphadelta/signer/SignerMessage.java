@@ -2,27 +2,32 @@ package org.alphadelta.signer;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.ledger.CommitteeChange;
 
 /**
- * A message between a node and its remote signer. The node sends {@link Sign}, {@link Mark}, {@link
- * Query} and {@link Ping}. The signer answers each of them once, and may answer any with {@link
- * Refused}. Every request may safely be repeated.
+ * A message between a node and its remote signer. The node sends {@link Sign}, {@link
+ * SignConsensus}, {@link Recall} and {@link Ping}. The signer answers each of them once, and may
+ * answer any with {@link Refused}. Every request may safely be repeated.
  */
 public sealed interface SignerMessage {
   /** The version of this protocol. A node closes a connection whose hello names another. */
-  int VERSION = 1;
+  int VERSION = 2;
 
   /** The most keys that a signer holds. */
   int MAX_KEYS = 256;
@@ -35,8 +40,8 @@ public sealed interface SignerMessage {
           .with(2, "hello", Hello.class, Hello.CODEC)
           .with(3, "sign", Sign.class, Sign.CODEC)
           .with(4, "signed", Signed.class, Signed.CODEC)
-          .with(5, "mark", Mark.class, Mark.CODEC)
-          .with(6, "query", Query.class, Query.CODEC)
+          .with(5, "sign_consensus", SignConsensus.class, SignConsensus.CODEC)
+          .with(6, "recall", Recall.class, Recall.CODEC)
           .with(7, "state", State.class, State.CODEC)
           .with(8, "ping", Ping.class, Ping.CODEC)
           .with(9, "pong", Pong.class, Pong.CODEC)
@@ -68,7 +73,7 @@ public sealed interface SignerMessage {
   }
 
   /**
-   * Asks for a signature. The answer is {@link Signed}.
+   * Asks for a signature outside consensus. The answer is {@link Signed}.
    *
    * @param message the result of {@code Purpose.signingBytes}, which the signer parses
    * @param context for a vote: the canonical unsigned {@code Transaction} that submitted the
@@ -110,15 +115,21 @@ public sealed interface SignerMessage {
     }
   }
 
-  /** Forbids all signing on a chain above a height, for ever. The answer is {@link State}. */
-  record Mark(ChainId chain, long lastHeight) implements SignerMessage, Canonical {
-    public static final Codec<Mark> CODEC =
+  /**
+   * Asks for the signature of a vote or block proposal. The answer is {@link Signed}.
+   *
+   * @param parent the block before; needed in the first request of each height above 1
+   */
+  record SignConsensus(ChainId chain, SignRequest request, Optional<CertifiedHeader> parent)
+      implements SignerMessage, Canonical {
+    public static final Codec<SignConsensus> CODEC =
         Codec.of(
-            "signer mark",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, Mark::chain),
-            Field.of(2, "last_height", FieldType.UINT64, Mark::lastHeight),
-            Mark::new);
+            "signer sign consensus",
+            SignerFrame.MAX_BYTES,
+            Field.of(1, "chain", ChainId.CODEC, SignConsensus::chain),
+            Field.of(2, "request", SignRequest.CODEC, SignConsensus::request),
+            Field.optional(3, "parent", CertifiedHeader.CODEC, SignConsensus::parent),
+            SignConsensus::new);
 
     @Override
     public Bytes canonical() {
@@ -126,14 +137,35 @@ public sealed interface SignerMessage {
     }
   }
 
-  /** Asks for the watermark of a chain. The answer is {@link State}. */
-  record Query(ChainId chain) implements SignerMessage, Canonical {
-    public static final Codec<Query> CODEC =
+  /**
+   * Shows the signer a chain's committee, and asks for its signing state. The answer is {@link
+   * State}.
+   *
+   * @param changes the next validator changes or the split, oldest first
+   * @param seen a signed message of this validator that the signer may not know
+   */
+  record Recall(
+      GenesisHeader genesis,
+      Committee founders,
+      List<CommitteeChange> changes,
+      Optional<OwnMessage> seen)
+      implements SignerMessage, Canonical {
+    /** The most changes in one request. */
+    public static final int MAX_CHANGES = 6;
+
+    public static final Codec<Recall> CODEC =
         Codec.of(
-            "signer query",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, Query::chain),
-            Query::new);
+            "signer recall",
+            SignerFrame.MAX_BYTES,
+            Field.of(1, "genesis", GenesisHeader.CODEC, Recall::genesis),
+            Field.of(2, "founders", Committee.CODEC, Recall::founders),
+            Field.list(3, "changes", MAX_CHANGES, CommitteeChange.CODEC, Recall::changes),
+            Field.optional(4, "seen", OwnMessage.CODEC, Recall::seen),
+            Recall::new);
+
+    public Recall {
+      changes = List.copyOf(changes);
+    }
 
     @Override
     public Bytes canonical() {
@@ -141,13 +173,17 @@ public sealed interface SignerMessage {
     }
   }
 
-  /** The signer's durable signing state on one chain, with its watermark and terminal mark. */
-  record State(SignRecord record) implements SignerMessage, Canonical {
+  /**
+   * The signer's durable signing state on one chain, and the number of committee changes that it
+   * has followed there.
+   */
+  record State(SignRecord record, int epoch) implements SignerMessage, Canonical {
     public static final Codec<State> CODEC =
         Codec.of(
             "signer state",
             SignerFrame.MAX_BYTES,
             Field.of(1, "record", SignRecord.CODEC, State::record),
+            Field.of(2, "epoch", FieldType.UINT32, State::epoch),
             State::new);
 
     @Override

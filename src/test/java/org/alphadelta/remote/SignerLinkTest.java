@@ -12,15 +12,12 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.engine.EngineStage;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PublicKeyFile;
@@ -28,9 +25,7 @@ import org.alphadelta.harness.Waiting;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,18 +131,5 @@ class SignerLinkTest {
     }
     assertThat(PublicKeyFile.read(PublicKeyFile.of(home.validatorKey())))
         .containsExactly(validator.publicKey(), next);
-  }
-
-  @Test
-  void sendsATerminalMarkThatWasSetWhileTheSignerWasAway() throws IOException {
-    FileSignState.overwrite(
-        new FileDisk(),
-        home,
-        SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(validator.publicKey()))
-            .stoppedAfter(9));
-    try (SignerConnection signer = hello(validator.publicKey())) {
-      assertThat(next(signer, SignerMessage.Mark.class).message())
-          .isEqualTo(new SignerMessage.Mark(EngineStage.CHAIN, 9));
-    }
   }
 }

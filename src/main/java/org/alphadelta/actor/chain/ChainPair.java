@@ -21,7 +21,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
@@ -179,9 +178,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.pair = pair;
     this.environment = environment;
     this.links = links;
-    this.watermarks =
-        RaisedWatermarks.read(
-            environment.node().home(), environment.node().keys().map(ValidatorKeys::identity));
+    this.watermarks = RaisedWatermarks.of(environment.node());
     this.monitor = new PairMonitor(environment);
     this.reports =
         new PairReports(

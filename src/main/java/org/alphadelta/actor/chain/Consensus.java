@@ -35,6 +35,7 @@ import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.RoundTimer;
 import org.alphadelta.metrics.SignatureTally;
+import org.alphadelta.signer.ChainChannel;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -133,7 +134,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       MemberHeights heights) {}
 
   /** The collaborators of the actor. {@code signatures} and {@code rounds} record metrics. */
-  record Setup(Engine engine, Blocks blocks, SignatureTally signatures, RoundTimer rounds) {}
+  record Setup(
+      Engine engine,
+      Optional<ChainChannel> signer,
+      Blocks blocks,
+      SignatureTally signatures,
+      RoundTimer rounds) {}
 
   /**
    * The maximum number of untrusted peers that receive this node's consensus messages. The peers
@@ -143,10 +149,11 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   static final int MAX_OBSERVERS = 8;
 
   /** How often an actor looks for the answer, or the return, of a remote signer. */
-  static final Duration SIGNER_POLL = Duration.ofMillis(10);
+  static final Duration SIGNER_POLL = Duration.ofMillis(25);
 
   private final ChainKind kind;
   private final Engine engine;
+  private final Optional<ChainChannel> signer;
   private final Blocks blocks;
   private final SignatureTally signatures;
   private final RoundTimer rounds;
@@ -178,6 +185,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       ActorRef<Notification> pair) {
     super(context);
     this.engine = setup.engine();
+    this.signer = setup.signer();
     this.kind = engine.chain().kind();
     this.blocks = setup.blocks();
     this.signatures = setup.signatures();
@@ -186,6 +194,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     this.timers = timers;
     this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
     this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
+    ActorRef<Command> self = context.getSelf();
+    signer.ifPresent(channel -> channel.onAnswer(() -> self.tell(new SignerDue())));
   }
 
   @Override
@@ -327,6 +337,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
                       answers));
       case Effect.Decided decided -> {
         timers.cancelAll();
+        signer.ifPresent(channel -> channel.decided(decided.certificate()));
         blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
         signatures.decided(decided.certificate());
       }

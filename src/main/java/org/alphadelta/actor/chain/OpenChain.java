@@ -18,6 +18,7 @@ import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -38,6 +39,8 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.ChainMetrics;
 import org.alphadelta.metrics.RoundTimer;
 import org.alphadelta.metrics.SignatureTally;
+import org.alphadelta.signer.ChainChannel;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.store.chain.ChainStart;
 import org.alphadelta.store.chain.GenesisStores;
 import org.alphadelta.store.chain.InheritedStores;
@@ -182,7 +185,7 @@ record OpenChain(
               loaded.store(),
               head.origin(),
               spawn(
-                  Consensus.create(consensus(head.chain(), genesis, blocks), consensusListener),
+                  Consensus.create(consensus(head.origin(), genesis, blocks), consensusListener),
                   "consensus",
                   head.kind(),
                   "adn-agreement-dispatcher"),
@@ -254,16 +257,22 @@ record OpenChain(
       return actor;
     }
 
-    private Consensus.Setup consensus(ChainId chain, Genesis genesis, Consensus.Blocks blocks) {
+    private Consensus.Setup consensus(
+        ChainOrigin origin, Genesis genesis, Consensus.Blocks blocks) {
+      ChainId chain = origin.chain();
+      Optional<ChainChannel> signer =
+          SignerChannels.of(environment.node().keys())
+              .map(channels -> channels.open(origin, environment.node().stores()::read));
       ChainMetrics metrics = environment.node().metrics().chains();
       return new Consensus.Setup(
-          engine(chain.kind(), genesis),
+          engine(chain.kind(), genesis, signer),
+          signer,
           blocks,
           new SignatureTally(metrics, chain, environment::holds),
           new RoundTimer(metrics, chain.kind(), environment.monotonic()));
     }
 
-    private Engine engine(ChainKind kind, Genesis genesis) {
+    private Engine engine(ChainKind kind, Genesis genesis, Optional<ChainChannel> signer) {
       ChainId chain = pair.id().chain(kind);
       Optional<ValidatorKeys> keys = environment.node().keys();
       ValidatorId validator =
@@ -277,7 +286,8 @@ record OpenChain(
           new Engine.Storage(
               log(kind),
               new FileSignState(
-                  environment.node().disk(), environment.node().home(), chain, validator)),
+                  environment.node().disk(), environment.node().home(), chain, validator),
+              signer.map(SignerChannel.class::cast)),
           environment.node().verifier(),
           Block::isNamed,
           keys);

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.chain.RaisedWatermarks;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Ballot;
@@ -20,8 +19,8 @@ import org.alphadelta.governance.GovernorState;
  */
 record ForgottenVotes(Optional<ValidatorKeys> keys, RaisedWatermarks watermarks) {
   static ForgottenVotes of(NodeEnvironment environment) {
-    Optional<ValidatorId> self = environment.keys().map(ValidatorKeys::identity);
-    return new ForgottenVotes(environment.keys(), RaisedWatermarks.read(environment.home(), self));
+
+    return new ForgottenVotes(environment.keys(), RaisedWatermarks.of(environment));
   }
 
   /** Returns whether the chain may still reveal forgotten votes, so that nothing must be resent. */

@@ -188,8 +188,12 @@ public record Facts(
   public record Machine(
       List<Volume> volumes, Usage heap, Usage descriptors, Optional<Signer> signer) {}
 
-  /** The remote signer of this machine, with a sentence for each request that needs approval. */
-  public record Signer(boolean connected, List<String> awaitingApproval) {}
+  /**
+   * The remote signer of this machine, with a sentence for each request that needs approval, and
+   * its reason for refusing votes.
+   */
+  public record Signer(
+      boolean connected, List<String> awaitingApproval, Optional<Rejection> refusal) {}
 
   /** A volume with the node's data, named by one folder on it. */
   public record Volume(String folder, long freeMib, long warnBelowMib) {}

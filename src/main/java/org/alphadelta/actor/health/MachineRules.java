@@ -51,6 +51,19 @@ public final class MachineRules {
     clock(facts).ifPresent(found::add);
     facts.seat().flatMap(seat -> seat(seat, now)).ifPresent(found::add);
     facts.machine().signer().flatMap(signer -> signer(signer, now)).ifPresent(found::add);
+    facts
+        .machine()
+        .signer()
+        .filter(Facts.Signer::connected)
+        .flatMap(Facts.Signer::refusal)
+        .map(
+            why ->
+                Condition.of(
+                    ConditionCode.SIGNER_REFUSES,
+                    NODE,
+                    now,
+                    why.sentence().replaceFirst("[.]$", "")))
+        .ifPresent(found::add);
     return found.stream();
   }
 

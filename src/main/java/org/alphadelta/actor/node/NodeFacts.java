@@ -25,6 +25,7 @@ import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.signer.SignerChannels;
 
 /** Extracts the {@link Facts} for the conditions from the actors' notifications and the machine. */
 final class NodeFacts {
@@ -50,7 +51,11 @@ final class NodeFacts {
   Facts.Machine machine() {
     Optional<Facts.Signer> signer =
         setup.environment().validator().orElse(null) instanceof RemoteSigner remote
-            ? Optional.of(new Facts.Signer(remote.isConnected(), remote.awaitingApproval()))
+            ? Optional.of(
+                new Facts.Signer(
+                    remote.isConnected(),
+                    remote.awaitingApproval(),
+                    SignerChannels.of(setup.environment().keys()).flatMap(SignerChannels::refusal)))
             : Optional.empty();
     return new Facts.Machine(MachineGauges.volumes(setup.room()), heap, descriptors, signer);
   }

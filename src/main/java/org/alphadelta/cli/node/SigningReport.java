@@ -56,6 +56,9 @@ final class SigningReport {
   }
 
   private static String signed(SignRecord record) {
+    if (record.isAtSigner()) {
+      return "ask the remote signer, which owns the signing state";
+    }
     if (record.watermark().equals(Position.NONE)) {
       return "nothing yet";
     }

@@ -8,6 +8,8 @@ import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
@@ -15,8 +17,9 @@ import org.alphadelta.consensus.round.DriverInput;
 import org.alphadelta.consensus.round.DriverOutput;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
-import org.alphadelta.consensus.signing.MessageSigner;
 import org.alphadelta.consensus.signing.SafetyViolation;
+import org.alphadelta.consensus.signing.SignRequest;
+import org.alphadelta.consensus.signing.SigningOwner;
 
 /**
  * Runs the consensus state machine of a height (the {@link Driver}) and turns its outputs into log
@@ -26,7 +29,7 @@ import org.alphadelta.consensus.signing.SafetyViolation;
 final class EffectWriter {
   private final EngineConfig config;
   private final ConsensusLog log;
-  private final Optional<MessageSigner> signer;
+  private final Optional<SigningOwner> signer;
   private final List<Effect> effects = new ArrayList<>();
   private boolean unsynced;
   private boolean unsyncedOwn;
@@ -37,7 +40,7 @@ final class EffectWriter {
    */
   private boolean leaving;
 
-  EffectWriter(EngineConfig config, ConsensusLog log, Optional<MessageSigner> signer) {
+  EffectWriter(EngineConfig config, ConsensusLog log, Optional<SigningOwner> signer) {
     this.config = config;
     this.log = log;
     this.signer = signer;
@@ -93,9 +96,9 @@ final class EffectWriter {
     switch (output) {
       case DriverOutput.Propose o -> {
         armForOldValue(height, o);
-        owe(height, o);
+        propose(height, o);
       }
-      case DriverOutput.Cast o -> owe(height, o);
+      case DriverOutput.Cast o -> cast(height, o);
       case DriverOutput.GetValue o -> emit(new Effect.BuildBlock(height.number, o.round()));
       case DriverOutput.Arm o -> schedule(height, o.kind(), o.round());
       case DriverOutput.EnteredRound o -> {
@@ -162,47 +165,37 @@ final class EffectWriter {
     }
   }
 
-  /** Signs a vote or proposal after all earlier ones, which may still wait for a remote signer. */
-  private void owe(HeightState height, DriverOutput message) throws IOException, SafetyViolation {
-    if (height.driver.setup.self().isPresent()) {
-      height.unsigned.add(message);
-      signOwed(height);
+  private void sign(HeightState height, SignRequest request) throws IOException, SafetyViolation {
+    switch (signer.orElseThrow().sign(request)) {
+      case SigningOwner.Outcome.Queued later -> {}
+      case SigningOwner.Outcome.Refused refused ->
+          emit(new Effect.SigningRefused(refused.reason()));
+      case SigningOwner.Outcome.Signed signed -> publish(height, signed.message());
     }
   }
 
-  /** Signs the messages that are due, in order, until the remote signer keeps one waiting. */
-  void signOwed(HeightState height) throws IOException, SafetyViolation {
-    while (!height.unsigned.isEmpty() && !signer.orElseThrow().isAway()) {
-      DriverOutput next = height.unsigned.getFirst();
-      MessageSigner.Outcome outcome =
-          next instanceof DriverOutput.Propose proposal
-              ? propose(height, proposal)
-              : cast(height, (DriverOutput.Cast) next);
-      switch (outcome) {
-        case MessageSigner.Outcome.Postponed later -> {
-          return;
-        }
-        case MessageSigner.Outcome.Refused refused ->
-            emit(new Effect.SigningRefused(refused.reason()));
-        case MessageSigner.Outcome.Signed signed -> publish(height, signed.message(), next);
-      }
-      height.unsigned.removeFirst();
-    }
+  /** Returns the votes that show a remote signer that a round has begun. */
+  private static List<SignedVote> justify(HeightState height, int round) {
+    return round == 0 ? List.of() : height.driver.votes.beginning(round);
   }
 
-  private MessageSigner.Outcome propose(HeightState height, DriverOutput.Propose o)
+  private void propose(HeightState height, DriverOutput.Propose o)
       throws IOException, SafetyViolation {
     settleBeforeSigning(true); // consensus rule 23
     BlockProposal proposal =
         new BlockProposal(height.number, o.round(), o.value(), o.validRound(), height.self());
-    return signer.orElseThrow().sign(proposal);
+    sign(height, SignRequest.of(proposal, justify(height, o.round())));
   }
 
-  private MessageSigner.Outcome cast(HeightState height, DriverOutput.Cast o)
-      throws IOException, SafetyViolation {
+  private void cast(HeightState height, DriverOutput.Cast o) throws IOException, SafetyViolation {
+    if (height.driver.setup.self().isEmpty()) {
+      return;
+    }
     settleBeforeSigning(locks(o)); // consensus rule 19
     Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), height.self());
-    return signer.orElseThrow().sign(vote);
+    Optional<PolkaCertificate> polka =
+        o.value().flatMap(value -> height.driver.newestPolka(o.round(), value));
+    sign(height, SignRequest.of(vote, polka, justify(height, o.round())));
   }
 
   /**
@@ -222,21 +215,23 @@ final class EffectWriter {
    *     this validator's own messages is not
    */
   private void settleBeforeSigning(boolean everything) throws IOException {
-    // A remote signer remembers a request that a crash here forgets. The replay must lead to the
-    // same request, because the signer would refuse any other (consensus rule 31).
-    if (everything || signer.orElseThrow().isRemote() ? unsynced : unsyncedOwn) {
+    if (everything ? unsynced : unsyncedOwn) {
       sync();
     }
   }
 
-  private void publish(HeightState height, OwnMessage signed, DriverOutput what)
-      throws IOException {
+  /** Logs, applies and broadcasts a signed message of the current height. */
+  void publish(HeightState height, OwnMessage signed) throws IOException {
     if (height.own.stream().noneMatch(o -> o.position().equals(signed.position()))) {
       own(height, signed);
     }
+    broadcast(height, signed);
+  }
+
+  void broadcast(HeightState height, OwnMessage signed) {
     // No log sync is needed: the signing state holds this message durably, and a restart
     // restores it from there (consensus rule 24).
-    effects.add(new Effect.Broadcast(OwnMessages.message(height, signed, what)));
+    effects.add(new Effect.Broadcast(OwnMessages.message(height, signed)));
   }
 
   /**

@@ -12,9 +12,11 @@ import org.alphadelta.consensus.round.DriverInput;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.round.Validity;
-import org.alphadelta.consensus.signing.MessageSigner;
+import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.consensus.signing.SignState;
+import org.alphadelta.consensus.signing.SignerChannel;
+import org.alphadelta.consensus.signing.SigningOwner;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
@@ -43,11 +45,19 @@ public final class Engine {
   public record View(
       long height, Optional<Integer> round, Step step, boolean exchanging, boolean decided) {}
 
-  /** The engine's durable storage: the write-ahead log and the signing state. */
-  public record Storage(ConsensusLog log, SignState signState) {}
+  /**
+   * The engine's durable storage: the write-ahead log and the signing state.
+   *
+   * @param signer the remote signer, if it owns the signing state; {@code signState} is then a stub
+   */
+  public record Storage(ConsensusLog log, SignState signState, Optional<SignerChannel> signer) {
+    public Storage(ConsensusLog log, SignState signState) {
+      this(log, signState, Optional.empty());
+    }
+  }
 
   private final EngineConfig config;
-  private final Optional<MessageSigner> signer;
+  private final Optional<SigningOwner> signer;
   private final EffectWriter writer;
   private final Replay replay;
   private final MessageValidator validator;
@@ -69,7 +79,9 @@ public final class Engine {
       ValueIdCheck names,
       Optional<ValidatorKeys> keys) {
     this.config = config;
-    this.signer = keys.map(held -> new MessageSigner(config.chain(), held, storage.signState()));
+    this.signer =
+        keys.map(
+            held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
     this.writer = new EffectWriter(config, storage.log(), signer);
     this.replay = new Replay(storage.log(), signer, writer);
     this.validator = new MessageValidator(writer, config, verifier, names, signer);
@@ -87,6 +99,7 @@ public final class Engine {
     writer.begin();
     try {
       take(input);
+      collect();
       askForMissing();
       return writer.end();
     } catch (SafetyViolation e) {
@@ -122,18 +135,23 @@ public final class Engine {
   }
 
   /**
-   * Returns whether a vote or proposal waits for the remote signer. The caller must then pass
-   * {@link EngineInput.AskSigner} at short intervals.
+   * Returns whether the engine waits for the remote signer. The caller must then pass {@link
+   * EngineInput.AskSigner} when an answer has arrived, and at short intervals.
    */
   public boolean awaitsSigner() {
-    return !stopped
-        && current.filter(h -> h.is(HeightState.Phase.ACTING) && !h.unsigned.isEmpty()).isPresent();
+    return !stopped && current.isPresent() && signer.filter(SigningOwner::isAwaited).isPresent();
   }
 
-  private void askSigner() throws IOException, SafetyViolation {
-    if (awaitsSigner()) {
-      writer.signOwed(current.orElseThrow());
-      writer.pump(current.orElseThrow());
+  /** Takes the remote signer's answers, and sends it the requests that are due. */
+  private void collect() throws IOException, SafetyViolation {
+    if (signer.isEmpty() || current.isEmpty()) {
+      return;
+    }
+    for (Optional<HeightMemory> news = signer.get().collect();
+        news.isPresent();
+        news = signer.get().collect()) {
+      replay.restore(current.get(), news.get());
+      actAfterPause(current.get());
     }
   }
 
@@ -170,7 +188,7 @@ public final class Engine {
         nextHeight.forget(in.name());
         current.ifPresent(height -> height.forget(in.name()));
       }
-      case EngineInput.AskSigner in -> askSigner();
+      case EngineInput.AskSigner in -> {} // every input ends with that
       case EngineInput.Elapse in -> elapse(in.timeout());
       case EngineInput.ValueBuilt in -> valueBuilt(in);
       case EngineInput.ValueValidated in -> valueValidated(in);
@@ -319,6 +337,7 @@ public final class Engine {
    * and asks peers for theirs.
    */
   private void repair(HeightState height) {
+    signer.ifPresent(SigningOwner::stalled);
     if (height.is(HeightState.Phase.ACTING)) {
       OwnMessages.repeat(height).forEach(writer::emit);
       height.driver.missing().forEach(l -> height.missing.put(l.value(), l.holders()));

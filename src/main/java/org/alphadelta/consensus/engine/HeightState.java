@@ -104,7 +104,7 @@ final class HeightState {
 
   /**
    * The proposals and votes that are due but not signed, oldest first and at most three per round.
-   * They wait for the end of a replay, or for a remote signer.
+   * They wait for the end of a replay.
    */
   final List<DriverOutput> unsigned = new ArrayList<>();
 

@@ -15,8 +15,8 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.round.DriverInput;
-import org.alphadelta.consensus.signing.MessageSigner;
 import org.alphadelta.consensus.signing.SafetyViolation;
+import org.alphadelta.consensus.signing.SigningOwner;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -48,7 +48,7 @@ final class MessageValidator {
   private final EngineConfig config;
   private final MessageProofs proofs;
   private final ValueIdCheck names;
-  private final Optional<MessageSigner> signer;
+  private final Optional<SigningOwner> signer;
 
   /** Whether an entry of the height answer in progress was refused. The rest is then skipped. */
   private boolean refused;
@@ -58,7 +58,7 @@ final class MessageValidator {
       EngineConfig config,
       SignatureVerifier verifier,
       ValueIdCheck names,
-      Optional<MessageSigner> signer) {
+      Optional<SigningOwner> signer) {
     this.writer = writer;
     this.config = config;
     this.proofs = new MessageProofs(config.chain(), verifier);
@@ -115,7 +115,7 @@ final class MessageValidator {
     if (mine) {
       signer.orElseThrow().compare(new OwnMessage.OfVote(signed));
       // A vote from before a lost disk cannot be signed again, but a quorum may need it.
-      if (!signer.orElseThrow().isRaisedWithin(height.number)) {
+      if (!signer.orElseThrow().mayLackOwn(height.number) || height.alreadyAccused(vote)) {
         return;
       }
     }
@@ -156,7 +156,9 @@ final class MessageValidator {
       }
       if (mine) {
         signer.orElseThrow().compare(new OwnMessage.OfProposal(proposal, signed.signature()));
-        return;
+        if (!signer.orElseThrow().mayLackOwn(height.number) || !height.driver.keeps(proposal)) {
+          return;
+        }
       }
       SignedProposal proven = proofs.proven(height, signed);
       writer.append(new LogEntry.ProposalReceived(proven));

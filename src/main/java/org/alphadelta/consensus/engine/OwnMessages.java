@@ -17,18 +17,6 @@ import org.alphadelta.core.Bytes;
 final class OwnMessages {
   private OwnMessages() {}
 
-  /** Returns the peer message for a newly signed vote or proposal. */
-  static ConsensusMessage message(HeightState height, OwnMessage own, DriverOutput what) {
-    return switch (own) {
-      case OwnMessage.OfVote vote -> new ConsensusMessage.VoteMessage(vote.signed());
-      case OwnMessage.OfProposal proposal -> {
-        Optional<PolkaCertificate> polka =
-            what instanceof DriverOutput.Propose p ? p.polka() : Optional.empty();
-        yield carrying(height, proposal, polka);
-      }
-    };
-  }
-
   /**
    * Returns whether the signed message {@code own} is the vote or proposal that the consensus state
    * machine requested in {@code wanted}.
@@ -57,7 +45,7 @@ final class OwnMessages {
     RoundState round = height.driver.round();
     for (OwnMessage own : height.own) {
       if (round.isCurrent(own.position().round())) {
-        again.add(new Effect.Broadcast(repeated(height, own)));
+        again.add(new Effect.Broadcast(message(height, own)));
       }
     }
     if (round.round().filter(r -> r >= 1).isPresent()) {
@@ -69,7 +57,8 @@ final class OwnMessages {
     return again;
   }
 
-  private static ConsensusMessage repeated(HeightState height, OwnMessage own) {
+  /** Returns the peer message for a signed vote or proposal. */
+  static ConsensusMessage message(HeightState height, OwnMessage own) {
     return switch (own) {
       case OwnMessage.OfVote vote -> new ConsensusMessage.VoteMessage(vote.signed());
       case OwnMessage.OfProposal proposal -> {

@@ -4,23 +4,26 @@ import java.io.IOException;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.DriverInput;
 import org.alphadelta.consensus.round.Validity;
-import org.alphadelta.consensus.signing.MessageSigner;
+import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SafetyViolation;
+import org.alphadelta.consensus.signing.SigningOwner;
 
 /**
  * Restores the state of a height after a restart, before any live message is handled. It replays
  * the write-ahead log without sending anything (consensus rule 22). If a crash kept this
  * validator's last signed message out of the log, that message is restored from the signing state
- * (consensus rule 24).
+ * (consensus rule 24). A remote signer restores the whole height, whenever it answers.
  */
 final class Replay {
   private final ConsensusLog log;
-  private final Optional<MessageSigner> signer;
+  private final Optional<SigningOwner> signer;
   private final EffectWriter writer;
 
-  Replay(ConsensusLog log, Optional<MessageSigner> signer, EffectWriter writer) {
+  Replay(ConsensusLog log, Optional<SigningOwner> signer, EffectWriter writer) {
     this.log = log;
     this.signer = signer;
     this.writer = writer;
@@ -44,7 +47,7 @@ final class Replay {
       }
     }
     if (signer.isPresent()) {
-      Optional<OwnMessage> missing = signer.get().missingIn(height.own, height.number);
+      Optional<OwnMessage> missing = signer.get().startHeight(height.number, height.own);
       if (missing.isPresent()) {
         height.unsigned.removeIf(o -> OwnMessages.says(o, missing.get()));
         writer.own(height, missing.get());
@@ -84,6 +87,46 @@ final class Replay {
         height.unsigned.removeIf(o -> OwnMessages.says(o, e.message()));
         writer.drive(height, new DriverInput.OwnSigned(e.message()));
       }
+    }
+  }
+
+  /**
+   * Applies what a remote signer has sent, and broadcasts the validator's messages in it. A vote
+   * for a decided height is still sent, like that of a distant validator (consensus rule 31).
+   */
+  void restore(HeightState height, HeightMemory memory) throws IOException, SafetyViolation {
+    Optional<PolkaCertificate> lock =
+        memory.lock().filter(polka -> !height.driver.knowsPolka(polka.round(), polka.value()));
+    if (lock.isPresent()) {
+      apply(height, new LogEntry.PolkaReceived(lock.get()));
+    }
+    boolean skipsRounds = false;
+    for (OwnMessage own : memory.messages()) {
+      if (height.own.contains(own)) {
+        continue;
+      }
+      if (own.position().height() == height.number && !height.isClosed()) {
+        skipsRounds |= height.driver.round().isLater(own.position().round());
+        writer.publish(height, own);
+      } else if (own instanceof OwnMessage.OfVote) {
+        writer.broadcast(height, own);
+      }
+    }
+    writer.pump(height);
+    for (SignedVote vote : memory.votes()) {
+      if (!height.driver.holds(vote)) {
+        apply(height, new LogEntry.VoteReceived(vote));
+      }
+    }
+    if (skipsRounds && height.is(HeightState.Phase.ACTING)) {
+      apply(height, new LogEntry.Acting(true)); // starts the timers of the restored round
+    }
+  }
+
+  private void apply(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
+    if (!height.isClosed()) {
+      writer.append(entry);
+      replay(height, entry);
     }
   }
 }

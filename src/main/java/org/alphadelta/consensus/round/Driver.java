@@ -2,9 +2,11 @@ package org.alphadelta.consensus.round;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
@@ -265,6 +267,15 @@ public final class Driver {
     return Optional.of(
         PolkaCertificate.of(
             setup.height(), of, value, signatures(votes.votesFor(VoteType.PREVOTE, of, value))));
+  }
+
+  /** Returns the polka for a value in the latest round up to {@code last} that has one. */
+  public Optional<PolkaCertificate> newestPolka(int last, Hash value) {
+    return Stream.concat(polkas.keySet().stream(), votes.rounds().stream())
+        .filter(of -> of <= last)
+        .sorted(Comparator.reverseOrder())
+        .flatMap(of -> polka(of, value).stream())
+        .findFirst();
   }
 
   public static List<VoteSignature> signatures(List<SignedVote> votes) {

@@ -134,7 +134,11 @@ public record RoundState(
   RoundState restored(Vote own) {
     RoundState there = isLater(own.round()) ? entered(own.round()) : this;
     if (there.round.filter(r -> own.round() < r).isPresent()) {
-      return this;
+      // A remote signer may report a lock after the node has left its round.
+      return own.value()
+          .filter(v -> own.type() == VoteType.PRECOMMIT)
+          .map(v -> relocked(new RoundValue(own.round(), v)))
+          .orElse(this);
     }
     return switch (own.type()) {
       case PREVOTE -> there.step.compareTo(PREVOTE) < 0 ? there.withStep(PREVOTE) : there;

@@ -199,6 +199,20 @@ public final class VoteKeeper {
     return List.copyOf(all.subList(0, Math.min(limit, all.size())));
   }
 
+  /**
+   * Returns the votes that have begun a round above 0, at most one per validator: a quorum of
+   * precommits in the round before, or else the votes in the round itself (paper lines 47, 55).
+   */
+  public List<SignedVote> beginning(int round) {
+    if (quorumAny(VoteType.PRECOMMIT, round - 1)) {
+      return List.copyOf(count(VoteType.PRECOMMIT, round - 1).votes().values());
+    }
+    SortedMap<PublicKey, SignedVote> present =
+        new TreeMap<>(count(VoteType.PRECOMMIT, round).votes());
+    present.putAll(count(VoteType.PREVOTE, round).votes());
+    return List.copyOf(present.values());
+  }
+
   /** Returns the rounds that have votes. */
   public List<Integer> rounds() {
     return List.copyOf(rounds.keySet());

@@ -3,68 +3,45 @@ package org.alphadelta.consensus.signing;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.alphadelta.consensus.message.BlockProposal;
+import java.util.function.UnaryOperator;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Rejection;
-import org.alphadelta.core.RemoteSigner;
-import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.MissingKey;
 import org.alphadelta.crypto.ValidatorKeys;
 
 /**
- * Signs this validator's votes and proposals, with protection against double signing. It checks
- * each message against the stored record of the last signature, and durably updates that record
- * before it returns the new signature (consensus rules 20, 21, 24). All keys of the validator share
- * that record.
+ * Signs this validator's votes and proposals with local keys, where the home or the cluster's
+ * database owns the signing state. It checks each message against the stored record of the last
+ * signature, and durably updates that record before it returns the new signature (consensus rules
+ * 20, 21, 24). All keys of the validator share that record.
  */
-public final class MessageSigner {
-  private static final Signature NONE = Signature.of(new byte[Signature.LENGTH]);
+public final class MessageSigner implements SigningOwner {
 
   private final ChainId chain;
   private final ValidatorKeys keys;
   private final SignState state;
   private Optional<SignRecord> record = Optional.empty();
   private boolean signed;
-  private final RemoteSigning remote = new RemoteSigning();
-
-  /** Whether the record's last message is a request whose signature this node has never had. */
-  private boolean unanswered;
 
   /** Whether the operator had put the watermark at the start of a height when this node started. */
   private boolean resumes;
 
-  /** The result of a signing request. */
-  public sealed interface Outcome {
-    record Signed(OwnMessage message) implements Outcome {}
-
-    record Refused(Rejection reason) implements Outcome {}
-
-    /** The remote signer is away or has not answered yet. The caller must ask again. */
-    record Postponed() implements Outcome {}
-  }
-
-  public MessageSigner(ChainId chain, ValidatorKeys keys, SignState state) {
+  MessageSigner(ChainId chain, ValidatorKeys keys, SignState state) {
     this.chain = chain;
     this.keys = keys;
     this.state = state;
   }
 
+  @Override
   public boolean holds(PublicKey key) {
     return keys.holds(key);
   }
 
-  /**
-   * Returns whether this process has created a new signature since it started (consensus rule 25).
-   */
+  @Override
   public boolean hasSigned() {
     return signed;
   }
@@ -101,18 +78,22 @@ public final class MessageSigner {
     return found;
   }
 
+  @Override
   public void stopAfter(long height) throws IOException, SafetyViolation {
-    SignRecord stopped = open().stoppedAfter(height);
-    if (!stopped.equals(open())) {
-      state.store(stopped);
-      record = Optional.of(stopped);
+    change(before -> before.stoppedAfter(height));
+  }
+
+  /** Changes the record, durably. */
+  void change(UnaryOperator<SignRecord> change) throws IOException, SafetyViolation {
+    SignRecord before = open();
+    SignRecord after = change.apply(before);
+    if (!after.equals(before)) {
+      state.store(after);
+      record = Optional.of(after);
     }
   }
 
-  /**
-   * Returns the key that signs a height. Returns empty if the committee names none of this
-   * validator's keys, if that key's file is missing, or if the height is above the terminal mark.
-   */
+  @Override
   public Optional<PublicKey> keyFor(long height, Committee committee)
       throws IOException, SafetyViolation {
     Optional<PublicKey> named =
@@ -120,101 +101,26 @@ public final class MessageSigner {
     return named.isEmpty() || open().isPastMark(height) ? Optional.empty() : named;
   }
 
-  /**
-   * Returns whether the watermark was raised to a position inside this height, and nothing has been
-   * signed since. The key's earlier votes at that height are then known only to its peers.
-   */
-  public boolean isRaisedWithin(long height) throws IOException, SafetyViolation {
-    SignRecord here = open();
-    return here.isRaised()
-        && here.watermark().height() == height
-        && here.watermark().round() != Integer.MAX_VALUE;
+  @Override
+  public boolean mayLackOwn(long height) throws IOException, SafetyViolation {
+    return open().isRaisedWithin(height);
   }
 
-  public Outcome sign(BlockProposal proposal) throws IOException, SafetyViolation {
-    return sign(
-        new OwnMessage.OfProposal(proposal, NONE),
-        signature -> new OwnMessage.OfProposal(proposal, signature));
-  }
-
-  public Outcome sign(Vote vote) throws IOException, SafetyViolation {
-    return sign(
-        new OwnMessage.OfVote(new SignedVote(vote, NONE)),
-        signature -> new OwnMessage.OfVote(new SignedVote(vote, signature)));
-  }
-
-  private Outcome sign(OwnMessage unsigned, Function<Signature, OwnMessage> with)
-      throws IOException, SafetyViolation {
+  @Override
+  public Outcome sign(SignRequest request) throws IOException, SafetyViolation {
     SignRecord before = open();
+    OwnMessage unsigned = request.message();
     Signer signer = keys.get(unsigned.author()).orElseThrow();
-    if (signer instanceof RemoteSigner elsewhere) {
-      return ask(elsewhere, unsigned, with);
-    }
     return switch (before.judge(unsigned)) {
       case SigningVerdict.Refused refused -> new Outcome.Refused(refused.reason());
-      case SigningVerdict.Repeat repeat when repeat.signature().equals(NONE) -> {
-        unanswered = false; // the key was at a remote signer when the record was written
-        yield new Outcome.Signed(with.apply(signer.sign(unsigned.signingBytes(chain))));
-      }
-      case SigningVerdict.Repeat repeat -> new Outcome.Signed(with.apply(repeat.signature()));
+      case SigningVerdict.Repeat repeat -> new Outcome.Signed(request.signed(repeat.signature()));
       case SigningVerdict.Fresh fresh -> {
-        OwnMessage message = with.apply(signer.sign(unsigned.signingBytes(chain)));
-        advance(message);
+        OwnMessage message = request.signed(signer.sign(unsigned.signingBytes(chain)));
+        change(stored -> stored.signed(message));
         signed = true;
         yield new Outcome.Signed(message);
       }
     };
-  }
-
-  /**
-   * Records the message without a signature while the remote signer signs it, so that the two syncs
-   * overlap. The signature is released only after both (consensus rule 31).
-   */
-  private Outcome ask(
-      RemoteSigner elsewhere, OwnMessage unsigned, Function<Signature, OwnMessage> with)
-      throws IOException, SafetyViolation {
-    SigningVerdict verdict = open().judge(unsigned);
-    if (verdict instanceof SigningVerdict.Refused refused) {
-      return new Outcome.Refused(refused.reason());
-    }
-    try {
-      Optional<Signature> signature =
-          remote.sign(
-              elsewhere,
-              unsigned.signingBytes(chain),
-              () -> {
-                if (verdict instanceof SigningVerdict.Fresh) {
-                  advance(unsigned);
-                }
-              });
-      if (signature.isEmpty()) {
-        return new Outcome.Postponed();
-      }
-      unanswered = false;
-      signed = true;
-      return new Outcome.Signed(with.apply(signature.get()));
-    } catch (SignerRefused refused) {
-      return new Outcome.Refused(refused.rejection());
-    }
-  }
-
-  /** Stores a new last message. An unanswered request is not in the log, so it is not counted. */
-  private void advance(OwnMessage message) throws IOException {
-    SignRecord before = record.orElseThrow();
-    SignRecord after = (unanswered ? before.withoutLast() : before).signed(message);
-    state.store(after);
-    record = Optional.of(after);
-    unanswered = message.signature().equals(NONE);
-  }
-
-  /** Returns whether the key is at a remote signer. */
-  public boolean isRemote() {
-    return keys.current() instanceof RemoteSigner;
-  }
-
-  /** Returns whether the key is at a remote signer that is not connected. */
-  public boolean isAway() {
-    return keys.current() instanceof RemoteSigner elsewhere && !elsewhere.isConnected();
   }
 
   /**
@@ -226,12 +132,11 @@ public final class MessageSigner {
    *
    * @throws SafetyViolation if the message contradicts the stored record of the last signature
    */
+  @Override
   public void compare(OwnMessage seen) throws IOException, SafetyViolation {
     SignRecord here = open();
-    if (resumes && isRaisedWithin(seen.position().height()) && here.contradicts(seen)) {
-      SignRecord raised = here.raisedTo(seen.position());
-      state.store(raised);
-      record = Optional.of(raised);
+    if (resumes && mayLackOwn(seen.position().height()) && here.contradicts(seen)) {
+      change(before -> before.raisedTo(seen.position()));
     }
     if (open().contradicts(seen)) {
       throw new SafetyViolation(
@@ -251,9 +156,16 @@ public final class MessageSigner {
    *
    * @return the last signed message if the log lacks it, or empty if nothing needs restoring
    */
-  public Optional<OwnMessage> missingIn(List<OwnMessage> logged, long height)
+  @Override
+  public Optional<OwnMessage> startHeight(long height, List<OwnMessage> logged)
       throws IOException, SafetyViolation {
     SignRecord here = open();
+    if (here.isAtSigner()) {
+      throw new SafetyViolation(
+          "a remote signer owns the signing state of "
+              + chain
+              + ". Set adn.signer.link-key again, or stop that signer for good and run 'adn signer recover'");
+    }
     Position end = logged.isEmpty() ? Position.NONE : logged.getLast().position();
     if (here.last().isEmpty() && end.compareTo(here.watermark()) <= 0) {
       // Nothing has been signed yet, or the operator has forbidden signing up to some position.
@@ -276,11 +188,6 @@ public final class MessageSigner {
     }
     Optional<OwnMessage> last = here.last();
     if (here.ordinal() == logged.size() + 1L && end.compareTo(here.watermark()) < 0) {
-      // Without a signature there is nothing to restore. The replayed log asks for it again.
-      unanswered = last.filter(message -> message.signature().equals(NONE)).isPresent();
-      if (unanswered) {
-        return Optional.empty();
-      }
       return last;
     }
     boolean same =

@@ -1,48 +1,224 @@
 package org.alphadelta.consensus.signing;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.RemoteSigner;
+import java.util.TreeMap;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.Committee;
 
-/** The one request that a chain has open at a remote signer (consensus rule 31). */
-final class RemoteSigning {
-  /** Work on this node's disk that runs while the signer writes to its own. */
-  interface Meanwhile {
-    void run() throws IOException;
-  }
+/**
+ * The node's side of a signing state that a remote signer owns (consensus rule 31). The node stores
+ * no signature. It recalls the state, and then sends each request without waiting for the one
+ * before. After any failure it recalls the state again, and repeats the requests above it.
+ */
+final class RemoteSigning implements SigningOwner {
+  /** The most requests that await their answer. A distant signer can be many heights behind. */
+  static final int MAX_OPEN = 60;
 
-  private record Open(Bytes message, RemoteSigner.Request request) {}
+  private record Open(SignRequest request, SignerChannel.Reply<Signature> reply) {}
 
-  private Optional<Open> open = Optional.empty();
+  private record Recall(Optional<OwnMessage> shown, SignerChannel.Reply<SignRecord> reply) {}
 
   /**
-   * Returns the signature, or empty if the caller must ask again later. A signature is returned
-   * only after {@code meanwhile} has run.
-   *
-   * @throws SignerRefused if the signer has refused for good
+   * The node's own file. It says only that a signer owns the state, and whether the node has left.
    */
-  Optional<Signature> sign(RemoteSigner signer, Bytes message, Meanwhile meanwhile)
-      throws IOException {
-    Optional<Open> earlier = open.filter(sent -> sent.message().equals(message));
-    open = Optional.empty();
-    try {
-      Open sent =
-          earlier.orElseGet(() -> new Open(message, signer.request(message, Optional.empty())));
-      meanwhile.run();
-      Optional<Signature> signature = sent.request().poll();
-      open = signature.isEmpty() ? Optional.of(sent) : Optional.empty();
-      return signature;
-    } catch (SignerUnavailable away) {
-      return Optional.empty();
-    } catch (SignerRefused refused) {
-      if (refused.awaitsApproval()) {
-        return Optional.empty(); // the chain may be waiting for just this message
-      }
-      throw refused;
+  private final MessageSigner stub;
+
+  private final SignerChannel channel;
+
+  /** The requests of the current height, at most three per round. */
+  private final NavigableMap<Position, SignRequest> due = new TreeMap<>();
+
+  private final Deque<Open> open = new ArrayDeque<>();
+  private Optional<Recall> recall = Optional.empty();
+  private Optional<SignRecord> known = Optional.empty();
+  private HeightMemory recalled = HeightMemory.EMPTY;
+
+  /** The highest signature of this validator that {@link #known} does not account for. */
+  private Optional<OwnMessage> unexplained = Optional.empty();
+
+  /** Everything up to this position has been signed or requested. */
+  private Position asked = Position.NONE;
+
+  private long height;
+  private boolean mustRecall = true;
+  private boolean mustRestore;
+  private boolean signed;
+
+  RemoteSigning(MessageSigner stub, SignerChannel channel) {
+    this.stub = stub;
+    this.channel = channel;
+  }
+
+  @Override
+  public boolean holds(PublicKey key) {
+    return stub.holds(key);
+  }
+
+  @Override
+  public Optional<PublicKey> keyFor(long at, Committee committee)
+      throws IOException, SafetyViolation {
+    return stub.keyFor(at, committee);
+  }
+
+  @Override
+  public Optional<OwnMessage> startHeight(long next, List<OwnMessage> logged)
+      throws IOException, SafetyViolation {
+    stub.open().last().ifPresent(this::compare); // from the time before the signer
+    stub.change(SignRecord::atSigner);
+    logged.forEach(this::compare);
+    height = next;
+    due.clear();
+    mustRestore = true;
+    return Optional.empty();
+  }
+
+  @Override
+  public Outcome sign(SignRequest request) {
+    due.putIfAbsent(request.position(), request);
+    return new Outcome.Queued();
+  }
+
+  @Override
+  public boolean hasSigned() {
+    return signed;
+  }
+
+  /**
+   * Another node of this validator may have asked for the signature, so the signer must judge it.
+   */
+  @Override
+  public void compare(OwnMessage seen) {
+    if (known.map(record -> record.contradicts(seen)).orElse(true)
+        && unexplained
+            .map(highest -> seen.position().compareTo(highest.position()) > 0)
+            .orElse(true)) {
+      unexplained = Optional.of(seen);
+      mustRecall = true;
     }
+  }
+
+  @Override
+  public boolean mayLackOwn(long at) {
+    return true;
+  }
+
+  @Override
+  public void stopAfter(long last) throws IOException, SafetyViolation {
+    stub.change(record -> record.atSigner().stoppedAfter(last));
+    channel.leave();
+  }
+
+  @Override
+  public void stalled() {
+    mustRecall = true;
+  }
+
+  @Override
+  public boolean isAwaited() {
+    return mustRecall || recall.isPresent() || !open.isEmpty();
+  }
+
+  @Override
+  public Optional<HeightMemory> collect() throws SafetyViolation {
+    List<OwnMessage> messages = new ArrayList<>();
+    try {
+      takeSignatures(messages);
+      takeState();
+      send();
+    } catch (SignerUnavailable away) {
+      startOver();
+    } catch (SignerRefused refused) {
+      if (refused.rejection().code().equals(SignerChannel.STATE_BEHIND)) {
+        throw new SafetyViolation(refused.rejection().message());
+      }
+      startOver();
+    }
+    if (!mustRestore && messages.isEmpty()) {
+      return Optional.empty();
+    }
+    HeightMemory news = mustRestore ? recalled.at(height) : HeightMemory.EMPTY;
+    mustRestore = false;
+    for (OwnMessage message : messages) {
+      news = news.with(message);
+    }
+    return Optional.of(news);
+  }
+
+  private void takeSignatures(List<OwnMessage> messages) {
+    while (!open.isEmpty()) {
+      Optional<Signature> signature = open.getFirst().reply().poll();
+      if (signature.isEmpty()) {
+        return;
+      }
+      OwnMessage message = open.removeFirst().request().signed(signature.get());
+      known = known.map(record -> record.signed(message));
+      signed = true;
+      messages.add(message);
+    }
+  }
+
+  private void takeState() {
+    Optional<SignRecord> state = recall.flatMap(sent -> sent.reply().poll());
+    if (state.isPresent()) {
+      if (recall.orElseThrow().shown().equals(unexplained)) {
+        unexplained = Optional.empty();
+      }
+      recall = Optional.empty();
+      known = state;
+      recalled = state.get().memory();
+      asked = state.get().watermark();
+      mustRestore = true;
+    }
+  }
+
+  private void send() {
+    if (mustRecall && recall.isEmpty() && open.isEmpty()) {
+      recall = Optional.of(new Recall(unexplained, channel.recall(unexplained)));
+      mustRecall = false;
+    }
+    for (SignRequest wanted : due.tailMap(asked, false).values()) {
+      if (mustRecall || recall.isPresent() || open.size() == MAX_OPEN) {
+        return;
+      }
+      SignRequest request = underLock(wanted);
+      open.addLast(new Open(request, channel.sign(request)));
+      asked = request.position();
+    }
+  }
+
+  /** A prevote that was chosen before the lock was recalled becomes nil if the lock forbids it. */
+  private SignRequest underLock(SignRequest request) {
+    return request
+        .vote()
+        .filter(
+            vote ->
+                recalled
+                    .lockAgainst(vote)
+                    .filter(lock -> request.polkaSince(lock.round()).isEmpty())
+                    .isPresent())
+        .map(
+            vote ->
+                new Vote(
+                    vote.type(), vote.height(), vote.round(), Optional.empty(), vote.validator()))
+        .map(nil -> SignRequest.of(nil, Optional.empty(), request.roundVotes()))
+        .orElse(request);
+  }
+
+  private void startOver() {
+    open.clear();
+    recall = Optional.empty();
+    mustRecall = true;
   }
 }

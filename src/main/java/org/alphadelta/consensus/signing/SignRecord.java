@@ -31,10 +31,11 @@ import org.alphadelta.core.codec.FieldType;
  * </ul>
  *
  * @param last the last signed message; absent before the first signature and after the operator
- *     raised the watermark. Its signature is all zeros if the key is at a remote signer.
+ *     raised the watermark.
  * @param ordinal the number of messages signed at the watermark's height, used to detect that the
  *     write-ahead log lacks exactly the last message
  * @param lastHeight the terminal mark, if the validator has left the chain
+ * @param memory empty unless this is the record of a remote signer
  */
 public record SignRecord(
     ChainId chain,
@@ -42,8 +43,15 @@ public record SignRecord(
     Position watermark,
     Optional<OwnMessage> last,
     long ordinal,
-    Optional<Long> lastHeight)
+    Optional<Long> lastHeight,
+    HeightMemory memory)
     implements Canonical {
+  /** The size limit in bytes. Only the record of a remote signer comes near it. */
+  public static final int MAX_BYTES = HeightMemory.MAX_BYTES + 4 * Codec.SMALL_BYTES;
+
+  /** The watermark of a node's file while a remote signer owns the state. It forbids everything. */
+  private static final Position AT_SIGNER = new Position(Long.MAX_VALUE, 0, SigningStep.NONE);
+
   private static final FieldType<Optional<Long>> MARK =
       FieldType.UINT64.as(
           plusOne -> plusOne == 0 ? Optional.empty() : Optional.of(plusOne - 1),
@@ -52,14 +60,26 @@ public record SignRecord(
   public static final Codec<SignRecord> CODEC =
       Codec.of(
           "sign record",
-          4 * Codec.SMALL_BYTES,
+          MAX_BYTES,
           Field.of(1, "chain", FieldType.message(ChainId.CODEC), SignRecord::chain),
           Field.of(2, "validator", FieldType.VALIDATOR_ID, SignRecord::validator),
           Field.of(3, "watermark", FieldType.message(Position.CODEC), SignRecord::watermark),
           Field.optional(4, "last", FieldType.message(OwnMessage.CODEC), SignRecord::last),
           Field.of(5, "ordinal", FieldType.UINT64, SignRecord::ordinal),
           Field.of(6, "last_height_plus_one", MARK, SignRecord::lastHeight),
+          Field.of(7, "memory", HeightMemory.CODEC, SignRecord::memory),
           SignRecord::new);
+
+  /** Creates a record without a memory of its height. */
+  public SignRecord(
+      ChainId chain,
+      ValidatorId validator,
+      Position watermark,
+      Optional<OwnMessage> last,
+      long ordinal,
+      Optional<Long> lastHeight) {
+    this(chain, validator, watermark, last, ordinal, lastHeight, HeightMemory.EMPTY);
+  }
 
   public SignRecord {
     if (last.isPresent() && !last.get().position().equals(watermark)) {
@@ -88,7 +108,7 @@ public record SignRecord(
    * refused) and nothing has been signed since.
    */
   public boolean isRaised() {
-    return last.isEmpty() && !watermark.equals(Position.NONE);
+    return last.isEmpty() && !watermark.equals(Position.NONE) && !isAtSigner();
   }
 
   /** Returns whether the operator has put the watermark before the first message of a height. */
@@ -132,10 +152,26 @@ public record SignRecord(
     return new SignRecord(chain, validator, watermark, last, messages, lastHeight);
   }
 
-  /** Returns this record without its last message, which no longer counts. The watermark stays. */
-  SignRecord withoutLast() {
-    long counted = last.isPresent() ? ordinal - 1 : ordinal;
-    return new SignRecord(chain, validator, watermark, Optional.empty(), counted, lastHeight);
+  /**
+   * Returns whether the watermark was raised to a position inside this height, and nothing has been
+   * signed since. The key's earlier votes at that height are then known only to its peers.
+   */
+  public boolean isRaisedWithin(long height) {
+    return isRaised() && watermark.height() == height && watermark.round() != Integer.MAX_VALUE;
+  }
+
+  /** Returns the stub that a node keeps in place of a state that its remote signer owns. */
+  public SignRecord atSigner() {
+    return new SignRecord(chain, validator, AT_SIGNER, Optional.empty(), 0, lastHeight);
+  }
+
+  /** Returns whether this is only a stub, because a remote signer owns the state. */
+  public boolean isAtSigner() {
+    return watermark.equals(AT_SIGNER);
+  }
+
+  public SignRecord with(HeightMemory next) {
+    return new SignRecord(chain, validator, watermark, last, ordinal, lastHeight, next);
   }
 
   /** Returns whether the height is above the last height at which this key may ever sign. */
@@ -171,7 +207,7 @@ public record SignRecord(
    */
   public SignRecord stoppedAfter(long height) {
     long mark = Math.min(height, lastHeight.orElse(height));
-    return new SignRecord(chain, validator, watermark, last, ordinal, Optional.of(mark));
+    return new SignRecord(chain, validator, watermark, last, ordinal, Optional.of(mark), memory);
   }
 
   /** Returns a record that also refuses to sign at every height up to {@code height}. */
@@ -195,7 +231,7 @@ public record SignRecord(
           "the watermark can only be raised: found " + raised + ", expected above " + watermark);
     }
     long counted = raised.height() == watermark.height() ? ordinal : 0;
-    return new SignRecord(chain, validator, raised, Optional.empty(), counted, lastHeight);
+    return new SignRecord(chain, validator, raised, Optional.empty(), counted, lastHeight, memory);
   }
 
   @Override

@@ -34,6 +34,13 @@ public enum ConditionCode implements Labeled {
       "signer",
       "This validator's remote signer is not connected, so the validator signs nothing.",
       "Check that 'adn signer serve' runs, and that it can reach adn.signer.port."),
+  SIGNER_REFUSES(
+      CRITICAL,
+      3,
+      0,
+      "signer",
+      "This validator's remote signer is connected, but refuses to sign its votes.",
+      "Act on the signer's reason. 'adn signer log' on its host shows what it has refused."),
   OTHER_NETWORK(
       CRITICAL,
       3,

@@ -1,75 +1,229 @@
 package org.alphadelta.signer.serve;
 
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.consensus.signing.SigningVerdict;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.FollowedCommittee;
 
 /**
- * Applies the double-signing rule on one chain, for all keys and all nodes of the validator. Each
- * chain has its own lock, so Alpha and Delta do not wait for each other's sync.
+ * Owns the signing state of one chain, for all keys and all nodes of the validator. It follows the
+ * chain's committee, and signs only what the state and the {@link Epoch} allow (consensus rule 31).
+ * Thread-safe. Each chain has its own lock, so Alpha and Delta do not wait for each other's sync.
  */
-final class ChainGuard {
+public final class ChainGuard {
   private final FileSignState state;
+  private final FollowedCommittee followed;
+  private final Predicate<PublicKey> isOwn;
+  private final SignatureVerifier verifier;
   private SignRecord record;
+  private Optional<CommitteeChange> lastChange;
+  private Committee founders = Committee.EMPTY;
 
-  ChainGuard(FileSignState state, SignRecord record) {
+  /**
+   * Takes over a signing state, which must exist.
+   *
+   * @param isOwn says whether a key is one of the validator's
+   */
+  public ChainGuard(
+      FileSignState state,
+      FollowedCommittee followed,
+      Predicate<PublicKey> isOwn,
+      SignatureVerifier verifier)
+      throws IOException {
     this.state = state;
-    this.record = record;
+    this.followed = followed;
+    this.isOwn = isOwn;
+    this.record = state.load().orElseThrow();
+    this.lastChange = followed.read();
+    this.verifier =
+        (key, message, signature) ->
+            isRemembered(key, message, signature) || verifier.verify(key, message, signature);
   }
 
   /** Returns the refusal or the signature. A new signature has been synced to disk, once. */
-  synchronized SignerMessage sign(OwnMessage unsigned, Signer key) throws IOException {
-    return switch (record.judge(unsigned)) {
+  public synchronized SignerMessage sign(SignerMessage.SignConsensus asked, Signer key)
+      throws IOException {
+    OwnMessage wanted = asked.request().message();
+    SignRecord before = record();
+    Optional<OwnMessage> earlier =
+        before.memory().messages().stream().filter(wanted::saysTheSameAs).findFirst();
+    return switch (earlier.isPresent()
+        ? new SigningVerdict.Repeat(earlier.get().signature())
+        : before.judge(wanted)) {
       case SigningVerdict.Refused refused -> SignerMessage.Refused.of(refused.reason());
-      // A state that came from a node may lack the signature. Signing again gives the same one.
-      case SigningVerdict.Repeat repeat ->
-          new SignerMessage.Signed(key.sign(unsigned.signingBytes(record.chain())));
-      case SigningVerdict.Fresh fresh -> {
-        Signature signature = key.sign(unsigned.signingBytes(record.chain()));
-        store(record.signed(with(unsigned, signature)));
-        yield new SignerMessage.Signed(signature);
-      }
+      case SigningVerdict.Repeat repeat -> new SignerMessage.Signed(repeat.signature());
+      case SigningVerdict.Fresh fresh -> signAnew(before, asked, key);
     };
   }
 
-  /** Sets or lowers the terminal mark. */
-  synchronized SignRecord stopAfter(long height) throws IOException {
-    SignRecord stopped = record.stoppedAfter(Math.min(height, Long.MAX_VALUE - 1));
-    if (!stopped.equals(record)) {
-      store(stopped);
-      LogCode.SIGNER_MARKED.log(
-          "at the node's request, nothing will be signed on {} above height {}",
-          record.chain(),
-          height);
+  private SignerMessage signAnew(SignRecord before, SignerMessage.SignConsensus asked, Signer key)
+      throws IOException {
+    try {
+      SignRequest request = asked.request();
+      HeightMemory memory = current().admit(before, request, asked.parent());
+      OwnMessage signed = request.signed(key.sign(request.message().signingBytes(before.chain())));
+      store(before.signed(signed).with(memory.with(signed)));
+      return new SignerMessage.Signed(signed.signature());
+    } catch (SignerRefused refused) {
+      return SignerMessage.Refused.of(refused.rejection());
     }
-    return record;
   }
 
-  synchronized SignRecord record() {
-    return record;
+  /** Verifies what a node shows, and returns the refusal or the signing state. */
+  public synchronized SignerMessage recall(SignerMessage.Recall asked) throws IOException {
+    Optional<Rejection> wrong = found(asked.genesis(), asked.founders());
+    for (CommitteeChange change : asked.changes()) {
+      wrong = wrong.isPresent() ? wrong : follow(change);
+    }
+    if (wrong.isEmpty() && asked.seen().isPresent()) {
+      wrong = compare(asked.seen().get());
+    }
+    return wrong.isPresent()
+        ? SignerMessage.Refused.of(wrong.get())
+        : new SignerMessage.State(record(), epoch());
   }
 
-  synchronized void close() {
+  /**
+   * Learns the first committee. The chain's id is the hash of the header, so nobody can forge it.
+   */
+  synchronized Optional<Rejection> found(GenesisHeader genesis, Committee first) {
+    if (!genesis.chain().equals(record.chain()) || !genesis.committee().equals(first.hash())) {
+      return Optional.of(SignerRejections.malformed());
+    }
+    founders = first;
+    return Optional.empty();
+  }
+
+  /**
+   * Verifies and stores the next validator change, or the split of an upgrade. A split that takes
+   * this validator away sets its terminal mark. Repeating a change does nothing.
+   */
+  synchronized Optional<Rejection> follow(CommitteeChange change) throws IOException {
+    Header header = change.header();
+    if (lastChange.map(CommitteeChange::header).equals(Optional.of(header))
+        || (header.epoch() < epoch() - 1 && header.upgrade().isEmpty())) {
+      return Optional.empty();
+    }
+    try {
+      requireNext(change);
+    } catch (SignerRefused refused) {
+      return Optional.of(refused.rejection());
+    }
+    if (header.upgrade().isPresent() && isIn(current().committee()) && !isIn(change.next())) {
+      store(record.stoppedAfter(header.height()));
+      LogCode.SIGNER_MARKED.log(
+          "this validator has left {} in an upgrade, and signs nothing there above height {}",
+          record.chain(),
+          header.height());
+    }
+    followed.write(change);
+    lastChange = Optional.of(change);
+    return Optional.empty();
+  }
+
+  /**
+   * Nothing follows a split, and a block that the signer has passed has not changed the committee.
+   */
+  private void requireNext(CommitteeChange change) {
+    Header header = change.header();
+    boolean hasSplit = lastChange.flatMap(last -> last.header().upgrade()).isPresent();
+    Epoch.require(
+        !hasSplit
+            && header.height() > record().memory().finalHeight()
+            && header.endsEpoch()
+            && header.nextCommittee().equals(change.next().hash()),
+        "signer-change-unproven",
+        "Block %s does not pass %s from the committee that the signer follows to the claimed one.",
+        header.height(),
+        record.chain());
+    current().requireCertified(header, change.certificate());
+  }
+
+  /**
+   * Judges a signature of this validator that a node has met. Where recovery has put the watermark
+   * inside that height, the signer continues after it (consensus rule 25).
+   */
+  private Optional<Rejection> compare(OwnMessage seen) throws IOException {
+    if (!record.contradicts(seen)) {
+      return Optional.empty();
+    }
+    if (!isOwn.test(seen.author())
+        || !verifier.verify(seen.author(), seen.signingBytes(record.chain()), seen.signature())) {
+      return Optional.of(SignerRejections.malformed());
+    }
+    if (record.isRaisedWithin(seen.position().height())
+        && current().committee().contains(seen.author())) {
+      store(record.raisedTo(seen.position()));
+      return Optional.empty();
+    }
+    return Optional.of(SignerRejections.stateBehind(record, seen.position()));
+  }
+
+  /** Returns the number of committee changes that the signer has followed. */
+  synchronized int epoch() {
+    return lastChange.map(last -> last.header().nextEpoch()).orElse(0);
+  }
+
+  /** Returns the signing state, with the newest commit certificate that the signer has. */
+  public synchronized SignRecord record() {
+    // A state that came from a node's home remembers only its last message.
+    HeightMemory memory =
+        record
+            .last()
+            .filter(last -> record.memory().messages().isEmpty())
+            .map(record.memory()::with)
+            .orElse(record.memory());
+    return record.with(
+        lastChange
+            .map(CommitteeChange::certificate)
+            .filter(commit -> commit.height() > memory.finalHeight())
+            .map(memory::after)
+            .orElse(memory));
+  }
+
+  public synchronized void close() {
     state.close();
+  }
+
+  private Epoch current() {
+    return new Epoch(
+        record.chain(), epoch(), lastChange.map(CommitteeChange::next).orElse(founders), verifier);
+  }
+
+  private boolean isIn(Committee committee) {
+    return committee.keys().stream().anyMatch(isOwn);
+  }
+
+  /** Most certificates contain the signer's own last signature, which it need not verify. */
+  private boolean isRemembered(PublicKey key, Bytes message, Signature signature) {
+    return record
+        .last()
+        .filter(last -> last.signature().equals(signature) && last.author().equals(key))
+        .filter(last -> last.signingBytes(record.chain()).equals(message))
+        .isPresent();
   }
 
   private void store(SignRecord next) throws IOException {
     state.store(next);
     record = next;
-  }
-
-  private static OwnMessage with(OwnMessage unsigned, Signature signature) {
-    return switch (unsigned) {
-      case OwnMessage.OfProposal one -> new OwnMessage.OfProposal(one.proposal(), signature);
-      case OwnMessage.OfVote one ->
-          new OwnMessage.OfVote(new SignedVote(one.signed().vote(), signature));
-    };
   }
 }

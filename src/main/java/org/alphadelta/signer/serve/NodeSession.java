@@ -10,8 +10,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
@@ -20,13 +22,11 @@ import org.alphadelta.signer.SignerMessage;
 /**
  * Serves one connection to a node.
  *
- * <p>Several threads take turns to read. The thread that has read a consensus message also signs
- * and answers it, while the next thread reads on. All other signatures wait in bounded queues with
- * a limited rate, so they never hold up a vote for longer than one signature takes.
+ * <p>Each of Alpha and Delta has a queue, whose requests are answered in order. All other
+ * signatures wait in queues with a limited rate, so they never hold up a vote for longer than one
+ * signature takes.
  */
 final class NodeSession {
-  /** One for Alpha, one for Delta, and one that reads while both wait for the disk. */
-  private static final int READERS = 3;
 
   /** The most requests in each queue. */
   static final int MAX_QUEUED = 64;
@@ -52,6 +52,8 @@ final class NodeSession {
   private final Runnable onFirstRequest;
   private final BlockingQueue<Job> introductions = new ArrayBlockingQueue<>(MAX_QUEUED);
   private final BlockingQueue<Job> operations = new ArrayBlockingQueue<>(MAX_QUEUED);
+  private final BlockingQueue<Job> alpha = new ArrayBlockingQueue<>(MAX_QUEUED);
+  private final BlockingQueue<Job> delta = new ArrayBlockingQueue<>(MAX_QUEUED);
   private final AtomicBoolean hasRequest = new AtomicBoolean();
   private final CompletableFuture<IOException> ended = new CompletableFuture<>();
 
@@ -75,9 +77,9 @@ final class NodeSession {
     SignerMessage.Hello said = service.hello();
     send(0, said);
     List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < READERS; i++) {
-      threads.add(start("signer-read", this::read));
-    }
+    threads.add(start("signer-read", this::read));
+    threads.add(start("signer-alpha", () -> drain(alpha, Duration.ZERO)));
+    threads.add(start("signer-delta", () -> drain(delta, Duration.ZERO)));
     threads.add(start("signer-introductions", () -> drain(introductions, INTRODUCTION_PAUSE)));
     threads.add(start("signer-operations", () -> drain(operations, OPERATION_PAUSE)));
     while (!threads.getFirst().join(POLL)) {
@@ -97,8 +99,9 @@ final class NodeSession {
   /** Ends a queue's wait. An interrupt would close the file that its thread may be writing. */
   private void wake() {
     Job nothing = new Job(0, service::hello);
-    var unused = introductions.offer(nothing);
-    unused = operations.offer(nothing);
+    for (BlockingQueue<Job> queue : List.of(alpha, delta, introductions, operations)) {
+      var unused = queue.offer(nothing);
+    }
   }
 
   private interface Loop {
@@ -130,9 +133,10 @@ final class NodeSession {
       switch (frame.get().message()) {
         case SignerMessage.Sign sign -> sign(id, sign);
         case SignerMessage.Ping ping -> send(id, service.pong());
-        case SignerMessage.Mark mark -> enqueue(operations, id, () -> service.mark(mark));
-        case SignerMessage.Query query ->
-            enqueue(operations, id, () -> service.query(query.chain()));
+        case SignerMessage.SignConsensus sign ->
+            enqueue(queue(sign.chain().kind()), id, () -> logged(service.sign(sign)));
+        case SignerMessage.Recall recall ->
+            enqueue(queue(recall.genesis().kind()), id, () -> logged(service.recall(recall)));
         case SignerMessage.Hello answer -> unexpected();
         case SignerMessage.Signed answer -> unexpected();
         case SignerMessage.State answer -> unexpected();
@@ -154,12 +158,11 @@ final class NodeSession {
   private void sign(long id, SignerMessage.Sign request) throws IOException {
     Ruling ruling = service.judge(request);
     Work work = () -> logged(signed(request, ruling));
-    if (ruling instanceof Ruling.Consensus consensus
-        && service.guard(consensus.chain()).isPresent()) {
-      send(id, work.answer());
-    } else {
-      enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
-    }
+    enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
+  }
+
+  private BlockingQueue<Job> queue(ChainKind kind) {
+    return kind == ChainKind.ALPHA ? alpha : delta;
   }
 
   private SignerMessage signed(SignerMessage.Sign request, Ruling ruling) throws IOException {
@@ -188,7 +191,7 @@ final class NodeSession {
       throws IOException, InterruptedException {
     for (Job job = queue.take(); !ended.isDone(); job = queue.take()) {
       send(job.id(), job.work().answer());
-      Thread.sleep(pause);
+      LockSupport.parkNanos(pause.toNanos());
     }
   }
 

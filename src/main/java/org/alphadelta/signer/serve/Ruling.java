@@ -1,17 +1,12 @@
 package org.alphadelta.signer.serve;
 
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.genesis.Attestation;
 
 /** What the {@link SigningPolicy} requires before a request is signed. */
 sealed interface Ruling {
   /** The request is never signed. */
   record Never(Rejection reason) implements Ruling {}
-
-  /** A vote or block proposal. Its chain must be approved, and the signing state must allow it. */
-  record Consensus(ChainId chain, OwnMessage unsigned) implements Ruling {}
 
   /** A handshake or an endpoint. Outsiders can cause these, so they have a queue of their own. */
   record Introduction() implements Ruling {}

@@ -1,5 +1,10 @@
 package org.alphadelta.signer.serve;
 
+import static com.google.common.base.Strings.lenientFormat;
+
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -47,7 +52,19 @@ final class SignerRejections {
   }
 
   static Rejection noState(ChainId chain) {
-    return Rejection.of("signer-no-state", "The signer has no signing state for " + chain + ".");
+    return Rejection.of(
+        "signer-no-state",
+        "The signer has no signing state for "
+            + chain
+            + ". On its host, approve these chains if they are new, or run 'adn signer recover' if the state is lost.");
+  }
+
+  static Rejection stateBehind(SignRecord record, Position seen) {
+    return Rejection.of(
+        SignerChannel.STATE_BEHIND,
+        lenientFormat(
+            "This validator has signed %s at %s, but its signer's state is at %s. Stop any other process with the key, and run 'adn signer recover' on the signer's host.",
+            record.chain(), seen, record.watermark()));
   }
 
   static Rejection needsApproval(Permission permission) {

@@ -4,14 +4,9 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.NetworkId;
@@ -39,7 +34,7 @@ import org.alphadelta.wire.Transcript;
  * @param approved says whether the operator has approved the permission with this id
  */
 record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
-  private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
+
   private static final Ruling MALFORMED = new Ruling.Never(SignerRejections.malformed());
 
   Ruling judge(SignerMessage.Sign request) {
@@ -54,7 +49,6 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
   /** Returns the approval without which the request is refused, if there is one. */
   Optional<Permission> permission(SignerMessage.Sign request) {
     return switch (judge(request)) {
-      case Ruling.Consensus consensus -> Optional.of(Permission.chain(consensus.chain()));
       case Ruling.Attended attended -> Optional.of(attended.permission());
       case Ruling.Attest attest -> Optional.of(attest.permission());
       case Ruling.Never never -> Optional.empty();
@@ -76,21 +70,7 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
       return Optional.of(new Ruling.Never(SignerRejections.otherNetwork(chain.network())));
     }
     return switch (purpose) {
-      case PROPOSAL ->
-          BlockProposal.CODEC
-              .decode(content)
-              .toOptional()
-              .flatMap(
-                  proposal ->
-                      consensus(chain, new OwnMessage.OfProposal(proposal, UNSIGNED), request));
-      case PREVOTE, PRECOMMIT ->
-          Vote.CODEC
-              .decode(content)
-              .toOptional()
-              .flatMap(
-                  vote ->
-                      consensus(
-                          chain, new OwnMessage.OfVote(new SignedVote(vote, UNSIGNED)), request));
+      case PROPOSAL, PREVOTE, PRECOMMIT -> Optional.empty(); // only a ChainGuard signs these
       case TRANSACTION ->
           Transaction.CODEC
               .decode(content)
@@ -119,13 +99,6 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
 
   private static boolean is(SignerMessage.Sign request, PublicKey author, Bytes message) {
     return request.key().equals(author) && request.message().equals(message);
-  }
-
-  private static Optional<Ruling> consensus(
-      ChainId chain, OwnMessage message, SignerMessage.Sign request) {
-    return is(request, message.author(), message.signingBytes(chain))
-        ? Optional.of(new Ruling.Consensus(chain, message))
-        : Optional.empty();
   }
 
   private static Optional<Ruling> application(

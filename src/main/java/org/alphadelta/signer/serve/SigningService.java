@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.log.LogCode;
@@ -21,6 +21,7 @@ import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.FollowedCommittee;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
@@ -87,12 +88,7 @@ public final class SigningService implements AutoCloseable {
       case Ruling.Introduction introduction ->
           new SignerMessage.Signed(key.sign(request.message()));
       case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
-      case Ruling.Consensus(ChainId chain, OwnMessage unsigned) -> {
-        Optional<ChainGuard> guard = guard(chain);
-        yield guard.isPresent()
-            ? guard.get().sign(unsigned, key)
-            : ask(Permission.chain(chain), request);
-      }
+
       case Ruling.Attended(Permission permission) ->
           approvals.isApproved(permission.id())
               ? new SignerMessage.Signed(key.sign(request.message()))
@@ -102,17 +98,23 @@ public final class SigningService implements AutoCloseable {
     };
   }
 
-  SignerMessage mark(SignerMessage.Mark mark) throws IOException {
-    Optional<ChainGuard> guard = guard(mark.chain());
+  SignerMessage sign(SignerMessage.SignConsensus asked) throws IOException {
+    PublicKey author = asked.request().message().author();
+    Signer key = signers.get(author);
+    if (key == null) {
+      return SignerMessage.Refused.of(SignerRejections.unknownKey(author));
+    }
+    Optional<ChainGuard> guard = guard(asked.chain());
     return guard.isPresent()
-        ? new SignerMessage.State(guard.get().stopAfter(mark.lastHeight()))
-        : SignerMessage.Refused.of(SignerRejections.noState(mark.chain()));
+        ? guard.get().sign(asked, key)
+        : SignerMessage.Refused.of(SignerRejections.noState(asked.chain()));
   }
 
-  SignerMessage query(ChainId chain) throws IOException {
+  SignerMessage recall(SignerMessage.Recall asked) throws IOException {
+    ChainId chain = asked.genesis().chain();
     Optional<ChainGuard> guard = guard(chain);
     return guard.isPresent()
-        ? new SignerMessage.State(guard.get().record())
+        ? guard.get().recall(asked)
         : SignerMessage.Refused.of(SignerRejections.noState(chain));
   }
 
@@ -133,7 +135,11 @@ public final class SigningService implements AutoCloseable {
   private synchronized Optional<ChainGuard> open(ChainId chain) throws IOException {
     if (!guards.containsKey(chain) && approvals.isApproved(Permission.chain(chain).id())) {
       FileSignState state = approvals.state(chain);
-      state.load().ifPresent(record -> guards.put(chain, new ChainGuard(state, record)));
+      if (state.exists()) {
+        FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);
+        guards.put(
+            chain, new ChainGuard(state, followed, key -> keys.contains(key), Ed25519.verifier()));
+      }
     }
     return Optional.ofNullable(guards.get(chain));
   }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.alphadelta.core.Bytes;
 
 /**
@@ -19,7 +20,9 @@ import org.alphadelta.core.Bytes;
 public final class SlotFile implements AutoCloseable {
   private static final int CHECKSUM = Integer.BYTES;
   private static final int HEADER = CHECKSUM + Long.BYTES + Integer.BYTES;
-  private static final int FRAME = HEADER + CHECKSUM;
+
+  /** The bytes of a slot that its value cannot use. */
+  public static final int FRAME = HEADER + CHECKSUM;
 
   private final Path path;
   private final DiskFile file;
@@ -61,11 +64,19 @@ public final class SlotFile implements AutoCloseable {
 
   /** Opens the file, or returns empty if it does not exist. */
   public static Optional<SlotFile> open(Disk disk, Path path, int slotBytes) {
+    return open(disk, path, file -> slotBytes);
+  }
+
+  /**
+   * Opens a file whose slot size follows from its length, or returns empty if it does not exist.
+   */
+  public static Optional<SlotFile> open(Disk disk, Path path, ToIntFunction<DiskFile> sizing) {
     if (!disk.exists(path)) {
       return Optional.empty();
     }
     DiskFile file = disk.open(path);
     try {
+      int slotBytes = sizing.applyAsInt(file);
       Slot newest = newest(path, file, slotBytes);
       // A killed process may have written without syncing. Sync before anything relies on the
       // value.
@@ -75,6 +86,10 @@ public final class SlotFile implements AutoCloseable {
       file.close();
       throw e;
     }
+  }
+
+  public int slotBytes() {
+    return slotBytes;
   }
 
   public Bytes current() {

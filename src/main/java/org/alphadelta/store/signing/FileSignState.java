@@ -26,7 +26,10 @@ import org.alphadelta.store.disk.StoreDamage;
  * or step. {@link SignRecord#judge} decides what may be signed.
  */
 public final class FileSignState implements SignState {
-  static final int SLOT_BYTES = 4096;
+  private static final int SLOT_BYTES = 4096;
+
+  /** The slot size to which the file of a remote signer grows once its record needs it. */
+  private static final int LARGE_SLOT_BYTES = (SignRecord.MAX_BYTES / SLOT_BYTES + 2) * SLOT_BYTES;
 
   private final Disk disk;
   private final Path path;
@@ -34,6 +37,7 @@ public final class FileSignState implements SignState {
   private final ValidatorId validator;
   private final FailureLatch use;
   private Optional<SlotFile> slots = Optional.empty();
+  private Optional<SignRecord> stored = Optional.empty();
 
   public FileSignState(Disk disk, HomeLayout home, ChainId chain, ValidatorId validator) {
     this.disk = disk;
@@ -49,7 +53,8 @@ public final class FileSignState implements SignState {
    */
   public static void overwrite(Disk disk, HomeLayout home, SignRecord record) {
     Path file = home.signState(record.chain(), record.validator());
-    SlotFile.overwrite(disk, file, SLOT_BYTES, record.canonical());
+    Bytes content = record.canonical();
+    SlotFile.overwrite(disk, file, slotBytes(content), content);
   }
 
   /** Returns whether the file exists. */
@@ -72,7 +77,7 @@ public final class FileSignState implements SignState {
   /** Creates the file with its first record, so that no crash can leave a lower watermark. */
   public void create(SignRecord record) throws IOException {
     Bytes first = record.canonical();
-    slots = Optional.of(use.guarded(() -> SlotFile.create(disk, path, SLOT_BYTES, first)));
+    slots = Optional.of(use.guarded(() -> SlotFile.create(disk, path, slotBytes(first), first)));
   }
 
   /**
@@ -87,26 +92,41 @@ public final class FileSignState implements SignState {
 
   @Override
   public Optional<SignRecord> load() throws IOException {
-    Optional<SlotFile> open = use.guarded(this::open);
+    Optional<SlotFile> open = use.guarded(() -> open());
     return open.isEmpty() ? Optional.empty() : Optional.of(use.guarded(() -> read(open.get())));
   }
 
   @Override
   public void store(SignRecord record) throws IOException {
     SlotFile open =
-        use.guarded(this::open)
+        use.guarded(() -> open())
             .orElseThrow(
                 () ->
                     new IOException(
                         path
                             + " is missing, and signing without it could cause double signing; see "
                             + "docs/damage.md"));
-    requireNotBackwards(use.guarded(() -> read(open)), record);
-    use.guarded(
-        () -> {
-          open.replace(record.canonical());
-          return open;
-        });
+    requireNotBackwards(use.guarded(() -> stored.orElseGet(() -> read(open))), record);
+    stored = Optional.of(use.guarded(() -> write(open, record)));
+  }
+
+  private SignRecord write(SlotFile open, SignRecord record) {
+    Bytes content = record.canonical();
+    if (slotBytes(content) > open.slotBytes()) {
+      close();
+      SlotFile.overwrite(disk, path, LARGE_SLOT_BYTES, content);
+    } else {
+      open.replace(content);
+    }
+    return record;
+  }
+
+  private static int slotBytes(Bytes content) {
+    return content.length() + SlotFile.FRAME <= SLOT_BYTES ? SLOT_BYTES : LARGE_SLOT_BYTES;
+  }
+
+  private static int slotBytes(DiskFile file) {
+    return file.size() == 2L * LARGE_SLOT_BYTES ? LARGE_SLOT_BYTES : SLOT_BYTES;
   }
 
   /**
@@ -131,6 +151,7 @@ public final class FileSignState implements SignState {
 
   public void close() {
     slots.ifPresent(SlotFile::close);
+    stored = Optional.empty();
     slots = Optional.empty();
   }
 
@@ -141,15 +162,21 @@ public final class FileSignState implements SignState {
    */
   public static SignRecord read(Path path, DiskFile file) {
     try {
-      return SignRecord.CODEC.decode(SlotFile.newest(path, file, SLOT_BYTES).content()).orThrow();
+      return SignRecord.CODEC
+          .decode(SlotFile.newest(path, file, slotBytes(file)).content())
+          .orThrow();
     } catch (IllegalArgumentException e) {
       throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
     }
   }
 
+  static Optional<SlotFile> open(Disk disk, Path path) {
+    return SlotFile.open(disk, path, FileSignState::slotBytes);
+  }
+
   private Optional<SlotFile> open() {
     if (slots.isEmpty()) {
-      slots = SlotFile.open(disk, path, SLOT_BYTES);
+      slots = open(disk, path);
     }
     return slots;
   }

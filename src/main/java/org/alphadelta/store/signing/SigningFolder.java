@@ -154,7 +154,7 @@ public final class SigningFolder {
 
   private Entry state(Path path) {
     SlotFile file =
-        SlotFile.open(disk, path, FileSignState.SLOT_BYTES)
+        FileSignState.open(disk, path)
             .orElseThrow(() -> new StoreDamage(path, 0, "the file was deleted during the check"));
     SignRecord record = decoded(path, () -> SignRecord.CODEC.decode(file.current()).orThrow());
     file.close();

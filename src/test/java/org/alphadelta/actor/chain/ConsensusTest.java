@@ -98,6 +98,7 @@ class ConsensusTest extends ActorSystemTest {
             Consensus.create(
                 new Consensus.Setup(
                     engine,
+                    Optional.empty(),
                     new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
                     new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
                     new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system())),

@@ -12,6 +12,7 @@ import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.Facts.Usage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -70,7 +71,7 @@ public final class SampleFacts {
               List.of(new Facts.Volume("/data", 1_050, 1_000)),
               new Usage(80, 100),
               new Usage(80, 100),
-              Optional.of(new Facts.Signer(true, List.of()))),
+              Optional.of(new Facts.Signer(true, List.of(), Optional.empty()))),
           Optional.of(new Facts.Seat(true, Optional.empty())));
 
   static final Facts.Proposal UNVOTED =
@@ -126,8 +127,16 @@ public final class SampleFacts {
       case CHANGE_VOTE_NEEDED ->
           changing(new ValidatorChange.Remove(v(4)), ChangeStatus.OPEN, List.of());
       case CHANGE_PENDING -> changing(rotation(2, 6), ChangeStatus.OPEN, List.of());
-      case SIGNER_AWAY -> signer(new Facts.Signer(false, List.of()));
-      case APPROVAL_NEEDED -> signer(new Facts.Signer(true, List.of("a transfer needs approval")));
+      case SIGNER_AWAY -> signer(new Facts.Signer(false, List.of(), Optional.empty()));
+      case SIGNER_REFUSES ->
+          signer(
+              new Facts.Signer(
+                  true,
+                  List.of(),
+                  Optional.of(
+                      Rejection.of("signer-no-state", "The signer has no signing state."))));
+      case APPROVAL_NEEDED ->
+          signer(new Facts.Signer(true, List.of("a transfer needs approval"), Optional.empty()));
       case OTHER_NETWORK ->
           with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
       case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));

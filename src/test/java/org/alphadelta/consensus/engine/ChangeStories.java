@@ -17,6 +17,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
@@ -61,7 +62,7 @@ class ChangeStories {
   void aRotatedValidatorSignsWithItsNewKeyAtOnceAndKeepsItsWatermark() {
     EngineStage stage = startChanged(rotating());
     assertThat(votes(stage)).extracting(Vote::validator).containsExactly(stage.keys.get(NEW));
-    assertThat(stage.record().key()).isEqualTo(stage.keys.get(OLD));
+    assertThat(stage.record().validator()).isEqualTo(new ValidatorId(stage.keys.get(OLD)));
     assertThat(stage.record().watermark().height()).isEqualTo(2);
     assertThat(stage.record().lastHeight()).isEmpty();
   }

@@ -19,6 +19,7 @@ import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignState;
+import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -60,7 +61,7 @@ public final class EngineStage {
   private long logHeight;
   private long height = 1;
   private Optional<SignRecord> record;
-  private Optional<Signer> remote = Optional.empty();
+  private Optional<SignerChannel> remote = Optional.empty();
   private Engine engine;
   private List<Effect> effects = List.of();
   private boolean failing;
@@ -96,15 +97,15 @@ public final class EngineStage {
         new EngineConfig(CHAIN, timeouts, (h, r, c) -> c.keys().get(r % c.size()));
     return new Engine(
         config,
-        new Engine.Storage(new Log(), new State()),
+        new Engine.Storage(new Log(), new State(), remote),
         (key, message, signature) -> verified.add(key) && VERIFIER.verify(key, message, signature),
         (value, body) -> Sha256.plain(body).equals(value),
-        Optional.of(remote.map(ValidatorKeys::of).orElse(held)));
+        Optional.of(held));
   }
 
-  /** Restarts the validator with its key at this signer. */
-  EngineStage signingWith(Signer signer) {
-    remote = Optional.of(signer);
+  /** Restarts the validator with its key at this signer, or at none. */
+  EngineStage signingWith(Optional<SignerChannel> signer) {
+    remote = signer;
     return restart();
   }
 

@@ -2,6 +2,7 @@ package org.alphadelta.consensus.engine;
 
 import static org.alphadelta.consensus.engine.EngineStage.A;
 import static org.alphadelta.consensus.engine.EngineStage.BODY_A;
+import static org.alphadelta.consensus.engine.EngineStage.BODY_B;
 import static org.alphadelta.consensus.message.VoteType.PRECOMMIT;
 import static org.alphadelta.consensus.message.VoteType.PREVOTE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,173 +10,206 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.Driver;
+import org.alphadelta.consensus.round.TimeoutKind;
+import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.Bytes;
+import org.alphadelta.consensus.signing.SignRequest;
+import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
-import org.alphadelta.core.ValidatorId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Stories about a signer that is away, slow or refusing (consensus rule 31). */
+/** Stories about a remote signer that owns the signing state (consensus rule 31). */
 class RemoteSigningTest {
   private static final Optional<Hash> VALUE = Optional.of(A);
+  private static final Optional<Hash> NIL = Optional.empty();
 
   private enum Mood {
     PROMPT,
     AWAY,
     SLOW,
     LOSING,
-    UNAPPROVED,
     REFUSING
   }
 
   private final EngineStage stage = new EngineStage(4, 3);
-  private final List<Bytes> asked = new ArrayList<>();
+  private final List<SignRequest> asked = new ArrayList<>();
+  private SignRecord state = stage.record();
   private Mood mood = Mood.PROMPT;
 
-  private final class Elsewhere implements RemoteSigner {
+  private final class Elsewhere implements SignerChannel {
     @Override
-    public PublicKey publicKey() {
-      return stage.keys.get(3);
+    public Reply<SignRecord> recall(Optional<OwnMessage> seen) {
+      if (mood == Mood.AWAY) {
+        throw new SignerUnavailable("gone");
+      }
+      if (seen.filter(state::contradicts).isPresent()) {
+        throw new SignerRefused(Rejection.of(STATE_BEHIND, "not signed here"));
+      }
+      return () -> Optional.of(state);
     }
 
     @Override
-    public Signature sign(Bytes message) {
-      throw new AssertionError("the engine must not block");
-    }
-
-    @Override
-    public boolean isConnected() {
-      return mood != Mood.AWAY;
-    }
-
-    @Override
-    public List<String> awaitingApproval() {
-      return List.of();
-    }
-
-    @Override
-    public Request request(Bytes message, Optional<Bytes> context) {
-      asked.add(message);
-      stage.order.add("request");
+    public Reply<Signature> sign(SignRequest request) {
+      if (mood == Mood.REFUSING) {
+        throw new SignerRefused(Rejection.of("no", "No."));
+      }
+      asked.add(request);
+      Signature signature =
+          EngineStage.sign(stage.keys.get(3), request.message().signingBytes(EngineStage.CHAIN));
+      OwnMessage signed = request.signed(signature);
+      HeightMemory memory = state.memory().with(signed);
+      state = state.signed(signed).with(request.polka().map(memory::lockedBy).orElse(memory));
       return () -> {
-        stage.order.add("poll");
-        return switch (mood) {
-          case PROMPT -> Optional.of(EngineStage.sign(publicKey(), message));
-          case SLOW -> Optional.empty();
-          case AWAY, LOSING -> throw new SignerUnavailable("gone");
-          case UNAPPROVED ->
-              throw new SignerRefused(Rejection.of(SignerRefused.NEEDS_APPROVAL, "Not yet."));
-          case REFUSING -> throw new SignerRefused(Rejection.of("no", "No."));
-        };
+        if (mood == Mood.LOSING) {
+          throw new SignerUnavailable("gone");
+        }
+        return Optional.of(signature).filter(answer -> mood != Mood.SLOW);
       };
     }
+
+    @Override
+    public void leave() {}
+  }
+
+  private EngineStage startedWhile(Mood now) {
+    mood = now;
+    return stage.signingWith(Optional.of(new Elsewhere())).ready();
   }
 
   private EngineStage proposedWhile(Mood now) {
-    mood = now;
-    return stage.signingWith(new Elsewhere()).ready().hearsProposal(0, BODY_A).doesNotStop();
+    return startedWhile(now).hearsProposal(0, BODY_A).doesNotStop();
   }
 
-  private List<Vote> afterReturn() {
+  private EngineStage rebuiltWhile(Mood now) {
+    stage.powerLoss().logCutTo(0);
+    return startedWhile(now);
+  }
+
+  /** Lets the signer answer everything, and returns the votes that the node then sends. */
+  private List<Vote> answered() {
     mood = Mood.PROMPT;
-    return stage.on(new EngineInput.AskSigner()).doesNotStop().votesSaid();
+    List<Vote> sent = new ArrayList<>();
+    for (int turn = 0; turn < 10 && stage.current().awaitsSigner(); turn++) {
+      sent.addAll(stage.on(new EngineInput.AskSigner()).doesNotStop().votesSaid());
+    }
+    return sent;
   }
 
   private Vote own(VoteType type) {
     return stage.vote(type, 1, 0, VALUE, 3).vote();
   }
 
-  @Test
-  void syncsTheLogThenStoresWhileTheSignerSigns() {
-    assertThat(proposedWhile(Mood.PROMPT).votesSaid()).containsExactly(own(PREVOTE));
-    assertThat(stage.order).endsWith("sync", "request", "store", "poll", "append own");
+  private void lockOnA() {
+    proposedWhile(Mood.SLOW).hearsVotes(PREVOTE, 0, VALUE, 0, 1);
+    assertThat(answered()).containsExactly(own(PREVOTE), own(PRECOMMIT));
   }
 
   @Test
-  void signsWhatIsDueInOrderWhenTheSignerReturns() {
-    proposedWhile(Mood.AWAY).hearsVotes(PREVOTE, 0, VALUE, 0, 1, 2);
-    assertThat(asked).isEmpty();
-    assertThat(stage.current().awaitsSigner()).isTrue();
-    assertThat(afterReturn()).containsExactly(own(PREVOTE), own(PRECOMMIT));
+  void storesOnlyAStubWithWhichLocalKeysCannotSign() {
+    lockOnA();
+    assertThat(stage.order).containsOnlyOnce("store");
+    assertThat(stage.record().isAtSigner()).isTrue();
+    stage.signingWith(Optional.empty()).start(1).stops("adn signer recover");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"AWAY", "SLOW", "REFUSING"})
+  void signsWhatIsDueOnceAndInOrder(Mood before) {
+    proposedWhile(before).hearsVotes(PREVOTE, 0, VALUE, 0, 1, 2);
+    assertThat(answered()).containsExactly(own(PREVOTE), own(PRECOMMIT));
+    assertThat(asked).hasSize(2);
     assertThat(stage.current().awaitsSigner()).isFalse();
-  }
-
-  @Test
-  void completesAQuorumThatWaitedForItsVote() {
-    proposedWhile(Mood.AWAY).hearsVotes(PREVOTE, 0, VALUE, 0, 1);
-    assertThat(afterReturn()).containsExactly(own(PREVOTE), own(PRECOMMIT));
   }
 
   @Test
   void decidesWithoutItsSigner() {
     proposedWhile(Mood.AWAY).hearsVotes(PRECOMMIT, 0, VALUE, 0, 1, 2);
     assertThat(stage.effects()).anyMatch(effect -> effect instanceof Effect.Decided);
-    assertThat(stage.current().awaitsSigner()).isFalse();
   }
 
   @Test
-  void asksASlowSignerOnlyOnce() {
-    proposedWhile(Mood.SLOW).on(new EngineInput.AskSigner());
-    assertThat(afterReturn()).containsExactly(own(PREVOTE));
+  void recallsAnAnswerThatWasLost() {
+    proposedWhile(Mood.LOSING).on(new EngineInput.AskSigner());
+    assertThat(answered()).containsExactly(own(PREVOTE));
     assertThat(asked).hasSize(1);
   }
 
   @Test
-  void asksAgainUntilTheOperatorHasApprovedTheChain() {
-    proposedWhile(Mood.UNAPPROVED);
-    assertThat(afterReturn()).containsExactly(own(PREVOTE));
+  void votesAtEveryHeightAlthoughTheSignerIsHeightsAway() {
+    lockOnA();
+    mood = Mood.SLOW;
+    for (long height = 2; height <= 4; height++) {
+      stage.start(height).hearsProposal(0, BODY_A).hearsVotes(PRECOMMIT, 0, VALUE, 0, 1, 2);
+    }
+    assertThat(answered()).extracting(Vote::height).containsExactly(2L, 3L, 4L);
   }
 
   @Test
-  void asksAgainAfterALostAnswer() {
-    proposedWhile(Mood.LOSING);
-    assertThat(afterReturn()).containsExactly(own(PREVOTE));
-    assertThat(asked).containsExactly(asked.getFirst(), asked.getFirst());
-    assertThat(stage.record().ordinal()).isEqualTo(1);
+  void aRebuiltNodeResendsThePrevoteThatNoPeerSaw() {
+    proposedWhile(Mood.SLOW);
+    assertThat(rebuiltWhile(Mood.PROMPT).votesSaid()).contains(own(PREVOTE));
+    stage.elapses(TimeoutKind.PROPOSE, 0);
+    assertThat(answered()).isEmpty();
   }
 
-  @Test
-  void repeatsTheRequestAfterAPowerLossThatKeptOnlyTheSignersRecord() {
-    proposedWhile(Mood.SLOW)
-        .withRecord(
-            Optional.of(SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))));
-    mood = Mood.PROMPT;
-    assertThat(stage.powerLoss().ready().votesSaid()).contains(own(PREVOTE));
-    assertThat(asked).containsOnly(asked.getFirst());
-  }
-
-  @Test
-  void neverSendsTheRecordedMessageWithoutItsSignature() {
-    proposedWhile(Mood.PROMPT).powerLoss().ready().doesNotStop();
+  @ParameterizedTest
+  @EnumSource(names = {"PROMPT", "AWAY"})
+  void aRebuiltNodeKeepsItsLockHoweverLateItLearnsOfIt(Mood atStart) {
+    lockOnA();
+    rebuiltWhile(atStart).hearsVotes(PREVOTE, 1, NIL, 0, 1).hearsProposal(1, BODY_B);
+    assertThat(answered()).contains(stage.vote(PREVOTE, 1, 1, NIL, 3).vote());
+    stage.hearsVotes(PREVOTE, 3, NIL, 0, 1).on(new EngineInput.AskSigner());
     assertThat(stage.broadcasts())
-        .filteredOn(ConsensusMessage.VoteMessage.class::isInstance)
-        .containsOnly(new ConsensusMessage.VoteMessage(stage.vote(PREVOTE, 1, 0, VALUE, 3)));
+        .anyMatch(
+            sent ->
+                sent instanceof ConsensusMessage.ProposalMessage again
+                    && again.proposal().polka().equals(state.memory().lock()));
   }
 
   @Test
-  void signsTheRecordedMessageAfterTheKeyHasMovedToTheNode() {
-    proposedWhile(Mood.LOSING).signingWith(EngineStage.signer(stage.keys.get(3))).ready();
-    assertThat(stage.broadcasts())
-        .filteredOn(ConsensusMessage.VoteMessage.class::isInstance)
-        .containsOnly(new ConsensusMessage.VoteMessage(stage.vote(PREVOTE, 1, 0, VALUE, 3)));
+  void aRebuiltNodeStartsTheTimersOfTheRecalledRound() {
+    startedWhile(Mood.PROMPT).hearsVotes(PREVOTE, 1, NIL, 0, 1).elapses(TimeoutKind.PROPOSE, 1);
+    rebuiltWhile(Mood.AWAY);
+    answered();
+    assertThat(stage.effects())
+        .anyMatch(
+            effect -> effect instanceof Effect.Schedule timer && timer.timeout().round() == 1);
   }
 
   @Test
-  void leavesOutARefusedVoteAndStillRestarts() {
-    proposedWhile(Mood.REFUSING);
-    assertThat(stage.effects()).anyMatch(effect -> effect instanceof Effect.SigningRefused);
-    mood = Mood.PROMPT;
-    assertThat(stage.hearsVotes(PREVOTE, 0, VALUE, 0, 1, 2).votesSaid())
-        .containsExactly(own(PRECOMMIT));
-    assertThat(stage.powerLoss().ready().doesNotStop().votesSaid()).containsOnly(own(PRECOMMIT));
+  void aRebuiltNodeDecidesTheHeightThatOnlyItHadDecided() {
+    List<SignedVote> precommits =
+        IntStream.of(0, 1, 3).mapToObj(voter -> stage.vote(PRECOMMIT, 1, 0, VALUE, voter)).toList();
+    state =
+        state
+            .signed(new OwnMessage.OfVote(stage.vote(PREVOTE, 2, 0, NIL, 3)))
+            .with(
+                HeightMemory.EMPTY.after(
+                    CommitCertificate.of(1, 0, A, Driver.signatures(precommits))));
+    assertThat(proposedWhile(Mood.PROMPT).effects())
+        .anyMatch(effect -> effect instanceof Effect.Decided);
+  }
+
+  @Test
+  void stopsOnlyForASignatureThatTheSignerHasNotMade() {
+    startedWhile(Mood.PROMPT);
+    state = state.signed(new OwnMessage.OfVote(stage.vote(PREVOTE, 1, 0, VALUE, 3)));
+    stage.hearsVotes(PREVOTE, 0, VALUE, 3).doesNotStop();
+    answered();
+    stage.hearsVotes(PRECOMMIT, 0, VALUE, 3).stops("not signed here");
   }
 }

@@ -199,7 +199,7 @@ public enum SeededBugs {
           """
           if (true) {
             signed = true;
-            return new Outcome.Signed(with.apply(signer.sign(unsigned.signingBytes(chain))));
+            return new Outcome.Signed(request.signed(signer.sign(unsigned.signingBytes(chain))));
           }
           return switch (before.judge(unsigned)) {\
           """)),

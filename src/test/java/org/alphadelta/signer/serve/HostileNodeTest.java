@@ -1,16 +1,10 @@
 package org.alphadelta.signer.serve;
 
-import static org.alphadelta.signer.serve.Requests.ALPHA;
-import static org.alphadelta.signer.serve.Requests.DELTA;
 import static org.alphadelta.signer.serve.Requests.KEY;
 import static org.alphadelta.signer.serve.Requests.NEXT;
-import static org.alphadelta.signer.serve.Requests.PROPOSAL;
-import static org.alphadelta.signer.serve.Requests.SUBMISSION;
-import static org.alphadelta.signer.serve.Requests.TARGET;
 import static org.alphadelta.signer.serve.Requests.hash;
 import static org.alphadelta.signer.serve.Requests.sign;
 import static org.alphadelta.signer.serve.Requests.vote;
-import static org.alphadelta.signer.serve.Requests.yes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,18 +18,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
@@ -50,7 +51,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** A hostile node against a signer with real files and sockets. */
 class HostileNodeTest {
   private static final String SIGNED = "signed";
-  private static final String ASKED = SignerMessage.Refused.NEEDS_APPROVAL;
+  private static final Committee FOUNDERS =
+      Committee.of(List.of(new Member(KEY.publicKey(), Role.GOVERNOR)));
+  private static final GenesisPair PAIR = Pairs.testnet(FOUNDERS, 1000);
+  private static final ChainId ALPHA = PAIR.id().chain(ChainKind.ALPHA);
   private static final KeyPair LINK = KeyPair.ofSeed(hash("link").bytes());
   private static final KeyPair NODE = KeyPair.ofSeed(hash("node").bytes());
 
@@ -65,6 +69,8 @@ class HostileNodeTest {
     create(false);
     service = open();
     approvals.approve(Permission.chain(ALPHA), Optional.empty());
+    service.recall(
+        new SignerMessage.Recall(PAIR.alpha().header(), FOUNDERS, List.of(), Optional.empty()));
   }
 
   @AfterEach
@@ -94,33 +100,20 @@ class HostileNodeTest {
     return ((SignerMessage.Refused) answer).code();
   }
 
-  private String ask(SignerMessage.Sign request) throws IOException {
-    return outcome(request, service.sign(request, service.judge(request)));
-  }
-
-  private void approve(SignerMessage.Sign request) throws IOException {
-    assertThat(ask(request)).isEqualTo(ASKED);
-    Hash id = approvals.policy().permission(request).orElseThrow().id();
-    approvals.approve(approvals.awaiting(id).orElseThrow(), Optional.empty());
+  private static SignerMessage.SignConsensus prevote(ChainId chain, String block) {
+    Vote vote = new Vote(VoteType.PREVOTE, 1, 0, Optional.of(hash(block)), KEY.publicKey());
+    return new SignerMessage.SignConsensus(
+        chain, SignRequest.of(vote, Optional.empty(), List.of()), Optional.empty());
   }
 
   @Test
-  void anImportedKeyNeedsAHeightExceptOnFutureChains() throws IOException {
-    create(true);
-    assertThatThrownBy(() -> approve(vote(DELTA, 1, "a"))).isInstanceOf(OperatorError.class);
-    approve(yes(PROPOSAL, SUBMISSION));
-    assertThat(ask(vote(TARGET.chain(ChainKind.DELTA), 1, "a"))).isEqualTo(SIGNED);
-  }
-
-  @Test
-  void madeUpChainsLeaveABoundedTrace() throws IOException {
+  void madeUpChainsLeaveNoState() throws IOException {
     for (int generation = 1; generation <= SignerMessage.MAX_AWAITING + 2; generation++) {
       ChainId chain = new ChainId(NetworkId.TESTNET, generation, ChainKind.ALPHA, ALPHA.genesis());
-      assertThat(ask(vote(chain, 1, "a"))).isEqualTo(ASKED);
-      assertThat(service.mark(new SignerMessage.Mark(chain, 0)))
-          .isInstanceOf(SignerMessage.Refused.class);
+      assertThat(outcome(vote(chain, 1, "a"), service.sign(prevote(chain, "a"))))
+          .isEqualTo("signer-no-state");
     }
-    assertThat(approvals.requestIds()).hasSize(SignerMessage.MAX_AWAITING);
+    assertThat(approvals.requestIds()).isEmpty();
     assertThat(new SigningFolder(home.layout()).entries()).hasSize(1);
   }
 
@@ -135,15 +128,13 @@ class HostileNodeTest {
         Machine second = new Machine()) {
       SignerConnection one = first.accept(NODE);
       SignerConnection two = second.accept(NODE);
-      for (long height = 1; height <= 10; height++) {
-        one.write(new SignerFrame(height, vote(ALPHA, height, "a")));
-        two.write(new SignerFrame(height, vote(ALPHA, height, "b")));
-        assertThat(
-                List.of(
-                    outcome(vote(ALPHA, height, "a"), one.read().message()),
-                    outcome(vote(ALPHA, height, "b"), two.read().message())))
-            .containsOnlyOnce(SIGNED);
-      }
+      one.write(new SignerFrame(1, prevote(ALPHA, "a")));
+      two.write(new SignerFrame(1, prevote(ALPHA, "b")));
+      assertThat(
+              List.of(
+                  outcome(vote(ALPHA, 1, "a"), one.read().message()),
+                  outcome(vote(ALPHA, 1, "b"), two.read().message())))
+          .containsOnlyOnce(SIGNED);
       service.hold(NEXT);
       assertThat(one.read().message())
           .isEqualTo(
@@ -199,7 +190,7 @@ class HostileNodeTest {
         }
         assertThat(outcome(flood, connection.read().message()))
             .isEqualTo(SignerMessage.Refused.BUSY);
-        connection.write(new SignerFrame(2, vote(ALPHA, 1, "a")));
+        connection.write(new SignerFrame(2, prevote(ALPHA, "a")));
         SignerFrame answer = connection.read();
         while (answer.id() != 2) {
           answer = connection.read();

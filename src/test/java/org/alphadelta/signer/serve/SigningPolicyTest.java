@@ -57,11 +57,11 @@ class SigningPolicyTest {
     Transaction transfer = new Transaction(ALPHA, own, 0, new Payload.TransferPublic(other, 1));
     ListenAddress address = new ListenAddress("node", 1);
     return Stream.of(
-        arguments("a vote", vote(ALPHA, 1, "a"), "Consensus"),
+        arguments("a vote without its evidence", vote(ALPHA, 1, "a"), "signer-malformed"),
         arguments(
             "a block proposal",
             sign(new BlockProposal(1, 0, hash("a"), Optional.empty(), own).signingBytes(DELTA)),
-            "Consensus"),
+            "signer-malformed"),
         arguments(
             "an endpoint",
             sign(new Endpoint(NetworkId.TESTNET, own, other, address, 1).signingBytes()),

@@ -1,7 +1,6 @@
 package org.alphadelta.signer.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +33,6 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.SignerMessage.Sign;
-import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.wire.Hello;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.AfterEach;
@@ -83,47 +81,6 @@ class SigningServiceTest {
     service.close();
   }
 
-  @Test
-  void signsOneMessageAtAPositionWithWhicheverKeyAndAfterARestart() throws IOException {
-    assertThat(answer(vote(ALPHA, FIRST, 5, A))).isEqualTo(SIGNED);
-
-    for (int run = 0; run < 2; run++) {
-      assertThat(answer(vote(ALPHA, FIRST, 5, B))).isNotIn(SIGNED, ASKS);
-      assertThat(answer(vote(ALPHA, SECOND, 5, B))).isNotIn(SIGNED, ASKS);
-      assertThat(answer(vote(ALPHA, FIRST, 4, A))).isNotIn(SIGNED, ASKS);
-      restart();
-    }
-
-    assertThat(answer(vote(ALPHA, FIRST, 5, A))).isEqualTo(SIGNED);
-    assertThat(answer(vote(ALPHA, SECOND, 6, B))).isEqualTo(SIGNED);
-  }
-
-  @Test
-  void aTerminalMarkSurvivesARestartAndCannotBeRaised() throws IOException {
-    assertThat(service.mark(new SignerMessage.Mark(ALPHA, 7)))
-        .isInstanceOf(SignerMessage.State.class);
-    restart();
-    service.mark(new SignerMessage.Mark(ALPHA, 100));
-
-    assertThat(answer(vote(ALPHA, FIRST, 7, A))).isEqualTo(SIGNED);
-    assertThat(answer(vote(ALPHA, FIRST, 8, A))).isNotIn(SIGNED, ASKS);
-  }
-
-  @Test
-  void aLostStateNeedsAHeightFromTheOperator() throws IOException {
-    service.close();
-    new FileTree(home.disk(), home.layout().signing()).delete();
-    service = open();
-
-    assertThat(answer(vote(ALPHA, FIRST, 5, A))).isEqualTo(ASKS);
-    assertThatThrownBy(() -> approve(Permission.chain(ALPHA)))
-        .hasMessageContaining("--above-height");
-    new Approvals(home).approve(Permission.chain(ALPHA), Optional.of(5L));
-
-    assertThat(answer(vote(ALPHA, FIRST, 5, A))).isNotIn(SIGNED, ASKS);
-    assertThat(answer(vote(ALPHA, FIRST, 6, A))).isEqualTo(SIGNED);
-  }
-
   static Stream<List<Payload>> aPayloadAndASimilarOne() {
     return Stream.of(
         List.of(
@@ -156,13 +113,13 @@ class SigningServiceTest {
     assertThat(answer(yes(0, RIVAL, RIVAL))).isEqualTo(ASKS);
     assertThat(answer(readiness(RIVAL))).isEqualTo(ASKS);
     assertThat(answer(attestation(RIVAL, FIRST))).isEqualTo(ASKS);
-    assertThat(answer(vote(RIVAL.id().chain(ChainKind.DELTA), FIRST, 1, A))).isEqualTo(ASKS);
+    assertThat(service.guard(RIVAL.id().chain(ChainKind.DELTA))).isEmpty();
 
     assertThat(answer(yes(0, TARGET, TARGET))).isEqualTo(SIGNED);
     assertThat(answer(yes(1, TARGET, TARGET))).isEqualTo(SIGNED);
     assertThat(answer(readiness(TARGET))).isEqualTo(SIGNED);
     assertThat(answer(attestation(TARGET, FIRST))).isEqualTo(SIGNED);
-    assertThat(answer(vote(TARGET.id().chain(ChainKind.DELTA), FIRST, 1, A))).isEqualTo(SIGNED);
+    assertThat(service.guard(TARGET.id().chain(ChainKind.DELTA))).isPresent();
   }
 
   @Test
@@ -192,7 +149,7 @@ class SigningServiceTest {
     for (Purpose purpose : Purpose.values()) {
       assertThat(answer(request(FIRST, purpose.signingBytes(ALPHA, vote.canonical()))))
           .as("a prevote as %s", purpose)
-          .isEqualTo(purpose == Purpose.PREVOTE ? SIGNED : MALFORMED);
+          .isEqualTo(MALFORMED);
     }
   }
 

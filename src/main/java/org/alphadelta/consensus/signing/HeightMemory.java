@@ -1,0 +1,123 @@
+package org.alphadelta.consensus.signing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+
+/**
+ * What a remote signer keeps of its newest height, so that a node without any files can continue
+ * there (consensus rule 31). A node with local keys has all of this in its write-ahead log.
+ *
+ * @param messages the validator's signed messages, in signing order
+ * @param lock the polka of its last precommit for a block
+ * @param roundVotes the votes that justified its last round
+ * @param commit the certificate of the height before. The lost node may have been the only one that
+ *     had all of those precommits.
+ */
+public record HeightMemory(
+    List<OwnMessage> messages,
+    Optional<PolkaCertificate> lock,
+    List<SignedVote> roundVotes,
+    Optional<CommitCertificate> commit)
+    implements Canonical {
+  /** The most messages that are kept, which is enough for 100 rounds. */
+  static final int MAX_MESSAGES = 300;
+
+  /** The size limit in bytes, with room for the largest committee. */
+  static final int MAX_BYTES = 160 * 1024;
+
+  public static final HeightMemory EMPTY =
+      new HeightMemory(List.of(), Optional.empty(), List.of(), Optional.empty());
+
+  public static final Codec<HeightMemory> CODEC =
+      Codec.of(
+          "height memory",
+          MAX_BYTES,
+          Field.list(1, "messages", MAX_MESSAGES, OwnMessage.CODEC, HeightMemory::messages),
+          Field.optional(2, "lock", PolkaCertificate.CODEC, HeightMemory::lock),
+          Field.list(
+              3, "round_votes", Committee.MAX_MEMBERS, SignedVote.CODEC, HeightMemory::roundVotes),
+          Field.optional(4, "commit", CommitCertificate.CODEC, HeightMemory::commit),
+          HeightMemory::new);
+
+  public HeightMemory {
+    messages = List.copyOf(messages);
+    roundVotes = List.copyOf(roundVotes);
+  }
+
+  /** Returns the memory of the height that follows a certified block. */
+  public HeightMemory after(CommitCertificate parent) {
+    HeightMemory kept = at(parent.height() + 1);
+    return new HeightMemory(kept.messages, kept.lock, kept.roundVotes, Optional.of(parent));
+  }
+
+  /** Returns the part that is about one height. */
+  public HeightMemory at(long height) {
+    return new HeightMemory(
+        messages.stream().filter(own -> own.position().height() == height).toList(),
+        lock.filter(polka -> polka.height() == height),
+        roundVotes.stream().filter(signed -> signed.vote().height() == height).toList(),
+        commit.filter(certificate -> certificate.height() == height));
+  }
+
+  /** Returns the newest height that is known to be final, or 0. */
+  public long finalHeight() {
+    return commit.map(CommitCertificate::height).orElse(0L);
+  }
+
+  public HeightMemory inRound(List<SignedVote> justification) {
+    return new HeightMemory(messages, lock, justification, commit);
+  }
+
+  public HeightMemory lockedBy(PolkaCertificate polka) {
+    return new HeightMemory(messages, Optional.of(polka), roundVotes, commit);
+  }
+
+  /** Adds a message. Beyond the limit, the oldest message outside the lock's round is dropped. */
+  public HeightMemory with(OwnMessage signed) {
+    List<OwnMessage> more = new ArrayList<>(messages);
+    more.add(signed);
+    if (more.size() > MAX_MESSAGES) {
+      int lockedRound = lock.map(PolkaCertificate::round).orElse(-1);
+      more.stream()
+          .filter(own -> own.position().round() != lockedRound)
+          .findFirst()
+          .ifPresent(more::remove);
+    }
+    return new HeightMemory(more, lock, roundVotes, commit);
+  }
+
+  /** Returns the lock if this vote is a prevote for another block of its height. */
+  public Optional<PolkaCertificate> lockAgainst(Vote vote) {
+    return lock.filter(polka -> vote.type() == VoteType.PREVOTE && polka.height() == vote.height())
+        .filter(polka -> vote.value().filter(block -> !block.equals(polka.value())).isPresent());
+  }
+
+  /** Returns the votes of the commit certificate, and those that justified the round. */
+  public List<SignedVote> votes() {
+    Stream<SignedVote> precommits =
+        commit.stream()
+            .flatMap(
+                all ->
+                    all.signatures().stream()
+                        .map(one -> new SignedVote(all.vote(one.validator()), one.signature())));
+    return Stream.concat(precommits, roundVotes.stream()).toList();
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

@@ -1,0 +1,89 @@
+package org.alphadelta.consensus.signing;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+
+/**
+ * A vote or proposal to be signed, with the evidence that a remote signer demands for it.
+ *
+ * @param message its signature is ignored
+ * @param polka for a vote for a block: the newest polka for that block up to the vote's round
+ * @param roundVotes after round 0: the votes that have begun the round
+ */
+public record SignRequest(
+    OwnMessage message, Optional<PolkaCertificate> polka, List<SignedVote> roundVotes)
+    implements Canonical {
+  private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
+
+  public static final Codec<SignRequest> CODEC =
+      Codec.of(
+          "sign request",
+          HeightMemory.MAX_BYTES,
+          Field.of(1, "message", OwnMessage.CODEC, SignRequest::message),
+          Field.optional(2, "polka", PolkaCertificate.CODEC, SignRequest::polka),
+          Field.list(
+              3, "round_votes", Committee.MAX_MEMBERS, SignedVote.CODEC, SignRequest::roundVotes),
+          SignRequest::new);
+
+  public SignRequest {
+    roundVotes = List.copyOf(roundVotes);
+  }
+
+  public static SignRequest of(BlockProposal proposal, List<SignedVote> roundVotes) {
+    return new SignRequest(
+        new OwnMessage.OfProposal(proposal, UNSIGNED), Optional.empty(), roundVotes);
+  }
+
+  public static SignRequest of(
+      Vote vote, Optional<PolkaCertificate> polka, List<SignedVote> roundVotes) {
+    return new SignRequest(
+        new OwnMessage.OfVote(new SignedVote(vote, UNSIGNED)), polka, roundVotes);
+  }
+
+  public Position position() {
+    return message.position();
+  }
+
+  /** Returns the vote, or empty if the message is a proposal. */
+  public Optional<Vote> vote() {
+    return message instanceof OwnMessage.OfVote(SignedVote signed)
+        ? Optional.of(signed.vote())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the unverified polka, if it is for the voted block and from this round or a later one.
+   */
+  public Optional<PolkaCertificate> polkaSince(int round) {
+    return polka
+        .filter(shown -> shown.height() == position().height())
+        .filter(shown -> shown.round() >= round && shown.round() <= position().round())
+        .filter(shown -> vote().flatMap(Vote::value).equals(Optional.of(shown.value())));
+  }
+
+  /** Returns the message with this signature. */
+  public OwnMessage signed(Signature signature) {
+    return switch (message) {
+      case OwnMessage.OfProposal own -> new OwnMessage.OfProposal(own.proposal(), signature);
+      case OwnMessage.OfVote own ->
+          new OwnMessage.OfVote(new SignedVote(own.signed().vote(), signature));
+    };
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

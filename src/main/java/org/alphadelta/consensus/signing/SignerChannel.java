@@ -1,0 +1,45 @@
+package org.alphadelta.consensus.signing;
+
+import java.util.Optional;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.core.Signature;
+
+/**
+ * The connection of one chain to a remote signer. No call waits for the signer, which handles the
+ * requests in order. Every request may safely be repeated.
+ */
+public interface SignerChannel {
+  /** The code with which a signer refuses after it was shown a signature that it has not made. */
+  String STATE_BEHIND = "signer-state-behind";
+
+  /** The answer to a request. The signer may have signed even if it never arrives. */
+  interface Reply<T> {
+    /**
+     * Returns the answer, or empty if it is still on its way.
+     *
+     * @throws SignerUnavailable if no answer will arrive
+     * @throws SignerRefused if the signer has refused
+     */
+    Optional<T> poll();
+  }
+
+  /**
+   * Asks for the signing state. This must come first, and again after every exception.
+   *
+   * @param seen a signed message of this validator that the signer may not know
+   * @throws SignerUnavailable if the request was not sent
+   */
+  Reply<SignRecord> recall(Optional<OwnMessage> seen);
+
+  /**
+   * Asks for a signature. The block before the request's height must be stored.
+   *
+   * @throws SignerUnavailable if the request was not sent
+   */
+  Reply<Signature> sign(SignRequest request);
+
+  /**
+   * Shows the signer, now or when it is back, the block with which the validator left the chain.
+   */
+  void leave();
+}

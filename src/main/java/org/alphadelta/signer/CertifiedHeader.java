@@ -1,0 +1,25 @@
+package org.alphadelta.signer;
+
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+
+/** A block's header with its commit certificate. */
+public record CertifiedHeader(Header header, CommitCertificate certificate) implements Canonical {
+  public static final Codec<CertifiedHeader> CODEC =
+      Codec.of(
+          "certified header",
+          Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES,
+          Field.of(1, "header", Header.CODEC, CertifiedHeader::header),
+          Field.of(2, "certificate", CommitCertificate.CODEC, CertifiedHeader::certificate),
+          CertifiedHeader::new);
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

@@ -1,0 +1,249 @@
+package org.alphadelta.signer;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SignRequest;
+import org.alphadelta.consensus.signing.SignerChannel;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.SplitProof;
+
+/**
+ * Sends the requests of one chain's engine to the remote signer, and adds the proofs from the block
+ * store: the block before each height, and the changes of the committee. The public methods belong
+ * to the engine's thread.
+ */
+public final class ChainChannel implements SignerChannel {
+  /** The pause after a refusal. The same request may succeed once an operator has acted. */
+  static final long RETRY_MILLIS = 200;
+
+  /** Gives access to the chain's block store. */
+  public interface Blocks {
+    /** Reads from the store, or returns empty if it is closed. */
+    <T> Optional<T> read(ChainId chain, Function<BlockStore, Optional<T>> reading);
+  }
+
+  private record Refusal(Rejection reason, Position position, long atMillis) {}
+
+  private final GenesisHeader genesis;
+  private final Committee founders;
+  private final ChainId chain;
+  private final Blocks blocks;
+  private final Supplier<Optional<? extends SignerChannels.Session>> connected;
+  private final MonotonicClock clock;
+
+  /** The connection of the last recall. On any other, the signer may have another state. */
+  private Optional<SignerChannels.Session> session = Optional.empty();
+
+  private Runnable onAnswer = () -> {};
+  private Optional<CommitCertificate> decided = Optional.empty();
+
+  /** The height whose parent was sent last. */
+  private long provenHeight;
+
+  private volatile int signerEpoch;
+  private volatile Optional<SignRecord> state = Optional.empty();
+  private volatile Optional<Refusal> refusal = Optional.empty();
+
+  /** All changes of the committee, once the validator has left. */
+  private volatile Optional<List<CommitteeChange>> departure = Optional.empty();
+
+  ChainChannel(
+      ChainOrigin origin,
+      Blocks blocks,
+      Supplier<Optional<? extends SignerChannels.Session>> connected,
+      MonotonicClock clock) {
+    this.genesis = origin.genesis();
+    this.founders = origin.founders();
+    this.chain = origin.chain();
+    this.blocks = blocks;
+    this.connected = connected;
+    this.clock = clock;
+  }
+
+  /** Sets what runs, on any thread, when a reply has become ready. It must not block. */
+  public void onAnswer(Runnable listener) {
+    onAnswer = listener;
+  }
+
+  /** Takes the certificate of a decided block, which saves decoding that block again. */
+  public void decided(CommitCertificate certificate) {
+    decided = Optional.of(certificate);
+  }
+
+  @Override
+  public Reply<SignRecord> recall(Optional<OwnMessage> seen) {
+    if (refusal.filter(last -> clock.millis() - last.atMillis() < RETRY_MILLIS).isPresent()) {
+      throw notNow();
+    }
+    session = Optional.of(connected.get().orElseThrow(ChainChannel::notNow));
+    provenHeight = 1;
+    Reply<SignerMessage.State> reply =
+        ask(
+            new SignerMessage.Recall(genesis, founders, List.of(), seen),
+            Position.NONE,
+            SignerMessage.State.class);
+    return () ->
+        reply
+            .poll()
+            .map(
+                answer -> {
+                  signerEpoch = answer.epoch();
+                  state = Optional.of(answer.record());
+                  reached(answer.record().watermark());
+                  return answer.record();
+                });
+  }
+
+  @Override
+  public Reply<Signature> sign(SignRequest request) {
+    long height = request.position().height();
+    Optional<CertifiedHeader> parent =
+        height == provenHeight ? Optional.empty() : Optional.of(prove(height - 1));
+    provenHeight = height;
+    Reply<SignerMessage.Signed> reply =
+        ask(
+            new SignerMessage.SignConsensus(chain, request, parent),
+            request.position(),
+            SignerMessage.Signed.class);
+    return () ->
+        reply
+            .poll()
+            .map(
+                answer -> {
+                  reached(request.position());
+                  return answer.signature();
+                });
+  }
+
+  /** Returns a certified block, and sends ahead the changes that the signer needs to verify it. */
+  private CertifiedHeader prove(long height) {
+    CertifiedHeader block =
+        blocks.read(chain, store -> certified(store, height)).orElseThrow(ChainChannel::notNow);
+    if (block.header().nextEpoch() > signerEpoch) {
+      var unused = show(session.orElseThrow(), changes());
+    }
+    return block;
+  }
+
+  private Optional<CertifiedHeader> certified(BlockStore store, long height) {
+    return decided
+        .filter(certificate -> certificate.height() == height)
+        .or(() -> store.block(height).map(CertifiedBlock::certificate))
+        .flatMap(
+            certificate ->
+                store.header(height).map(header -> new CertifiedHeader(header, certificate)));
+  }
+
+  private List<CommitteeChange> changes() {
+    return blocks
+        .read(
+            chain,
+            store ->
+                Optional.of(
+                    Stream.concat(
+                            store.changes().stream(),
+                            store.split().map(SplitProof::asChange).stream())
+                        .toList()))
+        .orElse(List.of());
+  }
+
+  /**
+   * Sends the next changes that the signer lacks. If there are more, a later attempt sends those.
+   */
+  private CompletableFuture<Void> show(SignerChannels.Session to, List<CommitteeChange> all) {
+    List<CommitteeChange> next =
+        all.stream().skip(signerEpoch).limit(SignerMessage.Recall.MAX_CHANGES).toList();
+    return to.ask(new SignerMessage.Recall(genesis, founders, next, Optional.empty()))
+        .thenAccept(
+            answer -> {
+              if (answer instanceof SignerMessage.State followed) {
+                signerEpoch = followed.epoch();
+              }
+            });
+  }
+
+  @Override
+  public void leave() {
+    departure = Optional.of(changes());
+    var unused = showDeparture();
+  }
+
+  CompletableFuture<Void> showDeparture() {
+    List<CommitteeChange> all = departure.orElse(List.of());
+    try {
+      if (signerEpoch < all.size()) {
+        return show(connected.get().orElseThrow(ChainChannel::notNow), all);
+      }
+    } catch (SignerUnavailable away) {
+      // The link repeats this. Meanwhile, no block can prove a later height to the signer.
+    }
+    return CompletableFuture.allOf();
+  }
+
+  private <T> Reply<T> ask(SignerMessage request, Position position, Class<T> expected) {
+    if (!session.equals(connected.get())) {
+      throw notNow();
+    }
+    CompletableFuture<SignerMessage> answer = session.orElseThrow().ask(request);
+    Runnable listener = onAnswer;
+    var unused = answer.whenComplete((message, failure) -> listener.run());
+    return () -> answer.isDone() ? Optional.of(read(answer, position, expected)) : Optional.empty();
+  }
+
+  private <T> T read(
+      CompletableFuture<SignerMessage> answer, Position position, Class<T> expected) {
+    if (answer.isCompletedExceptionally()) {
+      throw notNow();
+    }
+    SignerMessage message = answer.join();
+    if (expected.isInstance(message)) {
+      return expected.cast(message);
+    }
+    Rejection reason =
+        message instanceof SignerMessage.Refused refused
+            ? refused.rejection()
+            : Rejection.of(
+                "signer-malformed",
+                "The signer's answer does not fit the request. Run the same version of adn on both sides.");
+    refusal = Optional.of(new Refusal(reason, position, clock.millis()));
+    throw new SignerRefused(reason);
+  }
+
+  /** A refusal is over when the signer has signed at its position or later, for whichever node. */
+  private void reached(Position position) {
+    if (refusal.filter(last -> last.position().compareTo(position) <= 0).isPresent()) {
+      refusal = Optional.empty();
+    }
+  }
+
+  Optional<Rejection> refusal() {
+    return departure.isPresent() ? Optional.empty() : refusal.map(Refusal::reason);
+  }
+
+  Optional<SignRecord> state() {
+    return state;
+  }
+
+  private static SignerUnavailable notNow() {
+    return new SignerUnavailable("The remote signer cannot be asked now.");
+  }
+}

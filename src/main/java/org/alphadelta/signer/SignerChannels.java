@@ -1,0 +1,74 @@
+package org.alphadelta.signer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.ledger.ChainOrigin;
+
+/** The chains that a node runs through its remote signer. Thread-safe. */
+public final class SignerChannels {
+  /** A key that is at a remote signer. */
+  public interface Key {
+    SignerChannels channels();
+  }
+
+  /** One connection to the signer. */
+  public interface Session {
+    /**
+     * Sends a request. The result fails if the connection ends first.
+     *
+     * @throws SignerUnavailable if the request was not sent
+     */
+    CompletableFuture<SignerMessage> ask(SignerMessage request);
+  }
+
+  private final Supplier<Optional<? extends Session>> session;
+  private final MonotonicClock clock;
+  private final Map<ChainId, ChainChannel> channels = new ConcurrentHashMap<>();
+
+  /** Creates an empty set. {@code session} supplies the current connection, if there is one. */
+  public SignerChannels(Supplier<Optional<? extends Session>> session, MonotonicClock clock) {
+    this.session = session;
+    this.clock = clock;
+  }
+
+  /** Returns the channels of a validator whose keys are at a remote signer, or else empty. */
+  public static Optional<SignerChannels> of(Optional<ValidatorKeys> keys) {
+    return keys.map(ValidatorKeys::current)
+        .filter(Key.class::isInstance)
+        .map(key -> ((Key) key).channels());
+  }
+
+  /** Opens the channel of a chain, in place of any earlier one. */
+  public ChainChannel open(ChainOrigin origin, ChainChannel.Blocks blocks) {
+    ChainChannel channel = new ChainChannel(origin, blocks, session, clock);
+    channels.put(origin.chain(), channel);
+    return channel;
+  }
+
+  /** Returns the signing states as the signer last reported them. */
+  public List<SignRecord> states() {
+    return channels.values().stream().flatMap(channel -> channel.state().stream()).toList();
+  }
+
+  /** Returns why the signer refuses to sign on some chain, if it does. */
+  public Optional<Rejection> refusal() {
+    return channels.values().stream().flatMap(channel -> channel.refusal().stream()).findFirst();
+  }
+
+  /** Shows the signer the blocks with which the validator has left chains, unless it has them. */
+  public CompletableFuture<Void> showDepartures() {
+    return CompletableFuture.allOf(
+        channels.values().stream()
+            .map(ChainChannel::showDeparture)
+            .toArray(CompletableFuture<?>[]::new));
+  }
+}

@@ -1,0 +1,160 @@
+package org.alphadelta.signer.serve;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.HeightMemory;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SignRequest;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.signer.CertifiedHeader;
+
+/**
+ * The committee that a signer follows on one chain, and the evidence that it demands from that
+ * committee. Each check is pure, and throws {@link SignerRefused} if it fails.
+ *
+ * @param number how many blocks have changed the committee before
+ */
+record Epoch(ChainId chain, int number, Committee committee, SignatureVerifier verifier) {
+  /** Checks that this committee has made a block final. */
+  void requireCertified(Header header, CommitCertificate certificate) {
+    require(
+        header.chain().equals(chain)
+            && header.epoch() == number
+            && certificate.height() == header.height()
+            && certificate.value().equals(header.hash())
+            && Certificates.verify(certificate, chain, committee, verifier).isEmpty(),
+        "signer-uncertified",
+        "Block %s of %s is not certified by the committee that the signer follows.",
+        header.height(),
+        chain);
+  }
+
+  /** Checks the evidence for a message above the watermark, and returns the memory with it. */
+  HeightMemory admit(SignRecord state, SignRequest request, Optional<CertifiedHeader> parent) {
+    Position at = request.position();
+    require(
+        committee.contains(request.message().author()),
+        "signer-no-member",
+        "The key %s is not in the committee that the signer follows on %s.",
+        request.message().author().brief(),
+        chain);
+    HeightMemory memory = state.memory();
+    if (at.height() != memory.finalHeight() + 1) {
+      memory = memory.after(requireParent(at.height(), memory, parent));
+    }
+    if (at.round() > (at.height() == state.watermark().height() ? state.watermark().round() : 0)) {
+      require(
+          hasBegun(at, request.roundVotes()),
+          "signer-round-unproven",
+          "No votes show that round %s of height %s has begun on %s.",
+          at.round(),
+          at.height(),
+          chain);
+      memory = memory.inRound(request.roundVotes());
+    }
+    if (at.step() == SigningStep.PRECOMMIT) {
+      // Others may wait for the prevote, and it could not be signed afterwards.
+      require(
+          state.watermark().equals(new Position(at.height(), at.round(), SigningStep.PREVOTE)),
+          "signer-prevote-skipped",
+          "The vote at %s on %s does not follow a prevote.",
+          at,
+          chain);
+      return request.vote().flatMap(Vote::value).isPresent()
+          ? memory.lockedBy(requirePolka(request, at.round()))
+          : memory;
+    }
+    request
+        .vote()
+        .flatMap(memory::lockAgainst)
+        .ifPresent(lock -> requirePolka(request, lock.round()));
+    return memory;
+  }
+
+  /** A block that ends the epoch proves no later height, so withholding a split gains nothing. */
+  private CommitCertificate requireParent(
+      long height, HeightMemory memory, Optional<CertifiedHeader> shown) {
+    Optional<CertifiedHeader> parent =
+        shown
+            .filter(block -> block.header().height() == height - 1)
+            .filter(block -> !block.header().endsEpoch());
+    require(
+        height > memory.finalHeight() && parent.isPresent(),
+        "signer-height-unproven",
+        "No certified block shows that height %s is next on %s.",
+        height,
+        chain);
+    requireCertified(parent.orElseThrow().header(), parent.orElseThrow().certificate());
+    return parent.orElseThrow().certificate();
+  }
+
+  /**
+   * A quorum has precommitted in the round before, or a third is in this round (paper lines 47,
+   * 55).
+   */
+  private boolean hasBegun(Position at, List<SignedVote> votes) {
+    long ended =
+        voters(votes, vote -> vote.round() == at.round() - 1 && vote.type() == VoteType.PRECOMMIT);
+    long present = voters(votes, vote -> vote.round() == at.round());
+    return (Quorum.agreement(ended, committee.size())
+            || Quorum.oneHonest(present, committee.size()))
+        && votes.stream().allMatch(signed -> isGenuine(signed, at.height()));
+  }
+
+  private static long voters(List<SignedVote> votes, Predicate<Vote> counts) {
+    return votes.stream()
+        .map(SignedVote::vote)
+        .filter(counts)
+        .map(Vote::validator)
+        .distinct()
+        .count();
+  }
+
+  private boolean isGenuine(SignedVote signed, long height) {
+    Vote vote = signed.vote();
+    return vote.height() == height
+        && committee.contains(vote.validator())
+        && verifier.verify(vote.validator(), vote.signingBytes(chain), signed.signature());
+  }
+
+  private PolkaCertificate requirePolka(SignRequest request, int since) {
+    Optional<PolkaCertificate> polka =
+        request
+            .polkaSince(since)
+            .filter(
+                shown ->
+                    Certificates.verify(shown, chain, committee, verifier, vote -> false)
+                        .isEmpty());
+    require(
+        polka.isPresent(),
+        "signer-polka-missing",
+        "The vote at %s on %s needs a polka for its block in round %s or later.",
+        request.position(),
+        chain,
+        since);
+    return polka.orElseThrow();
+  }
+
+  static void require(boolean holds, String code, String message, Object... values) {
+    if (!holds) {
+      throw new SignerRefused(Rejection.of(code, lenientFormat(message, values)));
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package org.alphadelta.store.signing;
+
+import java.util.Optional;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.store.disk.CheckedFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * The file in which a remote signer keeps the last validator change or split that it has verified
+ * on a chain. Keys that have left can therefore never lead it along another history.
+ */
+public final class FollowedCommittee {
+  private final CheckedFile file;
+
+  public FollowedCommittee(Disk disk, HomeLayout home, ChainId chain) {
+    this.file =
+        new CheckedFile(
+            disk,
+            home.signing().resolve(chain.genesis().hex() + ".committee"),
+            CommitteeChange.MAX_BYTES);
+  }
+
+  /**
+   * Returns the last change, or empty if the founders are the newest known committee.
+   *
+   * @throws StoreDamage if the file is damaged
+   */
+  public Optional<CommitteeChange> read() {
+    return switch (file.read()) {
+      case CheckedFile.Absent absent -> Optional.empty();
+      case CheckedFile.Damaged damaged -> throw new StoreDamage(file.path(), 0, damaged.reason());
+      case CheckedFile.Content content ->
+          Optional.of(
+              CommitteeChange.CODEC
+                  .decode(content.bytes())
+                  .orThrow(why -> new StoreDamage(file.path(), 0, why.sentence())));
+    };
+  }
+
+  /** Stores a change that the caller has verified, atomically and durably. */
+  public void write(CommitteeChange change) {
+    file.replace(change.canonical());
+  }
+}
