@@ -18,6 +18,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
     return Stream.of(
             GenesisDefences.ROWS,
             TrustSearchDefences.ROWS,
+            SigningOwnerDefences.ROWS,
             ChangedUpgradeDefences.ROWS,
             TrustDefences.ROWS,
             StateDefences.ROWS,

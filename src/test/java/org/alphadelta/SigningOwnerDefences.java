@@ -1,0 +1,101 @@
+package org.alphadelta;
+
+import static org.alphadelta.RemovedDefence.edit;
+import static org.alphadelta.RemovedDefence.row;
+
+import java.util.List;
+
+/** The defences of a signing state that a remote signer owns. See {@link RemovedDefence}. */
+final class SigningOwnerDefences {
+  static final List<RemovedDefence> ROWS =
+      List.of(
+          row(
+              "OWNER_PARENT_HEIGHT",
+              "signer.serve.ChainGuardTest#aHeightNeedsTheCertificateOfTheHeightBefore",
+              edit("signer.serve.Epoch", "block.header().height() == height - 1", "true")),
+          row(
+              "OWNER_PARENT_CERTIFIED",
+              "signer.serve.ChainGuardTest#aHeightNeedsTheCertificateOfTheHeightBefore",
+              edit(
+                  "signer.serve.Epoch",
+                  "Certificates.verify(certificate, chain, committee, verifier).isEmpty()",
+                  "true")),
+          row(
+              "OWNER_FOUNDERS",
+              "signer.serve.ChainGuardTest#theFoundersAreThoseOfTheGenesis",
+              edit(
+                  "signer.serve.ChainGuard", "!genesis.committee().equals(first.hash())", "false")),
+          row(
+              "OWNER_ROUND",
+              "signer.serve.ChainGuardTest#aRoundNeedsTheVotesThatBeginIt",
+              edit("signer.serve.Epoch", "hasBegun(at, request.roundVotes())", "true")),
+          row(
+              "OWNER_ROUND_SIGNATURES",
+              "signer.serve.ChainGuardTest#aRoundNeedsTheVotesThatBeginIt",
+              edit("signer.serve.Epoch", "isGenuine(signed, at.height())", "true")),
+          row(
+              "OWNER_PREVOTE_FIRST",
+              "signer.serve.ChainGuardTest#aPrecommitNeedsItsPrevoteAndItsPolka",
+              edit(
+                  "signer.serve.Epoch",
+                  "state.watermark().equals(",
+                  "true || state.watermark().equals(")),
+          row(
+              "OWNER_POLKA",
+              "signer.serve.ChainGuardTest#aPrecommitNeedsItsPrevoteAndItsPolka",
+              edit("signer.serve.Epoch", "vote -> false", "vote -> false).filter(why -> false")),
+          row(
+              "OWNER_LOCK",
+              "signer.serve.ChainGuardTest#onlyALaterPolkaLiftsTheLockHoweverManyRoundsPass",
+              edit("signer.serve.Epoch", "requirePolka(request, lock.round())", "{}")),
+          row(
+              "OWNER_WITHHELD_SPLIT",
+              "signer.serve.ChainGuardTest#aYesVoterSignsNothingAboveTheSplitWhetherOrNotItIsShown",
+              edit("signer.serve.Epoch", "!block.header().endsEpoch()", "true")),
+          row(
+              "OWNER_MARK",
+              "signer.serve.ChainGuardTest#aYesVoterSignsNothingAboveTheSplitWhetherOrNotItIsShown",
+              edit("signer.serve.ChainGuard", "store(record.stoppedAfter(header.height()));", "")),
+          row(
+              "OWNER_NO_MARK_FOR_STAYER",
+              "signer.serve.ChainGuardTest#aValidatorThatStaysGetsNoMarkEvenFromTheKeysThatLeft",
+              edit("signer.serve.ChainGuard", "!isIn(change.next())", "true")),
+          row(
+              "OWNER_COMMITTEE_STORED",
+              "signer.serve.ChainGuardTest#followsARotationAndNeverGoesBack",
+              edit("signer.serve.ChainGuard", "followed.write(change);", "")),
+          row(
+              "OWNER_MEMBER",
+              "signer.serve.ChainGuardTest#followsARotationAndNeverGoesBack",
+              edit("signer.serve.Epoch", "committee.contains(request.message().author())", "true")),
+          row(
+              "OWNER_FINAL_HEIGHT",
+              "signer.serve.ChainGuardTest#followsARotationAndNeverGoesBack",
+              edit("signer.serve.Epoch", "height > memory.finalHeight()", "true")),
+          row(
+              "OWNER_SHOWN_SIGNATURE",
+              "signer.serve.ChainGuardTest#aSignatureThatItDoesNotKnowMovesOnlyARecoveredWatermark",
+              edit("signer.serve.ChainGuard", "!isOwn.test(seen.author())", "false")),
+          row(
+              "OWNER_STUB",
+              "consensus.engine.RemoteSigningTest#storesOnlyAStubWithWhichLocalKeysCannotSign",
+              edit("consensus.signing.RemoteSigning", "stub.change(SignRecord::atSigner);", "")),
+          row(
+              "OWNER_RECALLED_LOCK",
+              "consensus.engine.RemoteSigningTest#aRebuiltNodeKeepsItsLockHoweverLateItLearnsOfIt",
+              edit("consensus.signing.RemoteSigning", "underLock(wanted)", "wanted")),
+          row(
+              "OWNER_RECALLED_POLKA",
+              "consensus.engine.RemoteSigningTest#aRebuiltNodeKeepsItsLockHoweverLateItLearnsOfIt",
+              edit("consensus.engine.Replay", "if (lock.isPresent())", "if (false)")),
+          row(
+              "OWNER_RECALLED_TIMERS",
+              "consensus.engine.RemoteSigningTest#aRebuiltNodeStartsTheTimersOfTheRecalledRound",
+              edit("consensus.engine.Replay", "if (skipsRounds &&", "if (false &&")),
+          row(
+              "OWNER_LATE_VOTE",
+              "consensus.engine.RemoteSigningTest#votesAtEveryHeightAlthoughTheSignerIsHeightsAway",
+              edit("consensus.engine.Replay", "writer.broadcast(height, own);", "")));
+
+  private SigningOwnerDefences() {}
+}
