@@ -112,6 +112,9 @@ final class AddCommand extends ContextCommand {
     for (Setting<String> secret :
         List.of(ConfigKeys.PASSPHRASE_FILE, ClusterKeys.DATABASE_PASSWORD_FILE)) {
       Path file = own.root().resolve(config.settings().get(secret)).normalize();
+      if (file.startsWith(own.root()) && Files.notExists(file)) {
+        continue; // a node does not start without a file that its configuration names
+      }
       if (file.startsWith(own.root())) {
         files.add(file);
         chosen.put(secret.key(), own.root().relativize(file).toString());
