@@ -24,6 +24,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.cluster.Schema;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFile;
@@ -430,6 +431,20 @@ class ClusterCommandsIT extends OnClusterHome {
         "adn.cluster.management-port = 8558\nadn.cluster.host = 192.0.2.1\n",
         StandardOpenOption.APPEND);
     isUsageError(at(home, "start"), "expected a loopback or private address");
+  }
+
+  @Test
+  void everyCommandTakesAListOfServers() throws IOException {
+    String list = "127.0.0.1:1,127.0.0.1:" + server().port();
+    assertThat(Adn.run("cluster", "schema", "--no-tls", "--database", list).exitCode()).isZero();
+    isUsageError(Adn.run("cluster", "schema", "--no-tls", "--database", list + ",db"), "'db'");
+    isUsageError(Adn.run("cluster", "schema", "--no-tls", "--database", ","), "--database");
+
+    assertThat(
+            at(home, "cluster init --machine m1 --no-tls --database 127.0.0.1:2 --database " + list)
+                .exitCode())
+        .isZero();
+    assertThat(Files.readString(new Home(home).configFile())).contains("127.0.0.1:2,", list);
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
@@ -30,6 +31,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,14 +65,7 @@ final class ClusterInitCommand extends ContextCommand {
       description = "Name of this machine. Must be unique in the cluster.")
   private String machine = "";
 
-  @Option(
-      names = "--database",
-      required = true,
-      paramLabel = "HOST:PORT",
-      description =
-          "Address of a PostgreSQL server. Can be repeated; the node then uses the server "
-              + "that accepts writes.")
-  private List<String> servers = new ArrayList<>();
+  @Mixin private final ServersOption servers = new ServersOption();
 
   @Option(
       names = "--database-name",
@@ -181,7 +176,9 @@ final class ClusterInitCommand extends ContextCommand {
   private Map<String, String> chosen() {
     Map<String, String> chosen = new LinkedHashMap<>();
     chosen.put(ClusterKeys.MACHINE.key(), machine);
-    chosen.put(ClusterKeys.DATABASE_SERVERS.key(), String.join(",", servers));
+    chosen.put(
+        ClusterKeys.DATABASE_SERVERS.key(),
+        servers.addresses().stream().map(ListenAddress::toString).collect(Collectors.joining(",")));
     chosen.put(ClusterKeys.DATABASE_TLS.key(), String.valueOf(!plain));
     name.ifPresent(value -> chosen.put(ClusterKeys.DATABASE_NAME.key(), value));
     user.ifPresent(value -> chosen.put(ClusterKeys.DATABASE_USER.key(), value));

@@ -2,7 +2,6 @@ package org.alphadelta.cluster.cli;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.ClusterSettings;
@@ -12,6 +11,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -27,12 +27,7 @@ import picocli.CommandLine.Option;
         "  adn cluster schema --database db.example:5432 --password-file owner.txt "
             + "--authority ca.pem")
 final class SchemaCommand extends AdnCommand {
-  @Option(
-      names = "--database",
-      required = true,
-      paramLabel = "HOST:PORT",
-      description = "The primary PostgreSQL server.")
-  private String server = "";
+  @Mixin private final ServersOption servers = new ServersOption();
 
   @Option(
       names = "--database-name",
@@ -92,14 +87,7 @@ final class SchemaCommand extends AdnCommand {
     int applied =
         Schema.migrate(
             new ClusterSettings(
-                "",
-                List.of(address("--database", server)),
-                name,
-                owner,
-                password,
-                !plain,
-                authority,
-                false),
+                "", servers.addresses(), name, owner, password, !plain, authority, false),
             node,
             Schema.MIGRATIONS);
     record Report(int version, int applied) {}
