@@ -270,6 +270,14 @@ groups:
           next_step: "Wait while the height in 'adn status' rises. If it does not, check this node's peers and clock."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/node-behind.md"
 
+      - alert: AdnDatabaseAsynchronous
+        expr: adn_condition{code="database-asynchronous"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} relies on synchronous failovers, but its database has no synchronous standby."
+          next_step: "Configure a synchronous standby, or set adn.cluster.database.synchronous-failover to false."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/database.md"
+
       - alert: AdnPreflightFailed
         expr: adn_condition{code="preflight-failed"} == 1
         for: 15s

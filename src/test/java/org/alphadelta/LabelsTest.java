@@ -78,6 +78,7 @@ class LabelsTest {
             "history-contested",
             "inheritance-awaited",
             "node-behind",
+            "database-asynchronous",
             "preflight-failed",
             "genesis-differs",
             "approval-needed",

@@ -21,6 +21,10 @@ final class OperationDefences {
               "api.routes.KeyNeedsTest#keepsTheKeyUntilDeltaHasMadeTheChange",
               edit("api.routes.KeyNeeds", "!hasLeftDelta(key)", "false")),
           row(
+              "ASYNCHRONOUS_FAILOVER",
+              "cluster.ChangedServerIT#aDeclarationIsNotBelievedIfCommitsWaitedForNoStandby",
+              edit("cluster.SeatWatch", "!look.synchronous()", "false")),
+          row(
               "OLD_KEY_KEPT_FOR_PROPOSAL",
               "api.routes.KeyNeedsTest#keepsAKeyThatAnOpenProposalNames",
               edit("api.routes.KeyNeeds", "one.terms().successor().contains(key)", "false")),

@@ -140,6 +140,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             0,
             0,
             Optional.of("waiting for the first response from the database"),
+            false,
             SeatStatus.Roster.UNKNOWN);
     this.thread = Thread.ofPlatform().daemon().name("machines").start(this::run);
   }
@@ -339,6 +340,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             last.machines(),
             last.answerMillis(),
             Optional.of(reason),
+            last.asynchronous(),
             roster));
   }
 
@@ -358,6 +360,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             look.running(),
             answerMillis,
             second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty())),
+            database.failsOverSynchronously() && !look.synchronous(),
             roster));
   }
 

@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param server identifies the running database server; a server started from a copy of the data
  *     has a different value
  * @param continuity what is known about the change from the previous server to this one
+ * @param synchronous whether commits wait for a standby. The other settings that could prevent that
+ *     make the database refuse signatures.
  * @param running the number of the validator's machines that are running
  * @param free why this machine may take the seat, or empty if it may not
  */
@@ -23,6 +25,7 @@ public record SeatPoll(
     RollbackDetector now,
     String server,
     Continuity continuity,
+    boolean synchronous,
     int running,
     Optional<String> free) {
   /** Whether the server can be relied on to have every write of the servers before it. */
@@ -77,7 +80,8 @@ public record SeatPoll(
                 >= (SELECT max(seen_at) FROM machine WHERE server <> server_id() AND isfinite(seen_at))
                 THEN 'ENDS_WITH_OWN_HEARTBEAT'
               ELSE 'UNKNOWN'
-            END AS continuity
+            END AS continuity,
+            current_setting('synchronous_standby_names') <> '' AS synchronous
           FROM seat
           """;
 
@@ -103,6 +107,7 @@ public record SeatPoll(
                 lines(row, 15)),
             row.getString(17),
             Continuity.valueOf(row.getString("continuity")),
+            row.getBoolean("synchronous"),
             row.getInt(16),
             Optional.ofNullable(row.getString(18)));
       }

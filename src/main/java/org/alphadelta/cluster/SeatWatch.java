@@ -106,6 +106,13 @@ public final class SeatWatch {
   /** Whether this process has polled the database without a gap since it last found it in order. */
   private boolean witness;
 
+  /**
+   * Whether commits waited for no standby when this process last found the database in order. That
+   * disproves a declaration of synchronous failovers. Earlier polls do not matter, because the last
+   * one has seen every signature from before it.
+   */
+  private boolean sawAsynchronous;
+
   /** The unchecked server whose seat this machine leaves to a witness, and since when. */
   private String unwitnessed = "";
 
@@ -148,6 +155,7 @@ public final class SeatWatch {
       log.accept("the database is now on timeline " + look.now().timeline());
     }
     witness = true;
+    sawAsynchronous = !look.synchronous();
     compared = look.server();
     remember(look.now());
     return new Seen(look, look.free().map(reason -> new Free(look, reason)));
@@ -210,7 +218,7 @@ public final class SeatWatch {
     Optional<String> since =
         remembered
             .filter(last -> last.epoch() >= look.seat().doubt().trusted())
-            .flatMap(last -> last.forgotten(look.now(), synchronousFailover));
+            .flatMap(last -> last.forgotten(look.now(), synchronousFailover && !sawAsynchronous));
     if (since.isPresent() || compared.equals(look.server())) {
       return since;
     }

@@ -135,9 +135,9 @@ class ChangedServerIT extends OnPostgres {
   void aFailoverSkipsAMissingMachineOnlyIfItIsDeclaredSynchronousAndWatched() throws Exception {
     Run declared = new Run(two, true);
     Run undeclared = new Run(two, false);
-    declared.poll(server());
     undeclared.poll(server());
     try (Postgres standby = server().standby(server().port())) {
+      pollWhileSynchronous(declared, undeclared);
       standby.promote();
       Machine there = new Machine(directory, "m2", standby.port());
 
@@ -160,6 +160,30 @@ class ChangedServerIT extends OnPostgres {
     }
   }
 
+  private static void pollWhileSynchronous(Run... runs) {
+    server().waitFor("*");
+    for (Run run : runs) {
+      await().pollInSameThread().until(() -> run.poll(server()).look().synchronous());
+    }
+    server().waitFor("");
+  }
+
+  @Test
+  void aDeclarationIsNotBelievedIfCommitsWaitedForNoStandby() throws Exception {
+    Run declared = new Run(two, true);
+    declared.poll(server());
+    try (Postgres standby = server().standby(server().port())) {
+      standby.promote();
+      signs(2); // neither the standby nor m2 has seen this signature
+      lastHeartbeatOfTheHolder(standby, "0 s");
+
+      SeatWatch.Call call = declared.nextCall(standby);
+
+      assertThat(call).isInstanceOf(SeatWatch.Doubted.class);
+      assertThat(call.look().seat().doubt().reason()).contains("timeline changed");
+    }
+  }
+
   /** Returns a promoted standby to its state before any machine polled it. */
   private static void undo(Postgres standby) {
     standby.sql(
@@ -173,11 +197,14 @@ class ChangedServerIT extends OnPostgres {
   void aDeclarationDoesNotHideASignatureThatIsKnownToBeLost() throws Exception {
     Run running = new Run(two, true);
     running.poll(server());
-    try (Postgres standby = server().standby(server().port())) {
+    try (Postgres standby = server().standby(server().port());
+        Postgres synchronous = server().standby(server().port())) {
       standby.promote();
       signs(2);
-      running.poll(server());
-      assertThat(running.nextCall(standby)).isInstanceOf(SeatWatch.Doubted.class);
+      pollWhileSynchronous(running);
+      SeatWatch.Call call = running.nextCall(standby);
+      assertThat(call).isInstanceOf(SeatWatch.Doubted.class);
+      assertThat(call.look().seat().doubt().reason()).doesNotContain("timeline");
     }
   }
 

@@ -203,6 +203,11 @@ public record Facts(
     public static final Usage UNKNOWN = new Usage(0, 0);
   }
 
-  /** Whether any machine holds the seat, and why the database does not allow signing. */
-  public record Seat(boolean held, Optional<String> trouble) {}
+  /**
+   * Whether any machine holds the seat, and why the database does not allow signing.
+   *
+   * @param asynchronous a sentence if the database contradicts a declaration of synchronous
+   *     failovers
+   */
+  public record Seat(boolean held, Optional<String> trouble, Optional<String> asynchronous) {}
 }

@@ -50,6 +50,11 @@ public final class MachineRules {
     }
     clock(facts).ifPresent(found::add);
     facts.seat().flatMap(seat -> seat(seat, now)).ifPresent(found::add);
+    facts
+        .seat()
+        .flatMap(Facts.Seat::asynchronous)
+        .map(sentence -> Condition.of(ConditionCode.DATABASE_ASYNCHRONOUS, NODE, now, sentence))
+        .ifPresent(found::add);
     facts.machine().signer().flatMap(signer -> signer(signer, now)).ifPresent(found::add);
     facts
         .machine()

@@ -66,7 +66,12 @@ final class NodeFacts {
         .seat()
         .status()
         .get()
-        .map(seat -> new Facts.Seat(seat.holder().isPresent(), seat.trouble()));
+        .map(
+            seat ->
+                new Facts.Seat(
+                    seat.holder().isPresent(),
+                    seat.trouble(),
+                    Optional.of(SeatStatus.ASYNCHRONOUS).filter(any -> seat.asynchronous())));
   }
 
   Facts.Peers peers(Peers.Connections connections, Optional<GenesisPairId> current) {

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param machines the number of running machines
  * @param answerMillis the latency of the last database response
  * @param trouble why the database is not responding, or why no machine may sign
+ * @param asynchronous whether failovers are declared synchronous, but commits wait for no standby
  * @param roster the machines and the last signature, at most about a second old
  */
 public record SeatStatus(
@@ -23,7 +24,12 @@ public record SeatStatus(
     int machines,
     long answerMillis,
     Optional<String> trouble,
+    boolean asynchronous,
     Roster roster) {
+  /** The warning for {@link #asynchronous}. */
+  public static final String ASYNCHRONOUS =
+      "synchronous-failover is true, but the database's synchronous_standby_names is empty, so a failover may lose signatures";
+
   /**
    * All machines that the database knows, by name.
    *

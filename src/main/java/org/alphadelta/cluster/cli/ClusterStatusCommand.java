@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Command;
     name = "status",
     description =
         "For a validator that runs on several machines, show which machine signs, the age of "
-            + "the last signature, and which machines are running. Exits with 3 if nothing is being signed or a machine is down or far behind, or "
+            + "the last signature, and which machines are running. Exits with 3 if nothing is being signed, a machine is down or far behind, or failovers are not synchronous as declared. Exits with "
             + "5 if the database is unreachable.",
     footer = "  adn cluster status --home node1")
 final class ClusterStatusCommand extends DatabaseCommand {
@@ -39,11 +40,18 @@ final class ClusterStatusCommand extends DatabaseCommand {
     Overview overview = database.overview();
     int unseen =
         Math.max(0, config.settings().get(ClusterKeys.MACHINES) - overview.machines().size());
-    print(lines(overview, unseen), json(overview, unseen));
-    return overview.complete() && unseen == 0 ? ExitCode.DONE : ExitCode.NO;
+    List<String> warnings = new ArrayList<>(overview.warnings());
+    boolean asynchronous =
+        config.settings().get(ClusterKeys.SYNCHRONOUS_FAILOVER)
+            && overview.replication().setting().isEmpty();
+    if (asynchronous) {
+      warnings.add(SeatStatus.ASYNCHRONOUS);
+    }
+    print(lines(overview, unseen, warnings), json(overview, unseen, warnings));
+    return overview.complete() && unseen == 0 && !asynchronous ? ExitCode.DONE : ExitCode.NO;
   }
 
-  private static Record json(Overview overview, int unseen) {
+  private static Record json(Overview overview, int unseen, List<String> warnings) {
     record Machine(
         String name,
         boolean runs,
@@ -90,14 +98,14 @@ final class ClusterStatusCommand extends DatabaseCommand {
         overview.signing().secondsAgo(),
         overview.whyNotSigning(),
         overview.replication().missing(),
-        overview.warnings());
+        warnings);
   }
 
   private static Optional<String> nonEmpty(String text) {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
-  private static List<String> lines(Overview overview, int unseen) {
+  private static List<String> lines(Overview overview, int unseen, List<String> warnings) {
     Seat seat = overview.seat();
     List<String> lines = new ArrayList<>();
     lines.add("epoch    " + seat.epoch() + ", since " + overview.since());
@@ -128,7 +136,7 @@ final class ClusterStatusCommand extends DatabaseCommand {
         .replication()
         .missing()
         .forEach(name -> lines.add("standby  " + name + " is not connected"));
-    overview.warnings().forEach(warning -> lines.add("warning  " + warning));
+    warnings.forEach(warning -> lines.add("warning  " + warning));
     overview
         .settings()
         .forEach((name, value) -> lines.add("database " + name + " = '" + value + "'"));

@@ -190,6 +190,13 @@ public enum ConditionCode implements Labeled {
       "The node lacks the newest blocks of a chain that is not stalled.",
       "Wait while the height in 'adn status' rises. If it does not, check this node's peers and"
           + " clock."),
+  DATABASE_ASYNCHRONOUS(
+      WARNING,
+      3,
+      3,
+      "database",
+      "A clustered validator relies on synchronous failovers, but its database's commits wait for no standby.",
+      "Configure a synchronous standby, or set adn.cluster.database.synchronous-failover to false."),
   PREFLIGHT_FAILED(
       WARNING,
       0,

@@ -72,7 +72,7 @@ public final class SampleFacts {
               new Usage(80, 100),
               new Usage(80, 100),
               Optional.of(new Facts.Signer(true, List.of(), Optional.empty()))),
-          Optional.of(new Facts.Seat(true, Optional.empty())));
+          Optional.of(new Facts.Seat(true, Optional.empty(), Optional.empty())));
 
   static final Facts.Proposal UNVOTED =
       new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
@@ -116,6 +116,11 @@ public final class SampleFacts {
   /** Returns facts that cause this condition. Only a proposal's conditions come with another. */
   public static Facts causing(ConditionCode code) {
     return switch (code) {
+      case DATABASE_ASYNCHRONOUS ->
+          with(
+              HEALTHY,
+              "seat",
+              Optional.of(new Facts.Seat(true, Optional.empty(), Optional.of("no standby"))));
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
       case NEW_QUORUM_MISSING ->
@@ -174,7 +179,7 @@ public final class SampleFacts {
   }
 
   static Facts seat(boolean held, Optional<String> trouble) {
-    return with(HEALTHY, "seat", Optional.of(new Facts.Seat(held, trouble)));
+    return with(HEALTHY, "seat", Optional.of(new Facts.Seat(held, trouble, Optional.empty())));
   }
 
   public static Facts disk(long freeMib) {

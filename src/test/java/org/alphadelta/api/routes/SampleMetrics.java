@@ -27,7 +27,15 @@ public final class SampleMetrics {
     node.seat =
         Optional.of(
             new SeatStatus(
-                "m1", Optional.of("m1"), 3, 1, 2, 4, Optional.empty(), SeatStatus.Roster.UNKNOWN));
+                "m1",
+                Optional.of("m1"),
+                3,
+                1,
+                2,
+                4,
+                Optional.empty(),
+                false,
+                SeatStatus.Roster.UNKNOWN));
     NodeMetrics metrics = node.metrics();
     metrics.disk().watch(Path.of("/"), List.of(Path.of("/")));
     metrics.mempool().opened(ChainKind.ALPHA, 1).set(1);

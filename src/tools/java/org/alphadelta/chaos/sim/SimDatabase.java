@@ -261,6 +261,7 @@ final class SimDatabase {
                 "", String.valueOf(timeline), tables.seat.epoch(), tables.log, signed(), machines),
             String.valueOf(server),
             continuity(machine),
+            true,
             looked.size(),
             free ? Optional.of("it was free") : Optional.empty());
       }
