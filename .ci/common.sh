@@ -104,6 +104,12 @@ install_server() {
   RUNLEVEL=1 apt_install "$2"
 }
 
+# Installs what PatroniIT starts. Patroni's client of etcd is a package of its own.
+install_patroni() {
+  { /usr/bin/python3 -c 'import etcd' 2>/dev/null || apt_install python3-etcd; } &&
+    install_server etcd etcd-server && install_server patroni patroni
+}
+
 # Installs what is missing and sets JAVA_HOME. Tests that lack an optional tool are listed as skipped.
 install_tools() {
   step "tools"
