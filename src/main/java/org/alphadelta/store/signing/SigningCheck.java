@@ -133,7 +133,6 @@ public final class SigningCheck {
   /**
    * Reports damage if this validator's attestation file (its signature over a chain pair's genesis
    * hashes) is missing. Only a governor, a validator whose votes approve upgrades, has this file.
-   * It writes the file before it runs the chain pair, so a missing file must have been lost.
    */
   private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =
@@ -147,6 +146,7 @@ public final class SigningCheck {
               && !handedOver;
       records.stream()
           .filter(record -> attested && record.chain().equals(id.chain(ChainKind.ALPHA)))
+          .filter(this::mustHaveAttested)
           .flatMap(record -> keysOf(record).stream())
           .filter(key -> pair.committee().role(key).equals(Optional.of(Role.GOVERNOR)))
           .map(key -> home.attestation(id.network().number(), id.generation(), key))
@@ -159,6 +159,18 @@ public final class SigningCheck {
                           0,
                           "the file is missing, although this governor has attested the genesis")));
     }
+  }
+
+  /**
+   * Returns whether a governor with this signing state must have its attestation file. It writes
+   * the file before it signs a block, and a single machine even before it opens the chains. The
+   * machines of a cluster open them as followers first. A remote signer keeps the attestation
+   * itself, and the node asks for it again.
+   */
+  private boolean mustHaveAttested(SignRecord record) {
+    return record.last().isPresent()
+        || !(disk.exists(home.clusterKey())
+            || new ValidatorKeyFiles(home.validatorKey()).present().isEmpty());
   }
 
   private void logs(GenesisPairId pair, List<SignRecord> records, SharedBlocks shared) {

@@ -23,6 +23,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.QuickKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -34,6 +35,7 @@ import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,6 +191,30 @@ class SigningCheckTest {
   void reportsAMissingAttestation() throws IOException {
     Files.delete(home.attestation(NetworkId.DEVNET.number(), 0, KEY));
     assertDamage("though this governor has attested");
+  }
+
+  @Test
+  void aClusterOrARemoteSignerMayAttestAfterTheChainsHaveOpened() throws IOException {
+    Files.delete(home.attestation(NetworkId.DEVNET.number(), 0, KEY));
+    Files.createFile(home.clusterKey());
+    assertThat(missesAttestation()).as("a cluster that has signed").isTrue();
+
+    Files.delete(signState(ChainKind.ALPHA).path());
+    signState(ChainKind.ALPHA).create();
+    assertThat(missesAttestation()).as("a new cluster").isFalse();
+
+    Files.delete(home.clusterKey());
+    assertThat(missesAttestation()).as("a single machine").isTrue();
+
+    Files.delete(home.validatorKey());
+    Files.writeString(PublicKeyFile.of(home.validatorKey()), PublicKeyFile.text(List.of(KEY)));
+    assertThat(missesAttestation()).as("with a signer").isFalse();
+  }
+
+  private boolean missesAttestation() {
+    List<StoreDamage> found = new ArrayList<>();
+    SigningCheck.runBesideNode(home, GenesisFiles.read(disk, home), found::add);
+    return found.stream().anyMatch(damage -> damage.toString().contains("has attested"));
   }
 
   @Test
