@@ -97,6 +97,9 @@ record Sessions(ClusterSettings settings) {
       all.setProperty("sslrootcert", settings.authority().toString());
     }
     all.setProperty("targetServerType", "primary");
+    // By default the driver waits for a dead server again every ten seconds, which takes as long as
+    // a new holder has to open its session. It still tries all servers once the primary has failed.
+    all.setProperty("hostRecheckSeconds", "86400");
     all.setProperty("currentSchema", Schema.NAME);
     all.setProperty("connectTimeout", "3");
     // This covers all servers, and the first TLS handshake of a process on a busy machine.
