@@ -25,6 +25,10 @@ final class OperationDefences {
               "cluster.ChangedServerIT#aDeclarationIsNotBelievedIfCommitsWaitedForNoStandby",
               edit("cluster.SeatWatch", "!look.synchronous()", "false")),
           row(
+              "SEAT_STAYS_WITHOUT_SIGNER",
+              "cluster.SeatHandoffTest#aHolderWithoutItsSignerYieldsOnlyToAMachineThatHasBeenReadyForAWhile",
+              edit("cluster.SeatHandoff", "signerAway && standby.ready()", "signerAway")),
+          row(
               "OLD_KEY_KEPT_FOR_PROPOSAL",
               "api.routes.KeyNeedsTest#keepsAKeyThatAnOpenProposalNames",
               edit("api.routes.KeyNeeds", "one.terms().successor().contains(key)", "false")),

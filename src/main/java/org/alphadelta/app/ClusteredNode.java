@@ -37,6 +37,7 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -129,7 +130,7 @@ final class ClusteredNode {
             keys.validator().orElseThrow().identity(),
             clusterKey.publicKey());
     database.requireUsable(home, identity);
-    this.machines = new MachinePoller(database, home, identity, LogCode::log);
+    this.machines = new MachinePoller(database, home, identity, this::isSignerAway, LogCode::log);
 
     this.membership =
         new Membership(
@@ -155,6 +156,11 @@ final class ClusteredNode {
       CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, NodeWiring wiring)
       throws IOException, ConfigException, KeyFileException {
     return new ClusteredNode(context, config, pins, keys, wiring).run();
+  }
+
+  private boolean isSignerAway() {
+    return keys.validator().orElseThrow().current() instanceof RemoteSigner remote
+        && !remote.isConnected();
   }
 
   private void stop() {
@@ -280,7 +286,8 @@ final class ClusteredNode {
               recovered,
               () -> {
                 successor.set(awaitHandoff(seat, heights));
-                incarnation.over(stopping ? "told to stop" : "an operator has moved the seat");
+                incarnation.over(
+                    stopping ? "told to stop" : "handing the seat to machine " + successor.get());
               });
       end.ifPresent(why -> requireHeld(seat, why));
       machines.nextHeights(); // the stopped node's heights would make this machine look ready
@@ -352,7 +359,7 @@ final class ClusteredNode {
 
   /**
    * Watches the seat while this machine signs. Returns the next holder when it is time to hand the
-   * seat over, because of a move or a shutdown signal.
+   * seat over, because of a move, a shutdown signal or a signer that is away.
    */
   private String awaitHandoff(HeldSeat seat, MemberHeights heights) throws InterruptedException {
     SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
@@ -364,9 +371,17 @@ final class ClusteredNode {
       }
       boolean stop = stopping;
       boolean leaving = seat.check() || stop;
+      boolean signerAway = isSignerAway();
+      List<SeatHandoff.Standby> standbys = leaving || signerAway ? seat.standbys() : List.of();
+      Optional<String> connected = handoff.withSigner(signerAway, standbys);
+      if (connected.isPresent()) {
+        LogCode.SEAT_MOVED.log(
+            "moving the seat to machine {}, because this one is not connected to the remote signer",
+            connected.get());
+        return connected.get();
+      }
       Optional<String> successor =
-          handoff.successor(
-              stop, leaving ? seat.standbys() : List.of(), heights.isLull(validator.firstKey()));
+          handoff.successor(stop, standbys, heights.isLull(validator.firstKey()));
       if (successor.isPresent()) {
         return successor.get();
       }

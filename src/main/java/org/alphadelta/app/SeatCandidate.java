@@ -102,6 +102,7 @@ final class SeatCandidate {
               return caughtUp(database.take(validator, free.look()), free.reason());
             }
           }
+          case SeatWatch.Call paused when database.hasRemoteSigner() -> resumeWithSigner(paused);
           case SeatWatch.Remind remind -> {
             try (HeldSeat seat = database.take(validator, remind.look())) {
               share(seat).remind();
@@ -152,6 +153,19 @@ final class SeatCandidate {
                 + last.get().values()
                 + ", because the validator may already have signed up to them");
       }
+    }
+  }
+
+  /** A machine with newer files than the database goes first, or it would pause signing again. */
+  private void resumeWithSigner(SeatWatch.Call paused) throws SQLException {
+    if (paused instanceof SeatWatch.Doubted doubted
+        && clock.millis() - doubted.sinceMillis() < OTHERS_FIRST.toMillis()) {
+      return;
+    }
+    try (HeldSeat seat = database.take(validator, paused.look())) {
+      share(seat).resumeWithSigner();
+      LogCode.SEAT_SIGNATURES_CHECKED.log(
+          "signing resumes, because the remote signer has every signature");
     }
   }
 

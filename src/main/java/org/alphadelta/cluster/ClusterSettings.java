@@ -28,6 +28,8 @@ import org.alphadelta.wire.ListenAddress;
  * @param authority the CA certificate file for the database server; used only with TLS
  * @param synchronousFailover whether the operator has declared that failovers lose no commit and
  *     stop the old primary
+ * @param remoteSigner whether a remote signer owns the signing state, so that the database has no
+ *     signatures to lose
  */
 public record ClusterSettings(
     String machine,
@@ -37,7 +39,8 @@ public record ClusterSettings(
     Path passwordFile,
     boolean tls,
     Path authority,
-    boolean synchronousFailover) {
+    boolean synchronousFailover,
+    boolean remoteSigner) {
   public ClusterSettings {
     servers = List.copyOf(servers);
   }
@@ -80,7 +83,8 @@ public record ClusterSettings(
         home.resolve(settings.get(ClusterKeys.DATABASE_PASSWORD_FILE)),
         settings.get(ClusterKeys.DATABASE_TLS),
         authority,
-        settings.get(ClusterKeys.SYNCHRONOUS_FAILOVER));
+        settings.get(ClusterKeys.SYNCHRONOUS_FAILOVER),
+        config.hasRemoteSigner());
   }
 
   public static Path authority(Home home) {

@@ -63,6 +63,11 @@ public final class Database {
     return settings.synchronousFailover();
   }
 
+  /** Returns whether a remote signer owns the signing state, in place of this database. */
+  public boolean hasRemoteSigner() {
+    return settings.remoteSigner();
+  }
+
   /** Returns the name of this machine. */
   public String machine() {
     return settings.machine();
@@ -92,7 +97,7 @@ public final class Database {
    * configuration is wrong, for example the password, and 5 if the database is unreachable.
    */
   public OperatorError failure(SQLException e) {
-    return DatabaseFailures.of(settings.database(), e);
+    return DatabaseFailures.of(settings, e);
   }
 
   /**

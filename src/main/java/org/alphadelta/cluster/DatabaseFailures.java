@@ -36,7 +36,8 @@ final class DatabaseFailures {
    * Converts a database failure to a one-line error for the operator. The exit code is 2 if the
    * configuration is wrong, and 5 if the database is unreachable.
    */
-  static OperatorError of(String database, SQLException failure) {
+  static OperatorError of(ClusterSettings settings, SQLException failure) {
+    String database = settings.database();
     String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     if (UNSAFE.equals(failure.getSQLState())) {
       return new OperatorError(ExitCode.USAGE, "database " + database + ": " + message);
@@ -49,12 +50,21 @@ final class DatabaseFailures {
             advice ->
                 OperatorError.usage(
                     "cannot use database " + database + ": '" + message + "'. " + advice))
-        .orElseGet(() -> new OperatorError(ExitCode.UNREACHABLE, outage(failure, message)));
+        .orElseGet(
+            () ->
+                new OperatorError(
+                    ExitCode.UNREACHABLE, outage(failure, message, settings.servers().size())));
   }
 
-  private static String outage(SQLException failure, String message) {
+  private static String outage(SQLException failure, String message, int servers) {
     String state = failure.getSQLState();
-    if (message.contains("targetServerType")) {
+    if (servers > 1 && "08001".equals(state)) {
+      // The driver reports only the last server that it has tried.
+      return "none of the "
+          + servers
+          + " database servers accepts writes. The last attempt: "
+          + message;
+    } else if (message.contains("targetServerType")) {
       return "the database accepts no writes: its server is a standby, or is set to read-only";
     } else if (failure.getCause() instanceof SocketTimeoutException) {
       return "the database is unreachable: it did not answer in time";

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.machine.MachineView;
@@ -78,14 +79,15 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   private record Others(List<MachineView> views, long atMillis) {}
 
-  /** A loss of the seat, with the signatures that the database had at that time. */
-  private record Loss(String reason, List<String> signed, long retryAtMillis) {}
+  /** A loss of the seat, with the last signature before it. */
+  private record Loss(String reason, String signed, long retryAtMillis) {}
 
   private final Database database;
   private final String name;
   private final Identity identity;
   private final HomeLayout home;
   private final SeatWatch watch;
+  private final BooleanSupplier signerAway;
   private final BiConsumer<LogCode, String> log;
   private final String process = UUID.randomUUID().toString();
   private final MonotonicClock clock = MonotonicClock.system();
@@ -94,7 +96,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private Optional<SeatWatch.Call> call = Optional.empty();
   private final Set<String> logged = new HashSet<>();
   private long troubledAt;
-  private volatile List<String> signed = List.of();
+  private volatile String signed = "";
   private volatile Optional<Loss> loss = Optional.empty();
   private long named;
   private long heldEpoch;
@@ -119,9 +121,16 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   /**
    * Starts the thread that polls the validator's database. {@code log} receives a line when signing
    * becomes impossible, and another when it is possible again.
+   *
+   * @param signerAway whether the validator has a remote signer that is not connected to this
+   *     machine
    */
   public MachinePoller(
-      Database database, HomeLayout home, Identity identity, BiConsumer<LogCode, String> log) {
+      Database database,
+      HomeLayout home,
+      Identity identity,
+      BooleanSupplier signerAway,
+      BiConsumer<LogCode, String> log) {
     this.database = database;
     this.name = database.machine();
     this.identity = identity;
@@ -130,6 +139,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         new SeatWatch(
             name, new FileDisk(), home, clock, line -> log.accept(LogCode.CLUSTER_DATABASE, line));
     this.log = log;
+    this.signerAway = signerAway;
     this.named = clock.millis();
     this.status =
         new SeatStatus(
@@ -171,9 +181,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     leaving = true;
   }
 
-  /** Returns why planned maintenance should not hand the seat to this standby machine. */
+  /** Returns why this machine cannot sign or, as a standby, should not be handed the seat. */
   private Optional<String> whyNotReady(Seat seat) {
-    if (seat.holder().equals(name)) {
+    if (signerAway.getAsBoolean()) {
+      return Optional.of(name + " is not connected to the remote signer");
+    } else if (seat.holder().equals(name)) {
       return Optional.empty();
     }
     Optional<String> why =
@@ -299,7 +311,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       Optional<String> second =
           asked - agreed > SETTLING.toMillis() ? secondPrimary() : Optional.empty();
       long answerMillis = clock.millis() - asked;
-      signed = seen.look().now().signed();
+      if (database.hasRemoteSigner() && heights.pollNewVote()) {
+        session.reportSignature();
+      }
+      signed = session.lastSignature();
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
       boolean own = beat(session, second.or(() -> whyNotReady(seen.look().seat())).orElse(""));
@@ -312,11 +327,18 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       if (own && count % POLLS_PER_HOUSEKEEPING == 0) {
         doHousekeeping(session);
       }
-      boolean pausing = loss.filter(last -> clock.millis() < last.retryAtMillis()).isPresent();
-      found(seen.call().filter(any -> own && !contradicted && !pausing), Optional.empty());
+      found(
+          seen.call().filter(any -> own && !contradicted && !leavesSeatToOthers()),
+          Optional.empty());
       session.awaitChange(POLL_INTERVAL);
     }
     session.leave();
+  }
+
+  private boolean leavesSeatToOthers() {
+    return loss.filter(last -> clock.millis() < last.retryAtMillis()).isPresent()
+        || (signerAway.getAsBoolean()
+            && roster.members().stream().anyMatch(SeatStatus.Member::ready));
   }
 
   private synchronized void found(
@@ -412,8 +434,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   @Override
   public MachineView view() {
     SeatStatus now = status;
+    // However many validators it hears, a machine without its signer must not attract the seat.
     return new MachineView(
-        name, server, now.epoch(), now.held(), heights.hears(identity.validator().firstKey()));
+        name,
+        server,
+        now.epoch(),
+        now.held(),
+        heights.hears(identity.validator().firstKey()).filter(any -> !signerAway.getAsBoolean()));
   }
 
   @Override

@@ -51,7 +51,7 @@ public record MachineSession(Connection open, String name, String process) imple
       SELECT name, process <> '' AND seen_at > clock_timestamp() - interval '3 s', trouble = '',
         (SELECT greatest(0, max(value::bigint - (own.heights ->> key)::bigint))
           FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights)),
-        (SELECT (1000 * extract(epoch FROM clock_timestamp() - max(signed_at)))::bigint FROM file)
+        (1000 * extract(epoch FROM clock_timestamp() - last_signature()))::bigint
       FROM machine own ORDER BY name
       """;
 
@@ -119,6 +119,25 @@ public record MachineSession(Connection open, String name, String process) imple
    * @param obstacle what may keep this machine from signing, or empty
    */
   record Outlook(long blockIntervalMillis, String obstacle) {}
+
+  /** Records that this machine has just sent a new vote, which its remote signer has signed. */
+  void reportSignature() throws SQLException {
+    try (PreparedStatement update =
+        open.prepareStatement(
+            "UPDATE machine SET signed_at = clock_timestamp() WHERE process = ?")) {
+      update.setString(1, process);
+      update.executeUpdate();
+    }
+  }
+
+  /** Returns a text that changes whenever the validator signs. */
+  String lastSignature() throws SQLException {
+    try (Statement query = open.createStatement();
+        ResultSet row = query.executeQuery("SELECT coalesce(last_signature()::text, '')")) {
+      row.next();
+      return row.getString(1);
+    }
+  }
 
   void publish(Outlook outlook) throws SQLException {
     try (PreparedStatement update =

@@ -192,9 +192,15 @@ public final class Migration {
   /** Takes the seat, copies the validator's data into the home, and halts the seat. */
   private void leave(String moved) throws IOException, SQLException {
     SeatPoll look = database.lookOrPause(home);
-    if (look.seat().doubt().exists() && database.recollection().needs(database.machine())) {
+    if (look.seat().doubt().exists()
+        && (database.hasRemoteSigner() || database.recollection().needs(database.machine()))) {
       try (HeldSeat seat = database.take(validator, look)) {
-        new SharedHome(disk, home, new PostgresStore(seat)).remind();
+        SharedHome shared = new SharedHome(disk, home, new PostgresStore(seat));
+        if (database.hasRemoteSigner()) {
+          shared.resumeWithSigner();
+        } else {
+          shared.remind();
+        }
       }
       look = database.lookOrPause(home);
     }

@@ -9,7 +9,8 @@ import org.alphadelta.core.MonotonicClock;
 /**
  * Decides when the signing machine gives up the seat (the right to sign) for planned maintenance,
  * and to which machine. It waits for a pause between two heights and for a machine that is ready,
- * so that the validator misses no vote.
+ * so that the validator misses no vote. A holder whose remote signer is away also gives the seat to
+ * a ready machine.
  *
  * <p>Safety does not depend on this class. The next machine takes the seat with a new epoch, as it
  * does after a failure.
@@ -20,6 +21,12 @@ public final class SeatHandoff {
    * suitable pause comes at least every six seconds.
    */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * How long a standby must reach the remote signer while the holder does not. A signer that stops
+   * or starts does so for all machines within this time, and moves no seat.
+   */
+  static final Duration SIGNER_PATIENCE = Duration.ofSeconds(3);
 
   /** In place of a machine's name, lets the first machine that asks take the seat. */
   public static final String ANY = "";
@@ -34,9 +41,24 @@ public final class SeatHandoff {
 
   private final MonotonicClock clock;
   private Optional<Long> sinceMillis = Optional.empty();
+  private Optional<Long> outdoneMillis = Optional.empty();
 
   public SeatHandoff(MonotonicClock clock) {
     this.clock = clock;
+  }
+
+  /**
+   * Returns the machine that should get the seat because it reaches the signer, unlike this one.
+   */
+  public Optional<String> withSigner(boolean signerAway, List<Standby> standbys) {
+    Optional<String> ready =
+        standbys.stream()
+            .filter(standby -> signerAway && standby.ready())
+            .map(Standby::name)
+            .findFirst();
+    long since = outdoneMillis.orElseGet(clock::millis);
+    outdoneMillis = ready.map(any -> since);
+    return ready.filter(any -> clock.millis() - since >= SIGNER_PATIENCE.toMillis());
   }
 
   /**

@@ -176,6 +176,15 @@ public final class SharedHome {
   }
 
   /**
+   * Ends recovery from a database rollback at once, for a validator with a remote signer. The
+   * signer has every signature and the lock, so no report is needed and no height is forbidden.
+   */
+  public void resumeWithSigner() {
+    uploadLost();
+    store.trust();
+  }
+
+  /**
    * After a database rollback, uploads each local signing state that is newer than the database's
    * version. The chain's consensus log is uploaded first. It holds the block on which the validator
    * is locked, and recovery assumes that a restored signature comes with that block.

@@ -32,7 +32,7 @@ public record Signing(
 
   private static final String QUERY =
       """
-      SELECT (SELECT extract(epoch FROM clock_timestamp() - max(signed_at)) FROM file),
+      SELECT extract(epoch FROM clock_timestamp() - last_signature()),
         extract(epoch FROM clock_timestamp() - taken_at),
         (SELECT block_interval_millis / 1000.0 FROM machine WHERE name = holder),
         EXISTS (SELECT FROM pg_stat_activity

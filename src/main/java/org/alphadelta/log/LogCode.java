@@ -195,7 +195,10 @@ public enum LogCode {
   SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),
   SEAT_LOST(WARN, MANY, "This machine has lost the seat. Gives the reason."),
   SEAT_NOT_TAKEN(WARN, MANY, "This machine has tried to take the seat, and failed."),
-  SEAT_MOVED(INFO, MANY, "This machine has moved the seat to a machine with more peers."),
+  SEAT_MOVED(
+      INFO,
+      MANY,
+      "This machine has moved the seat to a machine with more peers, or with the remote signer."),
   SEAT_NOT_MOVED(WARN, FEW, "This machine could not move the seat."),
   SEAT_SIGNATURES_CHECKED(WARN, MANY, "The database may have lost signatures, and was corrected."),
   CLUSTER_COORDINATOR(INFO, MANY, "Another machine now coordinates the machines."),

@@ -43,6 +43,7 @@ final class Machine {
                 directory.resolve("password"),
                 false,
                 directory.resolve("authority"),
+                false,
                 false));
   }
 
@@ -118,6 +119,7 @@ final class Machine {
         home,
         new MachinePoller.Identity(
             PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR.firstKey()),
+        () -> false,
         (code, line) -> log.accept(line));
   }
 

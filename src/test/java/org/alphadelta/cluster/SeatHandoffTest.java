@@ -35,6 +35,20 @@ class SeatHandoffTest {
   }
 
   @Test
+  void aHolderWithoutItsSignerYieldsOnlyToAMachineThatHasBeenReadyForAWhile() {
+    long patience = SeatHandoff.SIGNER_PATIENCE.toNanos();
+    assertThat(handoff.withSigner(true, List.of(COLD))).isEmpty();
+    nanos += patience;
+    assertThat(handoff.withSigner(true, List.of(COLD))).as("away for all").isEmpty();
+    assertThat(handoff.withSigner(true, List.of(READY))).as("back there first").isEmpty();
+    nanos += patience;
+    assertThat(handoff.withSigner(false, List.of(READY))).as("back here too").isEmpty();
+    assertThat(handoff.withSigner(true, List.of(READY))).as("a new wait").isEmpty();
+    nanos += patience;
+    assertThat(handoff.withSigner(true, List.of(COLD, READY))).hasValue("ready");
+  }
+
+  @Test
   void theLastRunningMachineStopsAtOnce() {
     assertThat(handoff.successor(STOP, List.of(), false)).hasValue(SeatHandoff.ANY);
   }

@@ -114,6 +114,7 @@ class SeededSeatBugsTest extends OnPostgres {
             none,
             false,
             none,
+            false,
             false),
         "adn",
         "filesystem:" + directory);

@@ -112,7 +112,8 @@ final class SeatBench extends Benchmark {
       Path none = folder.path().resolve("none");
       Database database =
           new Database(
-              new ClusterSettings("m1", List.of(address), "adn", "adn", none, false, none, false));
+              new ClusterSettings(
+                  "m1", List.of(address), "adn", "adn", none, false, none, false, false));
       try (HeldSeat seat = database.take(VALIDATOR, database.look(new HomeLayout(folder.path())));
           Connection bare =
               DriverManager.getConnection("jdbc:postgresql://" + address + "/adn?user=adn");

@@ -25,6 +25,7 @@ import org.alphadelta.consensus.engine.EngineInput;
 import org.alphadelta.consensus.engine.PeerIdentity;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
@@ -310,6 +311,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case Effect.Broadcast broadcast -> {
         broadcast(broadcast.message());
         signatures.broadcast(broadcast.message());
+        if (broadcast.message() instanceof ConsensusMessage.VoteMessage(SignedVote own)) {
+          blocks.heights().voted(engine.chain(), new OwnMessage.OfVote(own).position());
+        }
       }
       case Effect.Send send ->
           Optional.ofNullable(connections.get(send.to().name()))

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -57,6 +58,7 @@ public final class MemberHeights {
     private long changed;
 
     private long lag;
+    private Position voted = Position.NONE;
     private long lastSigned = Long.MAX_VALUE;
     private final Map<PublicKey, Announced> announced = new HashMap<>();
     private long storedMillis;
@@ -81,6 +83,7 @@ public final class MemberHeights {
   private final Map<ChainId, ChainHeights> chains = new LinkedHashMap<>();
   private final Set<ChainId> awaited = new HashSet<>();
   private long alphaIntervalMillis;
+  private boolean hasNewVote;
 
   /** The newest block of each chain that the previous node of this process stored, and when. */
   private final Map<ChainId, Announced> inherited = new HashMap<>();
@@ -224,6 +227,22 @@ public final class MemberHeights {
     return last.size() == chains.size() && last.keySet().containsAll(newest)
         ? Optional.of(last)
         : Optional.empty();
+  }
+
+  /** Records that this node has sent a vote of its own. A repeated vote changes nothing. */
+  synchronized void voted(ChainId id, Position position) {
+    ChainHeights chain = chains.get(id);
+    if (chain != null && position.compareTo(chain.voted) > 0) {
+      chain.voted = position;
+      hasNewVote = true;
+    }
+  }
+
+  /** Returns whether this node has sent a new vote since the last call. */
+  public synchronized boolean pollNewVote() {
+    boolean found = hasNewVote;
+    hasNewVote = false;
+    return found;
   }
 
   /** Returns the height of each open chain. */

@@ -25,6 +25,7 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.RemoteSignerKeys;
 import org.alphadelta.config.Setting;
 import org.alphadelta.config.Settings;
 import org.alphadelta.core.ExitCode;
@@ -54,7 +55,7 @@ import picocli.CommandLine.Parameters;
             + "Move it to the new machine and start it there.",
     footer = "  adn cluster add m2 --home node1 --listen 10.0.0.2:4133")
 final class AddCommand extends ContextCommand {
-  private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
+  static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
   private static final Set<String> LOOPBACKS = Set.of("127.0.0.1", "::1", "localhost");
 
   @Mixin private final HomeOption home = new HomeOption();
@@ -122,9 +123,12 @@ final class AddCommand extends ContextCommand {
         lines.add("The new machine also needs " + file + ", which is kept outside the home.");
       }
     }
+    if (config.hasRemoteSigner()) {
+      chosen.putAll(signerAddress(config.settings()));
+    }
     chosen.putAll(others);
     String text = EditedConfig.with(Files.readString(own.configFile()), chosen);
-    ConfigLoader.check(created, text, context.settings());
+    NodeConfig added = ConfigLoader.check(created, text, context.settings());
 
     HomeFiles.privateDirectory(created.root());
     Migration migration = new Migration(created, database, validator);
@@ -143,9 +147,14 @@ final class AddCommand extends ContextCommand {
     // Write the configuration last, because this file marks the directory as a complete home.
     HomeFiles.write(created.configFile(), text, false);
 
-    lines.add("It holds the validator key. Move it to that machine, and run 'adn start' there.");
-    record Report(String machine, String home) {}
-    print(lines, new Report(machine, created.toString()));
+    lines.add(
+        "It holds the "
+            + (config.hasRemoteSigner() ? "cluster" : "validator")
+            + " key. Move it to that machine, and run 'adn start' there.");
+    Optional<String> signerNode = SignerTarget.of(added);
+    signerNode.map(SignerTarget::advice).ifPresent(lines::add);
+    record Report(String machine, String home, Optional<String> signerNode) {}
+    print(lines, new Report(machine, created.toString(), signerNode));
     return ExitCode.DONE;
   }
 
@@ -165,6 +174,28 @@ final class AddCommand extends ContextCommand {
     } catch (SQLException e) {
       throw database.failure(e);
     }
+  }
+
+  /**
+   * Returns where the new machine listens for the signer, which is at its cluster address. On this
+   * machine's host it needs another port, and only the operator knows which are free.
+   */
+  private Map<String, String> signerAddress(Settings own) {
+    String host = SchemaCommand.address("--listen", listen).host();
+    String port = RemoteSignerKeys.PORT.key();
+    if (host.equals(own.get(ClusterKeys.HOST)) && !others.containsKey(port)) {
+      throw OperatorError.usage(
+          "Both machines are on "
+              + host
+              + ", so the signer needs another port for "
+              + machine
+              + ". Add --set "
+              + port
+              + "=PORT.");
+    }
+    return WILDCARDS.contains(own.get(RemoteSignerKeys.HOST))
+        ? Map.of()
+        : Map.of(RemoteSignerKeys.HOST.key(), host);
   }
 
   /** Returns the new machine's name and addresses. Its peers include this machine. */

@@ -154,14 +154,20 @@ final class ClusterInitCommand extends ContextCommand {
     } else {
       migration.join(machine);
     }
-    record Report(String machine, ValidatorId validator, boolean first) {}
-    print(
-        List.of(
-            machine + " is now a machine of validator " + validator.hex(),
-            first
-                ? "The signing state and journal are now in the database. Create the other machines' homes with 'adn cluster add'."
-                : "Start it with 'adn start'."),
-        new Report(machine, validator, first));
+    List<String> lines = new ArrayList<>();
+    lines.add(machine + " is now a machine of validator " + validator.hex());
+    String moved =
+        config.hasRemoteSigner() ? "The journal is" : "The signing state and journal are";
+    lines.add(
+        first
+            ? moved
+                + " now in the database. Create the other machines' homes with 'adn cluster add'."
+            : "Start it with 'adn start'.");
+    Optional<String> signerNode = SignerTarget.of(config);
+    signerNode.map(SignerTarget::advice).ifPresent(lines::add);
+    record Report(
+        String machine, ValidatorId validator, boolean first, Optional<String> signerNode) {}
+    print(lines, new Report(machine, validator, first, signerNode));
     return ExitCode.DONE;
   }
 

@@ -87,7 +87,7 @@ final class SchemaCommand extends AdnCommand {
     int applied =
         Schema.migrate(
             new ClusterSettings(
-                "", servers.addresses(), name, owner, password, !plain, authority, false),
+                "", servers.addresses(), name, owner, password, !plain, authority, false, false),
             node,
             Schema.MIGRATIONS);
     record Report(int version, int applied) {}

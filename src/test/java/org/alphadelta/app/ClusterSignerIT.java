@@ -1,0 +1,165 @@
+package org.alphadelta.app;
+
+import static org.alphadelta.app.ClusterStatus.awaitSigning;
+import static org.alphadelta.app.ClusterStatus.awaitStatus;
+import static org.alphadelta.app.ClusterStatus.status;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Typed;
+import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.config.Home;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Relay;
+import org.alphadelta.harness.SignerSetup;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A new validator on two running machines, whose key has only ever been at a real remote signer.
+ */
+@NotInMainnetBuild
+@Tag("full")
+class ClusterSignerIT extends OnPostgres {
+  private static final String HOST = "127.0.0.1:";
+
+  /** The peer port of m1, then the cluster ports and the signer ports of m1 to m3. */
+  private final List<Integer> ports = Ports.free(7, 19 * (int) ProcessHandle.current().pid());
+
+  @TempDir private Path directory;
+
+  @Test
+  void theSeatFollowsTheSignerAndARollbackAwaitsNoMachine() throws IOException {
+    SignerSetup signer = new SignerSetup(directory.resolve("signer"), OperatorCommands::json);
+    List<String> nodes = List.of(found(signer), add(2), add(3));
+    assertThat(new Home(home(2)).validatorKey()).doesNotExist();
+    try (Relay first = Relay.to(ports.get(4));
+        Relay second = Relay.to(ports.get(5))) {
+      String dialled =
+          (nodes.get(0) + "," + nodes.get(1))
+              .replace(HOST + ports.get(4), HOST + first.port())
+              .replace(HOST + ports.get(5), HOST + second.port());
+      Process serving =
+          Launch.start(
+              Launch.ofBuiltJar().adn(signer.command("serve", "--node", dialled), false),
+              Map.of(),
+              directory.resolve("ms.log"));
+      try {
+        try (Adn.RunningNode one = start(1);
+            Adn.RunningNode two = start(2)) {
+          theSeatFollowsTheSigner(first, second);
+          aRollbackAwaitsNoMachine();
+          assertThat(List.of(one, two)).allMatch(Adn.RunningNode::isAlive);
+        }
+        oneMachineGoesOnAlone();
+      } finally {
+        serving.destroyForcibly();
+      }
+    }
+  }
+
+  private void theSeatFollowsTheSigner(Relay first, Relay second) throws IOException {
+    long epoch = awaitSigning(home(1), 0);
+    awaitStatus(
+        home(1),
+        status ->
+            status.at("/machines/1/runs").asBoolean()
+                && !status.at("/machines/1").hasNonNull("trouble"));
+    second.cut();
+    first.cut();
+    JsonNode away = awaitStatus(home(1), status -> status.path("signed_seconds_ago").asInt() > 12);
+    assertThat(away.path("epoch").asLong()).as("no machine reaches the signer").isEqualTo(epoch);
+    assertThat(away.path("not_signing").asText())
+        .contains("m1 is not connected to the remote signer");
+
+    second.heal();
+    awaitSigning(home(1), epoch);
+    assertThat(status(home(1)).path("holder").asText()).isEqualTo("m2");
+    assertThat(status(home(1)).at("/machines/0/trouble").asText()).contains("remote signer");
+    first.heal();
+  }
+
+  /** The machine m3 never reports, and a sole validator could not skip a forbidden height. */
+  private void aRollbackAwaitsNoMachine() {
+    server().save();
+    long epoch = awaitSigning(home(1), 0);
+    server().restore();
+    awaitSigning(home(1), epoch);
+    assertThat(server().sql("adn", "-c", "SELECT trusted > 0 FROM adn.seat")).isEqualTo("t");
+  }
+
+  private void oneMachineGoesOnAlone() {
+    server().kill();
+    server().begin(); // no machine has watched this
+    run("cluster migrate --back --yes --home %s", home(1));
+    try (SoleValidator alone = SoleValidator.of(home(1))) {
+      alone.started(Adn.RunningNode.start(home(1), directory.resolve("alone.log")));
+      alone.awaitAlphaBlocks(3);
+    }
+  }
+
+  /** Creates the signer, the genesis and m1. Returns the value of {@code --node} for m1. */
+  private String found(SignerSetup signer) {
+    JsonNode keys = signer.run("init", "--network", "devnet");
+    String address =
+        HomeSetup.QUIET.init(
+            home(1),
+            SoleValidator.NETWORK,
+            HomeSetup.loopback(ports.getFirst()),
+            0,
+            List.of(),
+            List.of(
+                "--signer",
+                keys.path("link_key").asText(),
+                "--validator-key",
+                keys.path("validator_key").asText(),
+                "--signer-port",
+                ports.get(4).toString()));
+    Path genesis = directory.resolve("genesis");
+    SoleValidator.genesis(genesis, SoleValidator.NETWORK, address);
+    HomeSetup.pin(genesis, home(1));
+    Path pair = genesis.resolve("genesis.pair");
+    run("genesis import %s --home %s", pair, home(1));
+    signer.run("approve", "--genesis", pair.toString(), "--yes");
+    return run(
+            "cluster init --machine m1 --no-tls --database %s --listen %s --home %s",
+            HOST + server().port(), HOST + ports.get(1), home(1))
+        .path("signer_node")
+        .asText();
+  }
+
+  private String add(int number) {
+    String add =
+        "cluster add m"
+            + number
+            + " --set adn.p2p.port=0 --listen "
+            + HOST
+            + ports.get(number)
+            + " --out %s --home %s";
+    OnClusterHome.isUsageError(Adn.run(Typed.words(add, home(number), home(1))), "adn.signer.port");
+    return run(add + " --set adn.signer.port=" + ports.get(3 + number), home(number), home(1))
+        .path("signer_node")
+        .asText();
+  }
+
+  private static JsonNode run(String command, Object... values) {
+    return SoleValidator.command(Typed.words(command, values));
+  }
+
+  private Path home(int number) {
+    return directory.resolve("m" + number);
+  }
+
+  private Adn.RunningNode start(int number) {
+    return Adn.RunningNode.start(home(number), directory.resolve("m" + number + ".log"));
+  }
+}
