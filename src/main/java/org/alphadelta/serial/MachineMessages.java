@@ -5,9 +5,11 @@ import java.util.Optional;
 import org.alphadelta.actor.machine.MachineAgent;
 import org.alphadelta.actor.machine.MachineView;
 import org.alphadelta.actor.machine.SeatCoordinator;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.Payload;
@@ -67,14 +69,18 @@ final class MachineMessages {
               (m, refs) ->
                   MachineSubmit.newBuilder()
                       .setChain(MachineSubmit.Chain.valueOf(m.kind().name()))
-                      .setPayload(ProtoFields.of(payload().encode(m.payload())))
+                      .setPayload(
+                          ProtoFields.of(draft().encode(new Draft(m.sender(), m.payload()))))
                       .setReplyTo(refs.write(m.replyTo()))
                       .build(),
-              (p, refs) ->
-                  new MachineAgent.Submit(
-                      ChainKind.valueOf(p.getChain().name()),
-                      ProtoFields.value(payload(), p.getPayload()),
-                      refs.read(p.getReplyTo()))),
+              (p, refs) -> {
+                Draft draft = ProtoFields.value(draft(), p.getPayload());
+                return new MachineAgent.Submit(
+                    ChainKind.valueOf(p.getChain().name()),
+                    draft.sender(),
+                    draft.payload(),
+                    refs.read(p.getReplyTo()));
+              }),
           new MessageCodec<>(
               "machine.retry.1",
               MachineAgent.RetryUpgrade.class,
@@ -108,15 +114,16 @@ final class MachineMessages {
         refs.read(fields.getReplyTo()));
   }
 
-  /**
-   * Returns a codec for a transaction's operation, such as a transfer or a vote. It writes the same
-   * type tag and fields as an encoded transaction does.
-   */
-  private static Codec<Payload> payload() {
+  /** The fields of a transaction that an operator chooses. */
+  private record Draft(Optional<PublicKey> sender, Payload payload) {}
+
+  /** Returns a codec that writes these fields as an encoded transaction does. */
+  private static Codec<Draft> draft() {
     return Codec.of(
         "payload",
         BlockLimits.MAX_TRANSACTION_BYTES,
-        Field.oneOf(Payload.FAMILY, payload -> payload),
-        payload -> payload);
+        Field.optional(2, "sender", FieldType.PUBLIC_KEY, Draft::sender),
+        Field.oneOf(Payload.FAMILY, Draft::payload),
+        Draft::new);
   }
 }

@@ -87,6 +87,16 @@ class AdminServerTest {
   }
 
   @Test
+  void transfersFromANamedKey() {
+    var key = world.key(6).publicKey();
+    isAccepted(
+        "/v1/admin/transfers",
+        transfer("alpha", key.hex(), "\"7\",\"from\":\"" + key.hex() + "\""));
+    assertThat(servers.node.commands)
+        .containsExactly("transfer 7 on alpha to " + key + " from " + key);
+  }
+
+  @Test
   void acceptsAParameterFile() {
     HttpResponse<String> answer =
         servers.send(

@@ -223,7 +223,8 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(ChainKind kind, Payload payload) {
+  public CompletionStage<CommandResult> submit(
+      ChainKind kind, Optional<PublicKey> sender, Payload payload) {
     return switch (payload) {
       case Payload.SubmitProposal p ->
           verdict(
@@ -232,7 +233,13 @@ public final class FakeNode implements NodePort {
       case Payload.WithdrawProposal p -> verdict("withdraw " + p.proposal(), p.proposal());
       case Payload.TransferPublic p ->
           verdict(
-              "transfer " + p.amount() + " on " + kind + " to " + p.recipient(),
+              "transfer "
+                  + p.amount()
+                  + " on "
+                  + kind
+                  + " to "
+                  + p.recipient()
+                  + sender.map(key -> " from " + key).orElse(""),
               world.transfer.id());
       case Payload.CastVote p -> throw new AssertionError(p);
       case Payload.AttestReadiness p -> throw new AssertionError(p);

@@ -18,11 +18,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.backup.SignStates;
+import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.cluster.PositionText;
 import org.alphadelta.cluster.RollbackDetector;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
@@ -89,6 +91,12 @@ class ClusteredValidatorIT extends OnPostgres {
           first,
           "/network/program/credits.alpha/mapping/account/" + sole.address(),
           account -> account.body().at("/value/next_sequence").asLong() > 0);
+
+      new Cli()
+          .type(
+              "tx transfer --chain alpha --to %s --amount 1 --from %s --home %s",
+              sole.address(), Actors.v(2).hex(), home)
+          .isRefused(3, "not-own-key");
 
       resumesJustAfterItWasRemoved(sole, first, second);
 

@@ -363,7 +363,8 @@ class NodeCommandsTest {
     assertThat(node.asked())
         .filteredOn(request -> request.startsWith("POST"))
         .singleElement(InstanceOfAssertFactories.STRING)
-        .endsWith("{\"chain\":\"delta\",\"to\":\"" + address + "\",\"amount\":\"12\"}");
+        .endsWith(
+            "{\"chain\":\"delta\",\"to\":\"" + address + "\",\"amount\":\"12\",\"from\":null}");
   }
 
   @ParameterizedTest

@@ -2,10 +2,12 @@ package org.alphadelta.serial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.alphadelta.actor.machine.MachineAgent;
 import org.alphadelta.actor.machine.SeatCoordinator;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.Samples;
@@ -41,7 +43,11 @@ class MachineMessagesTest extends MessageCodecContract {
   void everyPayloadComesBack(ChainKind kind) {
     for (Class<?> type : Samples.leaves(Payload.class)) {
       var submit =
-          new MachineAgent.Submit(kind, (Payload) samples(3).of(type), operator().getRef());
+          new MachineAgent.Submit(
+              kind,
+              Optional.of(Actors.v(1)).filter(key -> type == Payload.TransferPublic.class),
+              (Payload) samples(3).of(type),
+              operator().getRef());
       assertThat(there(submit)).isEqualTo(submit);
     }
   }

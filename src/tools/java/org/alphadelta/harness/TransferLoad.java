@@ -3,6 +3,7 @@ package org.alphadelta.harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -59,7 +60,9 @@ public final class TransferLoad implements AutoCloseable {
     try {
       JsonNode admin = from.admin();
       NodeHttpClient.admin(admin.path("port").asInt(), admin.path("token").asText())
-          .post("/v1/admin/transfers", new TransferRequestJson(kind, to.address(), 1));
+          .post(
+              "/v1/admin/transfers",
+              new TransferRequestJson(kind, to.address(), 1, Optional.empty()));
       return true;
     } catch (UncheckedIOException | OperatorError down) {
       return false;

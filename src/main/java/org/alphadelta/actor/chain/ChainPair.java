@@ -18,6 +18,7 @@ import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -55,8 +56,17 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    */
   public record LeaveAlpha(long height) implements Command {}
 
-  public record Submit(ChainKind kind, Payload payload, Optional<ActorRef<CommandResult>> replyTo)
-      implements Command {}
+  /** Signs and submits a transaction. Without a sender, the validator's current key signs. */
+  public record Submit(
+      ChainKind kind,
+      Optional<PublicKey> sender,
+      Payload payload,
+      Optional<ActorRef<CommandResult>> replyTo)
+      implements Command {
+    public Submit(ChainKind kind, Payload payload, Optional<ActorRef<CommandResult>> replyTo) {
+      this(kind, Optional.empty(), payload, replyTo);
+    }
+  }
 
   public record Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
       implements Command {}
@@ -226,10 +236,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         departure.leaveAlpha(height);
         stopAlpha();
       }
-      case Submit(ChainKind kind, Payload payload, Optional<ActorRef<CommandResult>> replyTo) ->
+      case Submit(ChainKind kind, var sender, Payload payload, var replyTo) ->
           to(kind)
               .ifPresentOrElse(
-                  chain -> chain.mempool().tell(new Mempool.Submit(payload, replyTo)),
+                  chain -> chain.mempool().tell(new Mempool.Submit(sender, payload, replyTo)),
                   () -> replyTo.ifPresent(to -> to.tell(notOpen(kind))));
       case Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo) ->
           to(transaction.transaction().chain().kind())

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -23,6 +22,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
@@ -79,9 +79,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
 
   /**
-   * Signs the payload with the validator's key and next sequence number, and adds the transaction.
+   * Signs the payload with the sender's next sequence number, and adds the transaction. The sender
+   * is one of the validator's keys, by default the current one.
    */
-  record Submit(Payload payload, Optional<ActorRef<CommandResult>> replyTo) implements Command {}
+  record Submit(
+      Optional<PublicKey> sender, Payload payload, Optional<ActorRef<CommandResult>> replyTo)
+      implements Command {}
 
   /** Asks for the transactions to propose at this height and round. */
   record Gather(long height, int round, ActorRef<Gathered> replyTo) implements Command {}
@@ -185,7 +188,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private static final int IN_STEP_DIVISOR = 10;
 
   private final ChainEnvironment environment;
-  private final Supplier<Optional<Signer>> currentKey;
   private final MonotonicClock clock;
   private final TimerScheduler<Command> timers;
   private Optional<ActorRef<News>> listener = Optional.empty();
@@ -242,7 +244,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       Duration emptyBlockInterval) {
     super(context);
     this.environment = environment;
-    this.currentKey = environment.node()::validator;
     this.clock = environment.monotonic();
     this.emptyBlockInterval = emptyBlockInterval;
     this.timers = timers;
@@ -347,10 +348,20 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private void submit(Submit submit) {
-    Optional<Signer> signer = currentKey.get();
-    if (signer.isEmpty() || pool.isEmpty()) {
+    Optional<ValidatorKeys> keys = environment.node().keys();
+    if (keys.isEmpty() || pool.isEmpty()) {
       String why = "This node cannot sign: it has no validator key, or the chain is not open yet.";
       submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));
+      return;
+    }
+    Optional<Signer> signer =
+        keys.get().get(submit.sender().orElse(keys.get().current().publicKey()));
+    if (signer.isEmpty()) {
+      Rejection foreign =
+          Rejection.of(
+              "not-own-key",
+              "The sender is not one of this validator's keys. See 'adn keys list'.");
+      submit.replyTo().ifPresent(to -> to.tell(new CommandResult.Refused(foreign)));
       return;
     }
     own.submit(signer.get(), submit);

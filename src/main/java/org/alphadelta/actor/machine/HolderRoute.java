@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
@@ -71,8 +72,9 @@ public final class HolderRoute implements ValidatorPort {
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(ChainKind kind, Payload payload) {
-    return there(replyTo -> new MachineAgent.Submit(kind, payload, replyTo));
+  public CompletionStage<CommandResult> submit(
+      ChainKind kind, Optional<PublicKey> sender, Payload payload) {
+    return there(replyTo -> new MachineAgent.Submit(kind, sender, payload, replyTo));
   }
 
   @Override

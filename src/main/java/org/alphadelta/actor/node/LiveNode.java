@@ -147,8 +147,9 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(ChainKind kind, Payload payload) {
-    return ask(replyTo -> new NodeQueries.Submit(kind, payload, replyTo));
+  public CompletionStage<CommandResult> submit(
+      ChainKind kind, Optional<PublicKey> sender, Payload payload) {
+    return ask(replyTo -> new NodeQueries.Submit(kind, sender, payload, replyTo));
   }
 
   @Override

@@ -16,6 +16,7 @@ import org.alphadelta.actor.governance.CommitteeClerk;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -48,7 +49,8 @@ record NodeQueries(
   record Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
       implements Query {}
 
-  record Submit(ChainKind kind, Payload payload, ActorRef<CommandResult> replyTo)
+  record Submit(
+      ChainKind kind, Optional<PublicKey> sender, Payload payload, ActorRef<CommandResult> replyTo)
       implements Query {}
 
   record RetryUpgrade(ActorRef<CommandResult> replyTo) implements Query {}
@@ -75,9 +77,9 @@ record NodeQueries(
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);
-      case Submit(var kind, Payload.ProposeChange asked, var replyTo) ->
+      case Submit(var kind, var sender, Payload.ProposeChange asked, var replyTo) ->
           children.clerk().tell(new CommitteeClerk.Propose(asked.change(), replyTo));
-      case Submit(var kind, Payload.VoteOnChange vote, var replyTo) ->
+      case Submit(var kind, var sender, Payload.VoteOnChange vote, var replyTo) ->
           children.clerk().tell(new CommitteeClerk.Vote(vote.change(), vote.ballot(), replyTo));
       case Submit submit -> submit(submit);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade());
@@ -147,7 +149,10 @@ record NodeQueries(
             pair ->
                 pair.tell(
                     new ChainPair.Submit(
-                        submit.kind(), submit.payload(), Optional.of(submit.replyTo()))),
+                        submit.kind(),
+                        submit.sender(),
+                        submit.payload(),
+                        Optional.of(submit.replyTo()))),
             () ->
                 submit
                     .replyTo()

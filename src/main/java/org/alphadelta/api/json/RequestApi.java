@@ -20,8 +20,11 @@ public interface RequestApi {
    */
   record ProposalRequestJson(Bytes terms) {}
 
-  /** Asks the node to sign and submit a transfer. {@code to} is an address or a hexadecimal key. */
-  record TransferRequestJson(ChainKind chain, String to, long amount) {}
+  /**
+   * Asks the node to sign and submit a transfer. {@code to} is an address or a hexadecimal key. So
+   * is {@code from}, which chooses another of the validator's keys than the current one.
+   */
+  record TransferRequestJson(ChainKind chain, String to, long amount, Optional<String> from) {}
 
   /**
    * The response to an accepted POST request. {@code id} identifies what was submitted, usually a

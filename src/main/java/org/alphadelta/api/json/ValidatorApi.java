@@ -278,11 +278,10 @@ public interface ValidatorApi {
    *
    * @param code committee, unused, delta, proposal, attestation, credits, last-key, key-list or
    *     behind
-   * @param sentence the reason, and what to do. In a command, KEY_OPTIONS stands for the options
-   *     that name the key file and the node.
+   * @param sentence the reason, and what to do. In a command, HOME_DIR stands for the node's home.
    */
   record KeyNeedJson(String code, String sentence) {
-    /** The placeholder for options that only the client knows. */
-    public static final String KEY_OPTIONS = "KEY_OPTIONS";
+    /** The placeholder for a path that only the client knows. */
+    public static final String HOME_DIR = "HOME_DIR";
   }
 }

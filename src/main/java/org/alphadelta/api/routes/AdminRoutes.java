@@ -1,6 +1,7 @@
 package org.alphadelta.api.routes;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -106,18 +107,22 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
   private CompletionStage<CommandResult> propose(Call call) {
     Bytes bytes = call.json(ProposalRequestJson.class).terms();
     ProposalTerms terms = ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes));
-    return validator.submit(ChainKind.ALPHA, new Payload.SubmitProposal(terms));
+    return validator.submit(ChainKind.ALPHA, Optional.empty(), new Payload.SubmitProposal(terms));
   }
 
   private CompletionStage<CommandResult> withdraw(Call call) {
-    return validator.submit(ChainKind.ALPHA, new Payload.WithdrawProposal(call.hash("proposal")));
+    return validator.submit(
+        ChainKind.ALPHA, Optional.empty(), new Payload.WithdrawProposal(call.hash("proposal")));
   }
 
   private CompletionStage<CommandResult> transfer(Call call) {
     TransferRequestJson transfer = call.json(TransferRequestJson.class);
     long amount = Call.number("amount", Long.toString(transfer.amount()), 1, Long.MAX_VALUE);
     PublicKey recipient = Call.key("to", node.network(), transfer.to());
-    return validator.submit(transfer.chain(), new Payload.TransferPublic(recipient, amount));
+    Optional<PublicKey> sender =
+        transfer.from().map(text -> Call.key("from", node.network(), text));
+    return validator.submit(
+        transfer.chain(), sender, new Payload.TransferPublic(recipient, amount));
   }
 
   private CompletionStage<Answer> status(Call call) {

@@ -149,8 +149,13 @@ record KeyNeeds(
         amount > 0,
         "credits",
         lenientFormat(
-            "it has credits on %s; run: adn tx transfer %s --chain %s --to %s --amount %s --wait",
-            kind, KeyNeedJson.KEY_OPTIONS, kind, to, amount));
+            "it has credits on %s; run: adn tx transfer --home %s --from %s --chain %s --to %s --amount %s --wait",
+            kind,
+            KeyNeedJson.HOME_DIR,
+            new Address(alpha.chain().network(), key),
+            kind,
+            to,
+            amount));
   }
 
   private ValidatorChanges changes() {

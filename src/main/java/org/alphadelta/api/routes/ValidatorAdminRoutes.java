@@ -213,7 +213,10 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
   }
 
   private Hash send(Payload payload) {
-    return switch (validator.submit(ChainKind.ALPHA, payload).toCompletableFuture().join()) {
+    return switch (validator
+        .submit(ChainKind.ALPHA, Optional.empty(), payload)
+        .toCompletableFuture()
+        .join()) {
       case CommandResult.Accepted(Hash transaction) -> transaction;
       case CommandResult.Refused why ->
           throw refused(Rejection.of(why.code(), why.found(), why.expected()));

@@ -84,8 +84,7 @@ final class KeysList extends ContextCommand {
         (key, file) -> {
           List<KeyNeedJson> needs =
               new ArrayList<>(
-                  Json.list(
-                      verdicts.getOrDefault(key, List.of()), need -> filled(need, config, file)));
+                  Json.list(verdicts.getOrDefault(key, List.of()), need -> filled(need, config)));
           if (files.size() > 1
               && !new ValidatorKeyFiles(config.home().validatorKey()).listed().contains(key)) {
             needs.add(
@@ -143,22 +142,9 @@ final class KeysList extends ContextCommand {
     return verdicts;
   }
 
-  private static KeyNeedJson filled(KeyNeedJson need, NodeConfig config, Optional<Path> file) {
-    if (config.hasRemoteSigner()) {
-      // With --home, the operator would have to bring the private key to the node's host.
-      return new KeyNeedJson(
-          need.code(),
-          need.sentence()
-              .replace("run: ", "run on the signer's host: ")
-              .replace(KeyNeedJson.KEY_OPTIONS, "--node URL --key FILE --passphrase-file FILE"));
-    }
-    String options =
-        file.map(local -> "--key " + local + " --passphrase-file " + config.passphraseFile())
-            .orElse("--key FILE --passphrase-file FILE");
+  private static KeyNeedJson filled(KeyNeedJson need, NodeConfig config) {
     return new KeyNeedJson(
-        need.code(),
-        need.sentence()
-            .replace(KeyNeedJson.KEY_OPTIONS, "--home " + config.home() + " " + options));
+        need.code(), need.sentence().replace(KeyNeedJson.HOME_DIR, config.home().toString()));
   }
 
   private static List<String> text(Key key, NodeConfig config) {

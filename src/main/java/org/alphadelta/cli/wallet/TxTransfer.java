@@ -44,6 +44,13 @@ final class TxTransfer extends ContextCommand {
   @Mixin private final TransferOptions transfer = new TransferOptions();
 
   @Option(
+      names = "--from",
+      paramLabel = "ADDRESS",
+      description =
+          "Pay from this earlier key of the validator in --home. Give its address or public key, as 'adn keys list' prints them.")
+  private Optional<String> from = Optional.empty();
+
+  @Option(
       names = "--sequence",
       paramLabel = "NUMBER",
       description =
@@ -66,6 +73,9 @@ final class TxTransfer extends ContextCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException, KeyFileException {
     Payload.TransferPublic payload = transfer.payload();
+    if (from.isPresent() && (key.isGiven() || node.home().isEmpty())) {
+      throw OperatorError.usage("--from names a key of a validator. Give --home, and no --key.");
+    }
     TransactionReport report = key.isGiven() ? withKeyFile(payload) : withValidatorKey(payload);
     print(report.lines(), report.json());
     return ExitCode.DONE;
@@ -112,7 +122,7 @@ final class TxTransfer extends ContextCommand {
         admin.submit(
             "/v1/admin/transfers",
             new TransferRequestJson(
-                transfer.chain(), transfer.recipient().toString(), payload.amount()));
+                transfer.chain(), transfer.recipient().toString(), payload.amount(), from));
     Optional<TransactionStatusJson> status;
     if (inclusion.isWanted()) {
       NodeHttpClient client = node.publicPort(context);

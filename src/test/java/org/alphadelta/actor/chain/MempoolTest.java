@@ -188,10 +188,27 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void ownTransactionsTakeTheNextSequenceNumbers() {
-    mempool.tell(new Mempool.Submit(TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
-    mempool.tell(new Mempool.Submit(TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
+    mempool.tell(
+        new Mempool.Submit(
+            Optional.empty(), TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
+    mempool.tell(
+        new Mempool.Submit(
+            Optional.empty(), TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 0).id()));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 1).id()));
+  }
+
+  @Test
+  void aNamedSenderMustBeOneOfTheValidatorsKeys() {
+    var submit =
+        new Mempool.Submit(
+            Optional.of(Actors.v(2)), TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef()));
+    mempool.tell(submit);
+    assertThat(sender.expectMessageClass(CommandResult.Refused.class).code())
+        .isEqualTo("not-own-key");
+    environment.node().keys().orElseThrow().add(Actors.pair(2));
+    mempool.tell(submit);
+    assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(2, 0).id()));
   }
 
   @Test
@@ -371,7 +388,8 @@ class MempoolTest extends ActorSystemTest {
 
     peer("from", PeerClass.MEMBER).says(gossip(pay(2, 0)));
     assertThat(pinned.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
-    mempool.tell(new Mempool.Submit(TestChains.pay(Actors.v(4), 1), Optional.empty()));
+    mempool.tell(
+        new Mempool.Submit(Optional.empty(), TestChains.pay(Actors.v(4), 1), Optional.empty()));
     awaitWaiting(2);
     settle();
 
