@@ -86,6 +86,17 @@ install_kubo() {
   fi
 }
 
+# Installs NSS and p11-kit, the PKCS#11 modules that TokenSignerIT tries beside SoftHSM.
+install_nss() {
+  local folder=$PWD/target/nss
+  if [ -x "$folder/bin/certutil" ] ||
+    { command -v micromamba >/dev/null && micromamba create -q -y -p "$folder" -c conda-forge nss=3.118 p11-kit=0.26.5; }; then
+    export TEST_NSS=$folder
+  elif [ -z "${TEST_NSS:-}" ]; then
+    echo "No NSS, which needs micromamba: only SoftHSM's tokens will be tested."
+  fi
+}
+
 # Installs the browser that ConsoleIT drives. With TEST_CHROMIUM set, that test cannot be skipped.
 install_chromium() {
   [ -n "${TEST_CHROMIUM:-}" ] || command -v chromium >/dev/null || apt_install chromium ||

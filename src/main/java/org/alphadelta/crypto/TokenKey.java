@@ -6,6 +6,7 @@ import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_KEY_TYPE;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_LABEL;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKK_EC_EDWARDS;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKM_EDDSA;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_ARGUMENTS_BAD;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_KEY_FUNCTION_NOT_PERMITTED;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_KEY_TYPE_INCONSISTENT;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_MECHANISM_INVALID;
@@ -31,7 +32,11 @@ final class TokenKey {
   private static final int MAX_CANDIDATES = 64;
 
   private static final Set<Long> UNFIT =
-      Set.of(CKR_MECHANISM_INVALID, CKR_KEY_TYPE_INCONSISTENT, CKR_KEY_FUNCTION_NOT_PERMITTED);
+      Set.of(
+          CKR_ARGUMENTS_BAD,
+          CKR_MECHANISM_INVALID,
+          CKR_KEY_TYPE_INCONSISTENT,
+          CKR_KEY_FUNCTION_NOT_PERMITTED);
 
   private final TokenUri uri;
   private final Session session;
@@ -126,6 +131,10 @@ final class TokenKey {
 
   private OperatorError unfit(String reason) {
     return OperatorError.usage(
-        "Cannot use " + uri + " for Ed25519: " + reason + ". Choose another key.");
+        "Cannot use "
+            + uri
+            + " for Ed25519: "
+            + reason
+            + ". Choose another key or token; see docs/remote-signer.md.");
   }
 }

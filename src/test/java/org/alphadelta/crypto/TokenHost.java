@@ -14,6 +14,7 @@ import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.SignerSetup;
+import org.awaitility.Awaitility;
 import org.xipki.pkcs11.wrapper.AttributeVector;
 import org.xipki.pkcs11.wrapper.PKCS11Constants;
 import org.xipki.pkcs11.wrapper.PKCS11Module;
@@ -39,6 +40,7 @@ public final class TokenHost {
         Files.writeString(
             directory.resolve("softhsm2.conf"), "directories.tokendir = " + tokens() + "\n");
     environment.put("SOFTHSM2_CONF", config.toString());
+    environment.put("P11_KIT_SERVER_ADDRESS", "unix:path=" + directory.resolve("socket"));
     environment.put("NSS_LIB_PARAMS", "configdir='sql:" + directory + "'");
   }
 
@@ -72,8 +74,7 @@ public final class TokenHost {
    * Generates a key in NSS, and returns its URI as p11-kit prints it. Skips the test without them.
    */
   public String nss() throws Exception {
-    String prefix = System.getenv().getOrDefault("TEST_NSS", "");
-    assumeTrue(!prefix.isEmpty(), "TEST_NSS does not name an installation of NSS and p11-kit");
+    String prefix = prefix();
     String token =
         "model=NSS%203;manufacturer=Mozilla%20Foundation;serial=0000000000000000;token=NSS%20Certificate%20DB";
     String script =
@@ -92,6 +93,39 @@ public final class TokenHost {
         .exitsWith(0);
     return uri(
         token + ";id=%01;object=validator;type=private", Path.of(prefix, "lib", "libsoftokn3.so"));
+  }
+
+  private static String prefix() {
+    String prefix = System.getenv().getOrDefault("TEST_NSS", "");
+    assumeTrue(!prefix.isEmpty(), "TEST_NSS does not name an installation of NSS and p11-kit");
+    return prefix;
+  }
+
+  /**
+   * Starts p11-kit's server for a SoftHSM token, which is then behind a socket like a network HSM.
+   */
+  public Process serveRemotely(String token) throws IOException {
+    Path socket = directory.resolve("socket");
+    Files.deleteIfExists(socket);
+    Process server =
+        process(
+                List.of(
+                    prefix() + "/bin/p11-kit",
+                    "server",
+                    "--foreground",
+                    "--name=" + socket,
+                    "--provider=" + SignerSetup.softHsm().orElseThrow(),
+                    "pkcs11:token=" + token))
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("server.log").toFile())
+            .start();
+    Awaitility.await().until(() -> Files.exists(socket));
+    return server;
+  }
+
+  /** Returns the URI of the key behind {@link #serveRemotely}. */
+  public String remoteUri(String token) {
+    return uri("token=" + token + ";id=%01", Path.of(prefix(), "lib/pkcs11/p11-kit-client.so"));
   }
 
   public String uri(String path, Path module) {

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.RemoteSigner;
@@ -84,6 +85,22 @@ class SignerLinkTest {
       signer.write(new SignerFrame(next(signer, SignerMessage.Sign.class).id(), answer));
       assertThat(Waiting.until(PATIENCE, () -> request.poll().isPresent())).isTrue();
       return request.poll().orElseThrow();
+    }
+  }
+
+  @Test
+  void aHandshakeTakesAnAbsentTokenForAnAbsentSigner() throws IOException {
+    try (SignerConnection signer = hello(validator.publicKey())) {
+      next(signer, SignerMessage.Ping.class);
+      var signing =
+          CompletableFuture.supplyAsync(() -> remote.sign(MESSAGE), Thread::startVirtualThread);
+      signer.write(
+          new SignerFrame(
+              next(signer, SignerMessage.Sign.class).id(),
+              new SignerMessage.Refused(SignerRefused.TOKEN_AWAY, "No token.")));
+      assertThatThrownBy(signing::join)
+          .hasCauseInstanceOf(SignerUnavailable.class)
+          .hasMessageContaining("No token.");
     }
   }
 
