@@ -631,7 +631,7 @@ EventId stream:text sequence:u64
 StreamPosition stream:text sequence:u64 link:hash
 JournalAnchor journal:hash? newest:StreamPosition* before:StreamPosition*
 
-Member key:key role:1-2
+Member key:key role:1-2 first_key:key?
 Committee members:Member*
 ChainId network:0-2 generation:u32 kind:1-2 genesis:hash
 Anchor height:u64 hash:hash

@@ -137,6 +137,17 @@ final class ProposalDefences {
               "governance.GovernanceTest",
               edit("governance.Governance", "if (approved.isPresent())", "if (false)")),
           row(
+              "UPGRADE_KEEPS_IDENTITIES",
+              "ledger.IdentityRulesTest#anUpgradeGivesNoIdentityToAnotherKey",
+              edit("governance.ProposalRules", "!ownsIdentity(member, committee)", "false")),
+          row(
+              "FIRST_KEY_STAYS_RETIRED",
+              "ledger.IdentityRulesTest#aFirstKeyCannotJoinAgain",
+              edit(
+                  "governance.ChangeRules",
+                  "committee.key(new ValidatorId(key)).isPresent()",
+                  "false")),
+          row(
               "VOTE_CHANGE_LIMIT",
               "governance.GovernanceTest",
               edit("governance.Governance", "before.changes() >= CastBallot.MAX_CHANGES", "false")),

@@ -20,7 +20,8 @@ import org.alphadelta.log.LogLine;
  * @param network the network that the node runs now, which determines the form of addresses
  * @param names replace the addresses of validators
  */
-public record JournalLog(EventCodecs codecs, Supplier<NetworkId> network, ValidatorNames names)
+public record JournalLog(
+    EventCodecs codecs, Supplier<NetworkId> network, Supplier<ValidatorNames> names)
     implements Consumer<JournalRecord> {
   /** The areas of the log that are not named like their journal stream. */
   private static final Map<String, String> AREAS =
@@ -57,6 +58,6 @@ public record JournalLog(EventCodecs codecs, Supplier<NetworkId> network, Valida
                     },
                     about.id().hex()))
         .orElse(line)
-        .log("{}", names.in(codecs.on(network.get()).sentence(record)));
+        .log("{}", names.get().in(codecs.on(network.get()).sentence(record)));
   }
 }

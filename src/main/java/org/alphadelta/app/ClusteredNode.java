@@ -38,10 +38,10 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.RemoteSigner;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
@@ -126,9 +126,7 @@ final class ClusteredNode {
     KeyPair clusterKey = ClusterKey.read(config);
     MachinePoller.Identity identity =
         new MachinePoller.Identity(
-            keys.node().publicKey(),
-            keys.validator().orElseThrow().identity(),
-            clusterKey.publicKey());
+            keys.node().publicKey(), keys.validator().orElseThrow(), clusterKey.publicKey());
     database.requireUsable(home, identity);
     this.machines = new MachinePoller(database, home, identity, this::isSignerAway, LogCode::log);
 
@@ -142,10 +140,7 @@ final class ClusteredNode {
             route);
     this.candidate =
         new SeatCandidate(
-            NodeStorage.local(disk, home),
-            database,
-            machines,
-            keys.validator().orElseThrow().identity());
+            NodeStorage.local(disk, home), database, machines, keys.validator().orElseThrow());
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
   }
 
@@ -363,7 +358,7 @@ final class ClusteredNode {
    */
   private String awaitHandoff(HeldSeat seat, MemberHeights heights) throws InterruptedException {
     SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
-    ValidatorId validator = keys.validator().orElseThrow().identity();
+    ValidatorKeys validator = keys.validator().orElseThrow();
     while (true) {
       machines.requireFit();
       if (machines.secondPrimary().isPresent()) {
@@ -380,8 +375,7 @@ final class ClusteredNode {
             connected.get());
         return connected.get();
       }
-      Optional<String> successor =
-          handoff.successor(stop, standbys, heights.isLull(validator.firstKey()));
+      Optional<String> successor = handoff.successor(stop, standbys, heights.isLull(validator));
       if (successor.isPresent()) {
         return successor.get();
       }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.alphadelta.actor.AnchorWriter;
 import org.alphadelta.actor.JournalLog;
@@ -42,15 +43,16 @@ import org.alphadelta.config.RestKeys;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PemTls;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
@@ -396,17 +398,16 @@ final class NodeProcess {
             .with(budget)
             .with(metrics)
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
-    ValidatorNames names =
-        config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(self.map(ValidatorId::firstKey));
+    List<PublicKey> own =
+        self.isPresent() ? new ValidatorKeyFiles(home.validatorKey()).publicKeys() : List.of();
+    var names =
+        new AtomicReference<>(config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
-            .withListener(new JournalLog(context.codecs(), () -> network, names));
+            .withListener(new JournalLog(context.codecs(), () -> network, names::get));
     return new NodeSetup(
         environment,
-        new FollowRule(
-            config.follow() == NodeConfig.Follow.SUCCESSION,
-            self.map(ValidatorId::firstKey),
-            context::runs),
+        new FollowRule(config.follow() == NodeConfig.Follow.SUCCESSION, self, context::runs),
         peers,
         new ChainSettings(
             settings.timeouts(),

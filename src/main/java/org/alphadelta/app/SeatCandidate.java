@@ -17,9 +17,9 @@ import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
@@ -59,7 +59,7 @@ final class SeatCandidate {
   private final Disk disk;
   private final Database database;
   private final MachinePoller machines;
-  private final ValidatorId validator;
+  private final ValidatorKeys validator;
 
   private final MonotonicClock clock = MonotonicClock.system();
 
@@ -72,7 +72,7 @@ final class SeatCandidate {
   record Taken(HeldSeat seat, SharedHome shared, String reason) {}
 
   SeatCandidate(
-      NodeStorage local, Database database, MachinePoller machines, ValidatorId validator) {
+      NodeStorage local, Database database, MachinePoller machines, ValidatorKeys validator) {
     this.home = local.home();
     this.disk = local.disk();
     this.database = database;
@@ -99,12 +99,12 @@ final class SeatCandidate {
           case SeatWatch.Free free -> {
             // Without a genesis, the holder would wait for an attestation that only it could sign.
             if (disk.exists(home.current())) {
-              return caughtUp(database.take(validator, free.look()), free.reason());
+              return caughtUp(database.take(validator.identity(), free.look()), free.reason());
             }
           }
           case SeatWatch.Call paused when database.hasRemoteSigner() -> resumeWithSigner(paused);
           case SeatWatch.Remind remind -> {
-            try (HeldSeat seat = database.take(validator, remind.look())) {
+            try (HeldSeat seat = database.take(validator.identity(), remind.look())) {
               share(seat).remind();
               LogCode.SEAT_SIGNATURES_CHECKED.log(
                   "compared the database with the signatures of this machine ("
@@ -143,11 +143,10 @@ final class SeatCandidate {
             .flatMap(
                 pair ->
                     heights.lastSigned(
-                        validator.firstKey(),
-                        Stream.of(ChainKind.values()).map(pair::chain).toList()));
+                        validator, Stream.of(ChainKind.values()).map(pair::chain).toList()));
     if (last.isPresent()) {
-      try (HeldSeat seat = database.take(validator, poll)) {
-        share(seat).forbid(validator, last.get());
+      try (HeldSeat seat = database.take(validator.identity(), poll)) {
+        share(seat).forbid(validator.identity(), last.get());
         LogCode.SEAT_SIGNATURES_CHECKED.log(
             "signing resumes above heights "
                 + last.get().values()
@@ -162,7 +161,7 @@ final class SeatCandidate {
         && clock.millis() - doubted.sinceMillis() < OTHERS_FIRST.toMillis()) {
       return;
     }
-    try (HeldSeat seat = database.take(validator, paused.look())) {
+    try (HeldSeat seat = database.take(validator.identity(), paused.look())) {
       share(seat).resumeWithSigner();
       LogCode.SEAT_SIGNATURES_CHECKED.log(
           "signing resumes, because the remote signer has every signature");
@@ -182,7 +181,8 @@ final class SeatCandidate {
         throw seat.lose("a machine that has the source chains must finish the upgrade");
       }
       for (int poll = 1;
-          !shared.hasGenesis(validator) || !shared.hasBlocks(SharedHome::storedHeight, true);
+          !shared.hasGenesis(validator.identity())
+              || !shared.hasBlocks(SharedHome::storedHeight, true);
           poll++) {
         seat.check();
         Thread.sleep(CATCH_UP);

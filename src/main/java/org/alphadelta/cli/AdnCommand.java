@@ -1,18 +1,14 @@
 package org.alphadelta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Printable;
 import org.alphadelta.core.chain.ValidatorNames;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -75,14 +71,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   /** Returns the names from the command's {@code --home}, or else from the environment. */
   protected final ValidatorNames names() {
     if (names.isEmpty()) {
-      OptionSpec option = spec.findOption("--home");
-      Object value = option == null ? null : option.getValue();
-      Object home = value instanceof Optional<?> given ? given.orElse(null) : value;
-      names =
-          Optional.of(
-              ConfigLoader.validatorNames(
-                  home instanceof Path path ? Optional.of(new Home(path)) : Optional.empty(),
-                  shell.environment()));
+      names = Optional.of(KnownNames.of(spec, shell.environment()));
     }
     return names.orElseThrow();
   }

@@ -21,6 +21,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -75,7 +76,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final int MAX_REASONS = 20;
 
   /** The public keys of this machine. */
-  public record Identity(PublicKey node, ValidatorId validator, PublicKey cluster) {}
+  public record Identity(PublicKey node, ValidatorKeys keys, PublicKey cluster) {
+    ValidatorId validator() {
+      return keys.identity();
+    }
+  }
 
   private record Others(List<MachineView> views, long atMillis) {}
 
@@ -191,7 +196,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     Optional<String> why =
         leaving || !warm
             ? Optional.of(leaving ? "it is stopping" : "it is warming up")
-            : heights.whyNotReady(identity.validator().firstKey(), olderHolderHeights);
+            : heights.whyNotReady(identity.keys(), olderHolderHeights);
     return why.map(reason -> "not ready to take over: " + reason);
   }
 
@@ -238,7 +243,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   private MachineSession.Outlook outlook() {
     MemberHeights now = heights;
-    Optional<Integer> hears = now.hears(identity.validator().firstKey());
+    Optional<Integer> hears = now.hears(identity.keys());
     String obstacle = "";
     Optional<Loss> last = unresolvedLoss();
     if (last.isPresent()) {
@@ -440,7 +445,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         server,
         now.epoch(),
         now.held(),
-        heights.hears(identity.validator().firstKey()).filter(any -> !signerAway.getAsBoolean()));
+        heights.hears(identity.keys()).filter(any -> !signerAway.getAsBoolean()));
   }
 
   @Override

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,8 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 
 /**
  * Loads a node's configuration and reports all errors at once. A command-line option overrides an
@@ -108,7 +110,15 @@ public final class ConfigLoader {
   public static ValidatorNames validatorNames(
       Optional<Home> home, Map<String, String> environment) {
     return peek(home, environment, ConfigKeys.VALIDATOR_NAMES)
-        .withOwn(home.flatMap(one -> KeyFile.publicKey(one.validatorKey())));
+        .withOwn(home.map(ConfigLoader::ownKeys).orElse(List.of()));
+  }
+
+  private static List<PublicKey> ownKeys(Home home) {
+    try {
+      return new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+    } catch (UncheckedIOException unreadable) {
+      return List.of();
+    }
   }
 
   /** Returns the absolute paths of the files that a home's configuration file includes. */

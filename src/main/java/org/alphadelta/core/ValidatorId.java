@@ -3,7 +3,7 @@ package org.alphadelta.core;
 /**
  * The identity of a validator, which stays the same when the validator rotates its key (ADR 129).
  * It is written like the validator's first key. That key may have left the committee long ago, so
- * never look for it in a committee, and never verify a signature with it.
+ * ask the committee of a height for the key there: {@code committees.at(height).key(id)}.
  *
  * @param firstKey the key with which the validator first joined a committee
  */

@@ -61,6 +61,14 @@ public final class ValidatorKeys {
     return keys.stream().filter(held -> committee.contains(held.publicKey())).findFirst();
   }
 
+  /**
+   * Returns this validator's key in a committee, even if this machine does not hold it yet. A held
+   * key decides first: a home that replaces a lost one has never had the validator's first key.
+   */
+  public Optional<PublicKey> keyIn(Committee committee) {
+    return in(committee).map(Signer::publicKey).or(() -> committee.key(identity()));
+  }
+
   /** Returns the key that Alpha named last, or the oldest key if Alpha has named none. */
   public Signer current() {
     return current;

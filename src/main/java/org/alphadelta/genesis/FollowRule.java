@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -18,11 +19,11 @@ import org.alphadelta.core.chain.NetworkId;
  * signing there.
  *
  * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})
- * @param validator this node's validator key, if any
+ * @param validator this node's validator, if any
  * @param runs tests whether this build can run a network
  */
 public record FollowRule(
-    boolean follows, Optional<PublicKey> validator, Predicate<NetworkId> runs) {
+    boolean follows, Optional<ValidatorId> validator, Predicate<NetworkId> runs) {
 
   /**
    * Returns the series of upgrades {@code proven} without the later upgrades that this node must
@@ -36,9 +37,7 @@ public record FollowRule(
       Succession proven, Predicate<PublicKey> holds, Predicate<GenesisPairId> works) {
     List<UpgradeCertificate> upgrades = proven.certificates();
     Predicate<Committee> isIn =
-        committee ->
-            committee.keys().stream().anyMatch(holds)
-                || validator.filter(committee::contains).isPresent();
+        committee -> committee.keys().stream().anyMatch(holds) || isIn(committee);
     int joined = 0;
     for (int i = 0; i < upgrades.size(); i++) {
       if (leaves(upgrades.get(i), isIn, works)) {
@@ -59,6 +58,14 @@ public record FollowRule(
       UpgradeCertificate upgrade, Predicate<Committee> isIn, Predicate<GenesisPairId> works) {
     return !isIn.test(upgrade.stayers())
         && works.test(UpgradeCertificates.successor(upgrade.terms()));
+  }
+
+  /** Returns whether the committee has this node's validator, with whichever key. */
+  public boolean isIn(Committee committee) {
+    // The first key of a home that replaces a lost one is not the identity that the chain knows.
+    return validator
+        .filter(id -> committee.key(id).isPresent() || committee.contains(id.firstKey()))
+        .isPresent();
   }
 
   private boolean leaves(

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -51,7 +52,7 @@ public final class ChangeRules {
       long sequence,
       ValidatorChange asked) {
     ValidatorChanges changes = state.changes();
-    ValidatorChange change = asked.naming(changes::newestKey);
+    ValidatorChange change = asked.naming(key -> changes.newestKey(key, context.committee()));
     Optional<Rejection> refused =
         checkSender(context, state, sender, change)
             .or(() -> checkTime(context, state))
@@ -236,9 +237,13 @@ public final class ChangeRules {
   /** Checks that a key has never been in the committee. */
   public static Optional<Rejection> checkNewKey(
       PublicKey key, Committee committee, ValidatorChanges changes) {
-    return committee.contains(key)
-        ? Optional.of(ChangeRejections.alreadyMember(key))
-        : changes.ended(key).map(end -> ChangeRejections.keyRetired(key));
+    if (committee.contains(key)) {
+      return Optional.of(ChangeRejections.alreadyMember(key));
+    }
+    // A first key that left before an upgrade would give two members one identity.
+    return changes.ended(key).isPresent() || committee.key(new ValidatorId(key)).isPresent()
+        ? Optional.of(ChangeRejections.keyRetired(key))
+        : Optional.empty();
   }
 
   private static Optional<Rejection> checkGovernor(GovernanceContext context, PublicKey key) {

@@ -50,6 +50,7 @@ public final class Governance {
     return outcome instanceof Refused
         ? outcome
         : ProposalRules.checkTerms(terms, context.chain(), context.committee())
+            .or(() -> ProposalRules.checkIdentities(terms, context.committee()))
             .<GovernanceOutcome>map(Refused::new)
             .orElse(outcome);
   }

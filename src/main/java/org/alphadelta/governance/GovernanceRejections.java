@@ -10,6 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -139,6 +140,15 @@ public final class GovernanceRejections {
             "The proposal cannot pass even if every member votes Yes: it reaches %s %s but needs"
                 + " %s. Change the target committee or the minimums.",
             rule.name(), rule.have(), rule.need()));
+  }
+
+  static Rejection wrongIdentity(Member member) {
+    return Rejection.of(
+        "wrong-identity",
+        lenientFormat(
+            "The new genesis lists validator %s with the key %s, which is not its present key."
+                + " Create the genesis again with 'adn genesis create --from'.",
+            member.id().brief(), member.key().brief()));
   }
 
   static Rejection proposalExists(Hash id, ProposalStatus status) {

@@ -20,7 +20,7 @@ public final class HistoryBudget {
   private static final int HEADER_BYTES = 640;
 
   /** An upper bound for one member's signature and its entry in the next committee, in bytes. */
-  private static final int MEMBER_BYTES = 160;
+  private static final int MEMBER_BYTES = 176;
 
   /** No chain that can be upgraded has more changes than this. */
   public static final int MAX_CHANGES = MAX_BYTES / (HEADER_BYTES + MEMBER_BYTES);

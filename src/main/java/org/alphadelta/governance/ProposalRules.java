@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.crypto.Ed25519;
 
 /**
@@ -190,5 +191,20 @@ public final class ProposalRules {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Checks that an upgrade gives no validator's identity to another key, and does not bring back a
+   * member's retired first key. A member may start a new identity with its present key.
+   */
+  public static Optional<Rejection> checkIdentities(ProposalTerms terms, Committee committee) {
+    return terms.successor().members().stream()
+        .filter(member -> !ownsIdentity(member, committee))
+        .findFirst()
+        .map(GovernanceRejections::wrongIdentity);
+  }
+
+  private static boolean ownsIdentity(Member member, Committee committee) {
+    return committee.key(member.id()).orElse(member.id().firstKey()).equals(member.key());
   }
 }

@@ -209,11 +209,9 @@ public sealed interface ValidatorChange extends Canonical {
     before.ifPresent(members::remove);
     switch (this) {
       case Add add -> members.add(new Member(add.application().key(), add.role()));
-      case SetRole role -> members.add(new Member(role.validator(), role.role()));
-      case Replace replace ->
-          members.add(new Member(replace.application().key(), before.orElseThrow().role()));
-      case Rotate rotate ->
-          members.add(new Member(rotate.application().key(), before.orElseThrow().role()));
+      case SetRole role -> members.add(before.orElseThrow().with(role.role()));
+      case Replace replace -> members.add(before.orElseThrow().with(replace.application().key()));
+      case Rotate rotate -> members.add(before.orElseThrow().with(rotate.application().key()));
       case Remove remove -> {}
       case Leave leave -> {}
     }

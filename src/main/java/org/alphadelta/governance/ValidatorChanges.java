@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.pcollections.TreePMap;
@@ -17,7 +18,7 @@ import org.pcollections.TreePSet;
 
 /**
  * The validator changes in a chain's state, and what follows from them: which keys belong to one
- * validator, and which keys have left. A validator's <em>identity</em> is its first key.
+ * validator, and which keys have left.
  *
  * <p>Values are immutable. Only the proposals are stored, and the rest is derived from them. Their
  * number has no limit, so code that runs for each block must not use {@link #all}.
@@ -210,18 +211,13 @@ public final class ValidatorChanges {
   }
 
   /**
-   * Returns the first key of the validator that has or had this key. Other keys map to themselves.
+   * Returns the newest key of the validator that has or had this key. Of the keys before an
+   * upgrade, only the first is known, from {@code committee}. Other keys map to themselves.
    */
-  public PublicKey identity(PublicKey key) {
-    return last(key, this::predecessor);
-  }
-
-  /**
-   * Returns the newest key of the validator that has or had this key. Other keys map to themselves.
-   */
-  public PublicKey newestKey(PublicKey key) {
+  public PublicKey newestKey(PublicKey key, Committee committee) {
     return last(
-        key, one -> ended(one).flatMap(end -> end.change().incoming()).map(Application::key));
+        committee.key(new ValidatorId(key)).orElse(key),
+        one -> ended(one).flatMap(end -> end.change().incoming()).map(Application::key));
   }
 
   /** Returns a key and the earlier keys of its validator, newest first. */

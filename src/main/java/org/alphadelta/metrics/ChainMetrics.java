@@ -5,7 +5,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.Unit;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -100,19 +100,21 @@ public final class ChainMetrics {
   }
 
   /** Returns a validator's counters. Call it only for committee members, because it adds series. */
-  Signatures signatures(ChainId chain, PublicKey validator) {
+  Signatures signatures(ChainId chain, ValidatorId validator) {
     String[] labels = labels(chain, validator);
     return new Signatures(made.labelValues(labels), missed.labelValues(labels));
   }
 
-  /** Removes the series of a key that has left the committee. */
-  void forget(ChainId chain, PublicKey validator) {
+  /** Removes the series of a validator that has left the committee. */
+  void forget(ChainId chain, ValidatorId validator) {
     made.remove(labels(chain, validator));
     missed.remove(labels(chain, validator));
   }
 
-  private static String[] labels(ChainId chain, PublicKey validator) {
-    return new String[] {chain.kind().label(), new Address(chain.network(), validator).toString()};
+  private static String[] labels(ChainId chain, ValidatorId validator) {
+    return new String[] {
+      chain.kind().label(), new Address(chain.network(), validator.firstKey()).toString()
+    };
   }
 
   public RecentVotes recentVotes() {

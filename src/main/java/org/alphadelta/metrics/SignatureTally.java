@@ -17,6 +17,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
 
 /**
  * Counts, for each committee member of one chain, the heights at which it voted and those that it
@@ -83,18 +84,23 @@ public final class SignatureTally {
     height = number;
     voters.headMap(number).clear();
     if (!members.equals(committee)) {
-      committee.keys().stream().filter(key -> !members.contains(key)).forEach(this::forget);
+      Committee before = committee;
       committee = members;
-      members.keys().forEach(key -> counters.put(key, metrics.signatures(chain, key)));
+      before.members().stream().filter(one -> !members.contains(one.key())).forEach(this::forget);
+      members
+          .members()
+          .forEach(one -> counters.put(one.key(), metrics.signatures(chain, one.id())));
     }
   }
 
-  /** Ends the series of a key that has left, so that their number stays that of the members. */
-  private void forget(PublicKey member) {
-    counters.remove(member);
-    everVoted.remove(member);
-    awaited.values().forEach(late -> late.members().remove(member));
-    metrics.forget(chain, member);
+  /** Forgets a key. The series end only with their validator, so that a new key continues them. */
+  private void forget(Member gone) {
+    counters.remove(gone.key());
+    everVoted.remove(gone.key());
+    awaited.values().forEach(late -> late.members().remove(gone.key()));
+    if (committee.key(gone.id()).isEmpty()) {
+      metrics.forget(chain, gone.id());
+    }
   }
 
   /**

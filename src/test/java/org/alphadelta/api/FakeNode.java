@@ -133,8 +133,7 @@ public final class FakeNode implements NodePort {
 
   @Override
   public ValidatorNames names() {
-    return new ValidatorNames(
-        new TreeMap<>(Map.of(world.key(4).publicKey(), "dave")), Optional.empty());
+    return new ValidatorNames(new TreeMap<>(Map.of(world.key(4).publicKey(), "dave")));
   }
 
   @Override

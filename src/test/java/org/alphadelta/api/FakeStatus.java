@@ -11,6 +11,7 @@ import org.alphadelta.actor.node.NodePhase;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.condition.Condition;
@@ -31,6 +32,7 @@ final class FakeStatus {
         "0.1.0",
         world.key(1).publicKey(),
         Optional.of(world.key(1).publicKey()),
+        Optional.of(new ValidatorId(world.key(1).publicKey())),
         NodePhase.RUNNING,
         Optional.of(world.pair.id()),
         new NodeStatus.GenesisProgress(3, 3, 4, "3 of 3 needed", Optional.of(GenesisSource.IMPORT)),
@@ -58,7 +60,7 @@ final class FakeStatus {
         new NodeStatus.ChangeCounts(4, 0, 0, 0),
         2,
         List.of(world.key(3).publicKey()),
-        List.of(world.key(2).publicKey()),
+        List.of(new ValidatorId(world.key(2).publicKey())),
         50_000_000_000L,
         List.of(
             Condition.of(
@@ -78,6 +80,7 @@ final class FakeStatus {
         "network-upgrades",
         "0.1.0",
         world.key(1).publicKey(),
+        Optional.empty(),
         Optional.empty(),
         NodePhase.FETCHING,
         Optional.empty(),

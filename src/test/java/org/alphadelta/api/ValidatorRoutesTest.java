@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.ChainLedger;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.chaos.sim.SimStore;
@@ -12,8 +13,12 @@ import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.ChangedUpgrade;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ChangeOutlook;
 import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,6 +47,25 @@ class ValidatorRoutesTest {
         .isEqualTo(store.changes().subList(2, 5));
     assertThat(servers.getJson("/network/alpha/committee-changes?from=5").path("changes"))
         .isEmpty();
+  }
+
+  @Test
+  void showsTheSignaturesOfBothKeysOfAValidatorInOneRow() {
+    GenesisPair pair = Pairs.testnet(4);
+    TestChains chains = Pairs.chains(pair);
+    Application next = Application.sign(chains.alpha.chain(), Actors.pair(5), Optional.of(v(4)));
+    Pairs.include(chains, 4, new Payload.ProposeChange(new ValidatorChange.Rotate(v(4), next)));
+    chains.alphaTo(15);
+    SimStore store = new SimStore();
+    chains.storeAlpha(store);
+    servers.node.ledger = Optional.of(new ChainLedger.View(pair.alpha(), chains.alpha, store, 0));
+
+    JsonNode rows = servers.getJson("/network/alpha/signatures").path("validators");
+
+    assertThat(rows.findValuesAsText("first_key")).hasSize(4).contains(v(4).hex());
+    assertThat(rows.findValuesAsText("address"))
+        .contains(new Address(pair.id().network(), v(5)).toString());
+    assertThat(rows.findValuesAsText("marks")).noneMatch(marks -> marks.contains("-"));
   }
 
   @Test

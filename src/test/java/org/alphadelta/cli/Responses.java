@@ -63,6 +63,7 @@ public final class Responses {
         text,
         Actors.v(9),
         Optional.of(KeyJson.of(NetworkId.TESTNET, Actors.v(1))),
+        Optional.of(Actors.v(1)),
         text,
         Optional.empty(),
         new GenesisStatusJson(true, 3, 3, 4, text, text),

@@ -16,6 +16,8 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.MissingKey;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileConsensusLog;
@@ -118,7 +120,9 @@ final class Machine {
         database,
         home,
         new MachinePoller.Identity(
-            PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR.firstKey()),
+            PublicKey.ofHex(nodeKey.repeat(32)),
+            ValidatorKeys.of(new MissingKey(VALIDATOR.firstKey())),
+            VALIDATOR.firstKey()),
         () -> false,
         (code, line) -> log.accept(line));
   }

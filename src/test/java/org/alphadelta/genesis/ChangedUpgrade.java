@@ -35,7 +35,8 @@ import org.alphadelta.ledger.TestChains;
  */
 public final class ChangedUpgrade {
   public static final GenesisPair SOURCE = Pairs.testnet(1);
-  public static final Committee VOTERS = Actors.committee(List.of(3, 4, 6), List.of());
+  public static final Committee VOTERS =
+      Actors.rotated(Actors.committee(List.of(2, 3, 4), List.of()), 2, 6);
   public static final GenesisPair TARGET = target(VOTERS);
   public static final TestChains CHAINS = Pairs.chains(SOURCE);
 

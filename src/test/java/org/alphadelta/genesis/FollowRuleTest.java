@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
@@ -50,7 +51,7 @@ class FollowRuleTest {
     FollowRule rule =
         new FollowRule(
             follows,
-            key == 0 ? Optional.empty() : Optional.of(Actors.pair(key).publicKey()),
+            key == 0 ? Optional.empty() : Optional.of(new ValidatorId(Actors.v(key))),
             network -> runsMainnet || network != NetworkId.MAINNET);
     assertThat(
             rule.joined(
@@ -67,7 +68,8 @@ class FollowRuleTest {
         TestGenesis.upgrade(out.target(), NetworkId.TESTNET, 2, NEXT, List.of(1, 2, 3, 5));
     Succession line =
         new Succession(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
-    FollowRule rule = new FollowRule(true, Optional.of(Actors.pair(4).publicKey()), any -> true);
+    FollowRule rule =
+        new FollowRule(true, Optional.of(new ValidatorId(Actors.pair(4).publicKey())), any -> true);
 
     assertThat(rule.joined(line, held -> false, pair -> pair.generation() == 0))
         .as("before it")

@@ -25,6 +25,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
@@ -174,8 +175,8 @@ class UpgradeAfterChangesTest {
   @Test
   void aVoterThatHasRotatedCarriesOutTheUpgradeItself() {
     Succession line = new Succession(Pairs.pins(SOURCE), List.of(CERTIFICATE));
-    FollowRule rotated = new FollowRule(true, Optional.of(v(2)), any -> true);
-    FollowRule founder = new FollowRule(true, Optional.of(v(1)), any -> true);
+    FollowRule rotated = new FollowRule(true, Optional.of(new ValidatorId(v(2))), any -> true);
+    FollowRule founder = new FollowRule(true, Optional.of(new ValidatorId(v(1))), any -> true);
 
     assertThat(rotated.joined(line, v(6)::equals, SOURCE.id()::equals)).isEqualTo(line.first(0));
     assertThat(founder.joined(line, v(1)::equals, SOURCE.id()::equals)).isEqualTo(line);
@@ -193,7 +194,9 @@ class UpgradeAfterChangesTest {
               .mapToObj(
                   i ->
                       new Member(
-                          new PublicKey(Sha256.plain(Bytes.utf8("key " + i)).bytes()), Role.PUBLIC))
+                          new PublicKey(Sha256.plain(Bytes.utf8("key " + i)).bytes()),
+                          Role.PUBLIC,
+                          new ValidatorId(v(1))))
               .toList();
       List<VoteSignature> all =
           members.stream().skip(1).map(m -> new VoteSignature(m.key(), any)).toList();

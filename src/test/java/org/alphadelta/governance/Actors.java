@@ -58,4 +58,10 @@ public final class Actors {
     publics.forEach(i -> members.add(new Member(v(i), Role.PUBLIC)));
     return Committee.of(members);
   }
+
+  /** Returns the committee in which the member with key {@code from} has the key {@code to}. */
+  public static Committee rotated(Committee before, int from, int to) {
+    return Committee.of(
+        before.members().stream().map(m -> m.key().equals(v(from)) ? m.with(v(to)) : m).toList());
+  }
 }

@@ -15,8 +15,11 @@ import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeProposal;
@@ -172,8 +175,8 @@ class ChangeRulesTest {
     settle(propose(4, rotation(4, 6)));
     settle(propose(6, rotation(6, 7)));
 
-    assertThat(chains.alpha.committee()).isEqualTo(committee(List.of(1, 2, 3, 7), List.of(5)));
-    assertThat(changes().identity(v(7))).isEqualTo(v(4));
+    assertThat(chains.alpha.committee()).isEqualTo(Actors.rotated(committee(4, 1), 4, 7));
+    assertThat(chains.alpha.committee().key(new ValidatorId(v(4)))).contains(v(7));
     assertThat(refusal(7, rotation(7, 4))).isEqualTo("key-retired");
     assertThat(refusal(1, add(6))).isEqualTo("key-retired");
     assertThat(refusal(1, new Payload.SubmitProposal(chains.terms(90)))).isEqualTo("key-retired");
@@ -204,8 +207,8 @@ class ChangeRulesTest {
     settle(id);
 
     assertThat(change(dodge).status()).isEqualTo(ChangeStatus.LAPSED);
-    assertThat(chains.alpha.committee()).isEqualTo(committee(List.of(1, 2, 3, 8), List.of(5)));
-    assertThat(changes().identity(v(8))).isEqualTo(v(4));
+    assertThat(chains.alpha.committee()).isEqualTo(Actors.rotated(committee(4, 1), 4, 8));
+    assertThat(chains.alpha.committee().key(new ValidatorId(v(4)))).contains(v(8));
   }
 
   @Test
@@ -326,7 +329,7 @@ class ChangeRulesTest {
     assertThat(ChainHead.restore(chains.alpha.origin(), store)).isEqualTo(chains.alpha);
     assertThat(read).isEqualTo(changes());
     assertThat(read.effective()).isEqualTo(changes().effective());
-    assertThat(read.newestKey(v(4))).isEqualTo(v(6));
+    assertThat(read.newestKey(v(4), Committee.EMPTY)).isEqualTo(v(6));
   }
 
   private Application application(int key) {

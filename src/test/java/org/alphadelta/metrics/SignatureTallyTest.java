@@ -138,6 +138,19 @@ class SignatureTallyTest {
   }
 
   @Test
+  void aRotationContinuesTheSeriesOfItsValidator() {
+    connected();
+    decide(1);
+    ticks(SignatureTally.GRACE_TICKS + 1);
+    tally.started(2, Actors.rotated(FOUR, 4, 5));
+    tally.decided(
+        CommitCertificate.of(2, 0, CHAIN.genesis(), List.of(new VoteSignature(v(5), ANY))));
+
+    assertThat(madeAndMissed(4)).containsExactly(1.0, 1.0);
+    assertThat(Scrape.of(metrics).series(MADE)).hasSize(4);
+  }
+
+  @Test
   void remembersALimitedNumberOfHeights() {
     long far = 1 + SignatureTally.MAX_HEIGHTS;
     connected();

@@ -22,6 +22,7 @@ import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.actor.peer.Recipient;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.FollowRule;
@@ -83,7 +84,10 @@ final class NodeRun {
     root = actors.listener(this::notified);
     store = actors.spawn(GenesisStore.create(environment, root.narrow(), root.narrow()));
     FollowRule rule =
-        new FollowRule(settings.follows(), settings.validator(), settings.pins().network()::equals);
+        new FollowRule(
+            settings.follows(),
+            settings.validator().map(ValidatorId::new),
+            settings.pins().network()::equals);
     configured =
         (int)
             remotes.stream()

@@ -23,6 +23,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -219,7 +220,10 @@ class LimitsTest {
   }
 
   private static Committee committee() {
-    return Committee.of(keys(Committee.MAX_MEMBERS).map(k -> new Member(k, Role.PUBLIC)).toList());
+    return Committee.of(
+        keys(Committee.MAX_MEMBERS)
+            .map(k -> new Member(k, Role.PUBLIC, new ValidatorId(PublicKey.ofHex("ab".repeat(32)))))
+            .toList());
   }
 
   private static ProposalTerms terms() {

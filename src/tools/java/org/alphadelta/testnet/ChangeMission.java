@@ -52,7 +52,7 @@ final class ChangeMission {
   private final List<Participant> running = new ArrayList<>();
 
   /** The current validators, with the key that each must be signing with. */
-  private final Map<Participant, PublicKey> members = new LinkedHashMap<>();
+  private final Map<Participant, Member> members = new LinkedHashMap<>();
 
   private final List<Committee> committees = new ArrayList<>();
 
@@ -136,7 +136,7 @@ final class ChangeMission {
     }
     importGenesis(founder);
     nodes.subList(0, 4).forEach(this::start);
-    members.put(founder, key(founder.address()));
+    members.put(founder, new Member(key(founder.address()), Role.GOVERNOR));
     committees.add(committee());
     long gate = run.plan().numbers().deltaMinAlphaBlocks();
     watch()
@@ -177,7 +177,7 @@ final class ChangeMission {
         "the confirmation of " + newcomer,
         change -> change.hasNonNull("confirmed_at_height"));
     vote(step, id, members.keySet());
-    members.put(newcomer, key(newcomer.address()));
+    members.put(newcomer, new Member(key(newcomer.address()), Role.GOVERNOR));
     changed(step + "." + newcomer, id);
   }
 
@@ -185,7 +185,8 @@ final class ChangeMission {
     String step = "rotate";
     run.begin(step, node + " rotates its key while it keeps running");
     JsonNode request = validator(step, node, "rotate-key", "--yes");
-    members.put(node, key(request.at("/change/new_key").asText()));
+    PublicKey next = key(request.at("/change/new_key").asText());
+    members.computeIfPresent(node, (same, member) -> member.with(next));
     changed(step, request.at("/change/change_id").asText());
   }
 
@@ -423,8 +424,7 @@ final class ChangeMission {
   }
 
   private Committee committee() {
-    return Committee.of(
-        members.values().stream().map(key -> new Member(key, Role.GOVERNOR)).toList());
+    return Committee.of(members.values());
   }
 
   private PublicKey key(String address) {

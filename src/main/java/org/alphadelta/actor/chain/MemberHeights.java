@@ -10,15 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.crypto.ValidatorKeys;
 
 /**
  * Tracks this node's height on each chain, and the heights that other validators have announced
@@ -72,10 +75,27 @@ public final class MemberHeights {
     }
 
     /** Returns whether the next round would fail without this proposer, instead of waiting. */
-    private boolean awaitsProposalOf(PublicKey validator) {
-      return committee.contains(validator)
+    private boolean awaitsProposalOf(ValidatorKeys validator) {
+      return includes(validator)
           && Quorum.agreement(committee.size() - 1, committee.size())
-          && Proposers.ROTATING.proposer(stored + 1, 0, committee).equals(validator);
+          && isKeyOf(validator, Proposers.ROTATING.proposer(stored + 1, 0, committee));
+    }
+
+    private boolean includes(ValidatorKeys validator) {
+      return validator.keyIn(committee).isPresent();
+    }
+
+    private boolean isKeyOf(ValidatorKeys validator, PublicKey key) {
+      return validator.keyIn(committee).equals(Optional.of(key));
+    }
+
+    /** Returns identities, because a validator can have different keys on Alpha and Delta. */
+    private Stream<ValidatorId> othersHeard(ValidatorKeys validator, long sinceMillis) {
+      return announced.entrySet().stream()
+          .filter(one -> one.getValue().atMillis() >= sinceMillis)
+          .map(Map.Entry::getKey)
+          .filter(key -> !isKeyOf(validator, key))
+          .map(committee::id);
     }
   }
 
@@ -214,13 +234,11 @@ public final class MemberHeights {
    * @param newest the chains that no known upgrade has replaced
    */
   public synchronized Optional<Map<ChainId, Long>> lastSigned(
-      PublicKey validator, List<ChainId> newest) {
+      ValidatorKeys validator, List<ChainId> newest) {
     Map<ChainId, Long> last = new LinkedHashMap<>();
     chains.forEach(
         (id, chain) -> {
-          if (chain.committee.contains(validator)
-              ? chain.lastSigned <= chain.stored
-              : !newest.contains(id)) {
+          if (chain.includes(validator) ? chain.lastSigned <= chain.stored : !newest.contains(id)) {
             last.put(id, Math.min(chain.lastSigned, chain.stored));
           }
         });
@@ -256,24 +274,16 @@ public final class MemberHeights {
    * Returns how many other validators have recently announced their height on the chains whose
    * committee includes {@code validator}. Returns empty if no such chain is open.
    */
-  public synchronized Optional<Integer> hears(PublicKey validator) {
+  public synchronized Optional<Integer> hears(ValidatorKeys validator) {
     List<ChainHeights> own =
-        chains.values().stream().filter(chain -> chain.committee.contains(validator)).toList();
+        chains.values().stream().filter(chain -> chain.includes(validator)).toList();
     return own.isEmpty() ? Optional.empty() : Optional.of(heardOn(own, validator));
   }
 
-  private int heardOn(List<ChainHeights> some, PublicKey validator) {
+  private int heardOn(List<ChainHeights> some, ValidatorKeys validator) {
     long since = clock.millis() - SILENCE.toMillis();
     return (int)
-        some.stream()
-            .flatMap(chain -> chain.announced.entrySet().stream())
-            .filter(
-                announced ->
-                    announced.getValue().atMillis() >= since
-                        && !announced.getKey().equals(validator))
-            .map(Map.Entry::getKey)
-            .distinct()
-            .count();
+        some.stream().flatMap(chain -> chain.othersHeard(validator, since)).distinct().count();
   }
 
   /**
@@ -283,7 +293,8 @@ public final class MemberHeights {
    *
    * @param signing the heights that the signing machine had a moment ago, by genesis hash
    */
-  public synchronized Optional<String> whyNotReady(PublicKey validator, Map<Hash, Long> signing) {
+  public synchronized Optional<String> whyNotReady(
+      ValidatorKeys validator, Map<Hash, Long> signing) {
     if (chains.isEmpty()) {
       return Optional.of("it has not opened its chains");
     }
@@ -299,8 +310,7 @@ public final class MemberHeights {
         return Optional.of("it is behind on " + newest.getKey().kind());
       }
       int heard = heardOn(List.of(chain), validator);
-      if (chain.committee.contains(validator)
-          && !Quorum.agreement(heard + 1, chain.committee.size())) {
+      if (chain.includes(validator) && !Quorum.agreement(heard + 1, chain.committee.size())) {
         return Optional.of(
             "it hears " + heard + " of the " + (chain.committee.size() - 1) + " other validators");
       }
@@ -327,7 +337,7 @@ public final class MemberHeights {
    * the longer one. It skips a pause after which the validator must propose, because a new signer
    * starts its height late.
    */
-  public synchronized boolean isLull(PublicKey validator) {
+  public synchronized boolean isLull(ValidatorKeys validator) {
     long now = clock.millis();
     List<ChainHeights> running =
         newest().values().stream().filter(chain -> !chain.isStalled(now)).toList();
@@ -340,7 +350,8 @@ public final class MemberHeights {
         .orElse(true);
   }
 
-  private static boolean leavesTime(ChainHeights chain, ChainHeights last, PublicKey validator) {
+  private static boolean leavesTime(
+      ChainHeights chain, ChainHeights last, ValidatorKeys validator) {
     return last.storedMillis - chain.storedMillis <= MOST_OF_INTERVAL * last.intervalMillis
         && !chain.awaitsProposalOf(validator);
   }

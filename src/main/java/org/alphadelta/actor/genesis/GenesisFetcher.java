@@ -186,7 +186,7 @@ public final class GenesisFetcher
      */
     HistorySearch.Poll poll(GenesisPair pair) {
       boolean alone =
-          configured == 0 || pair.committee().keys().equals(rule.validator().stream().toList());
+          configured == 0 || (pair.committee().size() == 1 && rule.isIn(pair.committee()));
       return new HistorySearch.Poll(pair, configured, snapshots && !alone);
     }
   }

@@ -86,7 +86,7 @@ public final class LiveNode implements NodePort {
 
   @Override
   public ValidatorNames names() {
-    return services.names();
+    return services.names().get();
   }
 
   @Override

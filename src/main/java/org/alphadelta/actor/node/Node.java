@@ -16,6 +16,7 @@ import com.typesafe.config.ConfigFactory;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
@@ -69,7 +70,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       NodeMetrics metrics,
       NodeFeed feed,
       Optional<ValidatorKeys> keys,
-      ValidatorNames names) {}
+      Supplier<ValidatorNames> names) {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   public record Ending(Stop why, ActorRef<Done> replyTo) implements Command {}
@@ -236,7 +237,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       setup.environment().metrics(),
                       feed,
                       setup.environment().keys(),
-                      setup.names()));
+                      setup.names()::get));
       case Ending(Stop why, ActorRef<Done> replyTo) ->
           children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
       case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));

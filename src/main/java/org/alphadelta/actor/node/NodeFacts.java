@@ -128,11 +128,12 @@ final class NodeFacts {
         .environment()
         .validator()
         .map(Signer::publicKey)
-        .or(() -> setup.follow().validator().map(first -> newestKey(alpha, first)));
-  }
-
-  private static PublicKey newestKey(Optional<ChainHead> alpha, PublicKey key) {
-    return alpha.map(head -> head.state().governance().changes().newestKey(key)).orElse(key);
+        .or(
+            () ->
+                setup
+                    .names()
+                    .get()
+                    .ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
   }
 
   private Facts.CatchUp catchUp(ChainHead head) {

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
@@ -14,7 +15,7 @@ import org.alphadelta.store.disk.FreeSpaceCheck;
 /**
  * The settings and dependencies with which a node starts.
  *
- * @param names the operator's names for validators, for the log
+ * @param names the operator's names for validators; the node adds the keys that its chains name
  * @param runs is called with the network of each chain pair that becomes current, because an
  *     upgrade can change the network
  * @param stop shuts the process down in an orderly way; it may be called more than once
@@ -30,6 +31,6 @@ public record NodeSetup(
     String version,
     NodeStart start,
     FreeSpaceCheck room,
-    ValidatorNames names,
+    AtomicReference<ValidatorNames> names,
     Consumer<NetworkId> runs,
     Consumer<Node.Stop> stop) {}

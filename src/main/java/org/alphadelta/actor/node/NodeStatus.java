@@ -13,6 +13,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.GovernorBound;
@@ -41,6 +42,7 @@ public record NodeStatus(
     String version,
     PublicKey nodeKey,
     Optional<PublicKey> validator,
+    Optional<ValidatorId> identity,
     NodePhase phase,
     Optional<GenesisPairId> pair,
     GenesisProgress genesis,
@@ -51,7 +53,7 @@ public record NodeStatus(
     ChangeCounts changes,
     int evidence,
     List<PublicKey> offenders,
-    List<PublicKey> divergent,
+    List<ValidatorId> divergent,
     long diskFreeBytes,
     List<Condition> conditions,
     Optional<SeatStatus> seat) {

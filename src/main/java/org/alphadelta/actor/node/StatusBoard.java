@@ -29,9 +29,11 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.genesis.DoubleAttestations;
@@ -48,7 +50,7 @@ final class StatusBoard {
   private final Map<GenesisPairId, AwaitedAccounts> awaited = new LinkedHashMap<>();
   private final NodeFacts facts;
   private final RecentOffenders offenders;
-  private volatile ValidatorNames names;
+
   private GenesisProgress genesis;
   private Peers.Connections connections =
       new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of());
@@ -66,7 +68,7 @@ final class StatusBoard {
 
   StatusBoard(NodeSetup setup) {
     this.setup = setup;
-    this.names = setup.names();
+
     this.facts = new NodeFacts(setup);
     this.offenders = new RecentOffenders(setup.peers().ticks());
     long needed = setup.environment().pins().needed();
@@ -115,13 +117,14 @@ final class StatusBoard {
     ChainHead head = advanced.view().head();
     if (advanced.kind() == ChainKind.ALPHA
         && (before == null || !before.view().head().committee().equals(head.committee()))) {
-      names = names.following(head.state().governance().changes()::newestKey);
+      long known = before == null ? 0 : before.view().height();
+      setup.names().updateAndGet(names -> names.following(head.committees().from(known)));
     }
   }
 
-  /** Returns the operator's names, each with its validator's newest key. Any thread may ask. */
+  /** Returns the operator's names, with all keys that Alpha has named. Any thread may ask. */
   ValidatorNames names() {
-    return names;
+    return setup.names().get();
   }
 
   void upgrade(UpgradeProtocol.Progress progress) {
@@ -270,6 +273,7 @@ final class StatusBoard {
         setup.version(),
         setup.peers().nodeKey(),
         self,
+        self.map(key -> identity(key, current)),
         phase(current),
         current,
         genesis,
@@ -286,6 +290,13 @@ final class StatusBoard {
         setup.room().freeBytes(),
         conditions,
         setup.start().seat().status().get());
+  }
+
+  private ValidatorId identity(PublicKey key, Optional<GenesisPairId> current) {
+    return alpha(current)
+        .flatMap(head -> head.committee().member(key))
+        .map(Member::id)
+        .orElseGet(() -> names().id(key));
   }
 
   private NodePhase phase(Optional<GenesisPairId> current) {
@@ -322,10 +333,11 @@ final class StatusBoard {
   }
 
   /** Returns the Yes voters that computed other genesis hashes than an open proposal expects. */
-  private List<PublicKey> divergent(Optional<GenesisPairId> current) {
+  private List<ValidatorId> divergent(Optional<GenesisPairId> current) {
     return alpha(current).map(head -> head.state().governance()).stream()
         .flatMap(
             state -> state.open().stream().flatMap(one -> Approval.divergent(one, state).stream()))
+        .map(key -> identity(key, current))
         .distinct()
         .toList();
   }

@@ -55,7 +55,7 @@ public interface ChainApi {
     }
   }
 
-  record MemberJson(Address address, PublicKey key, Role role) {}
+  record MemberJson(Address address, PublicKey key, Role role, PublicKey firstKey) {}
 
   /**
    * A validator set. {@code tolerates} is the number of Byzantine validators that the set can
@@ -71,7 +71,9 @@ public interface ChainApi {
       List<MemberJson> members =
           Json.list(
               committee.members(),
-              m -> new MemberJson(new Address(network, m.key()), m.key(), m.role()));
+              m ->
+                  new MemberJson(
+                      new Address(network, m.key()), m.key(), m.role(), m.id().firstKey()));
       return new CommitteeJson(
           committee.hash(),
           committee.size(),

@@ -6,6 +6,7 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Role;
 
@@ -48,12 +49,14 @@ public interface HistoryApi {
   /**
    * A validator's votes, as this node has seen them.
    *
+   * @param address its newest key on this chain
+   * @param firstKey its identity
    * @param member whether it is in the committee of the next block
    * @param marks one character for each block: {@code s} if it is in the commit certificate, {@code
    *     v} if it has voted but is not in the certificate, {@code m} if it has missed the height,
    *     {@code ?} if this node cannot tell, and {@code -} if it was not in the committee
    */
-  record SignerJson(Address address, Role role, boolean member, String marks) {}
+  record SignerJson(Address address, PublicKey firstKey, Role role, boolean member, String marks) {}
 
   /** A page of transactions. The other fields are those of {@link BlocksJson}. */
   record TransactionsJson(

@@ -48,6 +48,7 @@ public interface NodeApi {
       String version,
       PublicKey nodeKey,
       Optional<KeyJson> validator,
+      Optional<PublicKey> firstKey,
       String phase,
       Optional<PairJson> pair,
       GenesisStatusJson genesis,

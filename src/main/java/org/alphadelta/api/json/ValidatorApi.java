@@ -11,10 +11,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GovernorBound;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Application;
@@ -55,7 +57,14 @@ public interface ValidatorApi {
       long height,
       String tolerates,
       GovernorBound governorBound,
-      List<CommitteeMemberJson> validators) {}
+      List<CommitteeMemberJson> validators) {
+    public Committee toCommittee() {
+      return Committee.of(
+          Json.list(
+              validators,
+              one -> new Member(one.key(), one.role(), new ValidatorId(one.identity().key()))));
+    }
+  }
 
   /**
    * A member of a committee.

@@ -97,7 +97,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen) {
 
   /** Returns the outlook of a new change, or empty if the chain would refuse the change. */
   Optional<ChangeOutlook> outlook(ValidatorChange change) {
-    return Optional.of(change.naming(changes()::newestKey))
+    return Optional.of(change.naming(key -> changes().newestKey(key, committee())))
         .filter(this::isPossible)
         .map(one -> ChangeOutlook.of(one, alpha.state().governance(), committee(), seen));
   }

@@ -28,10 +28,11 @@ import org.alphadelta.api.routes.BlockSummaries.Reader;
 import org.alphadelta.api.routes.BlockSummaries.Summary;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.metrics.RecentVotes;
@@ -105,44 +106,51 @@ public record HistoryRoutes(NodeClient client) {
   private SignaturesJson signatures(Call call, LedgerView view) {
     List<Summary> found = new ArrayList<>();
     walk(client.summaries().reader(view), view.height(), limit(call), found::add);
-    Map<Hash, Set<PublicKey>> committees = new LinkedHashMap<>();
-    Map<PublicKey, Role> roles = new LinkedHashMap<>();
-    view.nextCommittee().members().forEach(member -> roles.put(member.key(), member.role()));
+    Map<Hash, Committee> committees = new LinkedHashMap<>();
+    Map<ValidatorId, Member> newest = new LinkedHashMap<>();
+    view.nextCommittee().members().forEach(member -> newest.put(member.id(), member));
     for (Hash hash : found.stream().map(one -> one.header().committee()).distinct().toList()) {
       Committee committee = view.committee(hash).orElse(Committee.EMPTY);
-      committees.put(hash, Set.copyOf(committee.keys()));
-      committee.members().forEach(member -> roles.putIfAbsent(member.key(), member.role()));
+      committees.put(hash, committee);
+      committee.members().forEach(member -> newest.putIfAbsent(member.id(), member));
     }
     List<Column> columns = Json.list(found, summary -> column(summary, committees));
     Set<PublicKey> current = Set.copyOf(view.nextCommittee().keys());
     List<SignerJson> rows = new ArrayList<>();
-    roles.forEach(
-        (key, role) -> {
-          String marks = String.join("", Json.list(columns, column -> column.mark(key)));
-          Address address = new Address(view.chain().network(), key);
-          rows.add(new SignerJson(address, role, current.contains(key), marks));
+    newest.forEach(
+        (id, member) -> {
+          String marks = String.join("", Json.list(columns, column -> column.mark(id)));
+          Address address = new Address(view.chain().network(), member.key());
+          rows.add(
+              new SignerJson(
+                  address,
+                  member.id().firstKey(),
+                  member.role(),
+                  current.contains(member.key()),
+                  marks));
         });
     return new SignaturesJson(
         ChainIdJson.of(view.chain()), Json.list(found, HistoryRoutes::block), rows);
   }
 
-  private Column column(Summary summary, Map<Hash, Set<PublicKey>> committees) {
+  private Column column(Summary summary, Map<Hash, Committee> committees) {
     Header header = summary.header();
     RecentVotes votes = client.node().metrics().chains().recentVotes();
     return new Column(
-        committees.getOrDefault(header.committee(), Set.of()),
+        committees.getOrDefault(header.committee(), Committee.EMPTY),
         new HashSet<>(summary.signers()),
         votes.at(header.chain(), header.height()));
   }
 
   /** What this node knows about the votes for one block. See {@link SignerJson} for the marks. */
-  private record Column(
-      Set<PublicKey> members, Set<PublicKey> signers, Map<PublicKey, Boolean> voted) {
-    String mark(PublicKey validator) {
+  private record Column(Committee members, Set<PublicKey> signers, Map<PublicKey, Boolean> voted) {
+    String mark(ValidatorId validator) {
+      return members.key(validator).map(this::markOfKey).orElse("-");
+    }
+
+    private String markOfKey(PublicKey validator) {
       if (signers.contains(validator)) {
         return "s";
-      } else if (!members.contains(validator)) {
-        return "-";
       }
       return Optional.ofNullable(voted.get(validator)).map(yes -> yes ? "v" : "m").orElse("?");
     }

@@ -165,8 +165,9 @@ final class Metrics {
     all.metricSnapshot(build(status));
     recorded.forEach(all::metricSnapshot);
     status
-        .validator()
-        .ifPresent(key -> all.metricSnapshot(validator(new Address(status.network(), key))));
+        .identity()
+        .ifPresent(
+            id -> all.metricSnapshot(validator(new Address(status.network(), id.firstKey()))));
     all.metricSnapshot(
         oneOf("adn_phase", "phase", List.of(NodePhase.values()), Optional.of(status.phase()))
             .help("1 for the node's current phase, 0 for the others")
@@ -258,7 +259,7 @@ final class Metrics {
   private static InfoSnapshot validator(Address address) {
     return InfoSnapshot.builder()
         .name("adn_validator")
-        .help("Address of the validator for which this node signs")
+        .help("Identity (first address) of the validator for which this node signs")
         .dataPoint(
             InfoDataPointSnapshot.builder()
                 .labels(Labels.of("validator", address.toString()))
@@ -302,7 +303,9 @@ final class Metrics {
             voter ->
                 gauge.dataPoint(
                     point(
-                        Labels.of("validator", new Address(status.network(), voter).toString()),
+                        Labels.of(
+                            "validator",
+                            new Address(status.network(), voter.firstKey()).toString()),
                         1)));
     return gauge.build();
   }

@@ -38,6 +38,7 @@ import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -81,6 +82,7 @@ final class NodeResponses {
         s.version(),
         s.nodeKey(),
         identity(s).validator(),
+        s.identity().map(ValidatorId::firstKey),
         s.phase().label(),
         s.pair().map(PairJson::of),
         new GenesisStatusJson(g.verified(), g.have(), g.needed(), g.pinned(), g.sentence(), source),

@@ -242,7 +242,7 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
     NodePort node = client.node();
     return node.keys()
         .map(keys -> keys.in(view.committee()).orElseGet(keys::current).publicKey())
-        .or(() -> node.names().own().map(view.changes()::newestKey))
+        .or(() -> node.names().ownKey(view.committee()))
         .orElseThrow(ValidatorAdminRoutes::noKey);
   }
 
@@ -264,6 +264,7 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
           .node()
           .names()
           .key(text)
+          .map(key -> client.node().names().keyIn(view.committee(), key).orElse(key))
           .orElseGet(() -> Call.key("validator", view.network(), text));
     } catch (ProblemException unknown) {
       throw Problem.malformed(

@@ -92,7 +92,7 @@ public record ValidatorRoutes(NodeClient client) {
                     new Address(network, member.key()),
                     member.key(),
                     member.role(),
-                    new Address(network, changes.identity(member.key())),
+                    new Address(network, member.id().firstKey()),
                     changes
                         .entered(member.key())
                         .flatMap(ChangeProposal::effectiveHeight)

@@ -5,18 +5,21 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.api.json.ValidatorApi;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.KnownNames;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Committee;
 import picocli.CommandLine.Option;
 
 /**
  * A picocli mixin that selects the node to query, either by {@code --node} or by {@code --home}.
  */
-public final class NodeOption {
+public final class NodeOption implements KnownNames.Node {
   @Option(
       names = "--node",
       paramLabel = "URL",
@@ -81,6 +84,20 @@ public final class NodeOption {
     return home.isPresent()
         ? AdminFile.node(HomeFiles.existing(home.get()))
         : NodeHttpClient.at(node.orElseThrow());
+  }
+
+  @Override
+  public Optional<Committee> committee() {
+    try {
+      return node.flatMap(
+              url ->
+                  NodeHttpClient.at(url)
+                      .get("/v1/validators", ValidatorApi.ValidatorsJson.class)
+                      .alpha())
+          .map(ValidatorApi.ChainValidatorsJson::toCommittee);
+    } catch (OperatorError | IllegalArgumentException unusable) {
+      return Optional.empty();
+    }
   }
 
   /** Fails with exit code 2 unless exactly one of {@code --node} and {@code --home} is given. */

@@ -141,7 +141,8 @@ final class GenesisFields {
             m ->
                 fields.put(
                     prefix + "committee." + new Address(parameters.network(), m.key()),
-                    m.role().label()));
+                    m.role().label()
+                        + m.retiredFirstKey().map(first -> ", first key " + first).orElse("")));
     fields.put(prefix + "inherits_accounts", String.valueOf(parameters.inherits()));
     parameters
         .stored()

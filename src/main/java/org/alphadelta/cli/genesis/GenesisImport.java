@@ -29,6 +29,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -135,15 +136,14 @@ final class GenesisImport extends ContextCommand {
             .say(
                 "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
       }
+      Optional<Role> role = validator.flatMap(any -> role(layout, pair));
       boolean attests =
-          !isOfUpgrade(pair)
-              && signer
-                  .map(ValidatorId::firstKey)
-                  .filter(pair.committee().keys(Role.GOVERNOR)::contains)
-                  .isPresent();
+          !isOfUpgrade(pair) && signer.isPresent() && role.equals(Optional.of(Role.GOVERNOR));
       Optional<SignedAttestation> attestation =
           attests && !config.hasRemoteSigner()
-              ? attest(layout, pair, HomeFiles.readKeys(config).current())
+              ? HomeFiles.readKeys(config)
+                  .in(pair.committee())
+                  .flatMap(key -> attest(layout, pair, key))
               : Optional.empty();
       if (attests && config.hasRemoteSigner()) {
         shell()
@@ -159,7 +159,7 @@ final class GenesisImport extends ContextCommand {
                           + ". The node will download them from its peers."));
       new GenesisCache(disk, layout, cached -> Optional.empty())
           .write(new CachedGenesis(pair, List.of()));
-      printResult(pair, validator, attestation);
+      printResult(pair, role.map(Role::label).orElse("observer"), attestation);
     } finally {
       lock.close();
     }
@@ -286,13 +286,13 @@ final class GenesisImport extends ContextCommand {
             pair.id(), earlier.attestation().pair()));
   }
 
-  private void printResult(
-      GenesisPair pair, Optional<ValidatorId> validator, Optional<SignedAttestation> attestation) {
-    String role =
-        validator
-            .flatMap(v -> pair.committee().role(v.firstKey()))
-            .map(Role::label)
-            .orElse("observer");
+  /** The genesis may name any key of this home's validator. */
+  private static Optional<Role> role(HomeLayout layout, GenesisPair pair) {
+    return new ValidatorKeyFiles(layout.validatorKey())
+        .publicKeys().stream().flatMap(key -> pair.committee().role(key).stream()).findFirst();
+  }
+
+  private void printResult(GenesisPair pair, String role, Optional<SignedAttestation> attestation) {
     record Report(
         NetworkId network,
         int generation,

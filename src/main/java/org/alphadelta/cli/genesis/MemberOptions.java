@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
@@ -57,23 +58,34 @@ final class MemberOptions {
         List.of(network, source.map(from -> from.pair().id().network()).orElse(network));
     Committee before = source.map(SourcePair::members).orElse(Committee.EMPTY);
     List<Member> members = new ArrayList<>();
-    governors.forEach(a -> members.add(new Member(key("--governor", a, networks), Role.GOVERNOR)));
-    publics.forEach(a -> members.add(new Member(key("--public", a, networks), Role.PUBLIC)));
+    governors.forEach(
+        a ->
+            members.add(
+                new Member(present(key("--governor", a, networks), before), Role.GOVERNOR)));
+    publics.forEach(
+        a -> members.add(new Member(present(key("--public", a, networks), before), Role.PUBLIC)));
     SortedSet<PublicKey> named = new TreeSet<>(members.stream().map(Member::key).toList());
     for (Address address : removed) {
-      if (!before.contains(key("--remove", address, networks))) {
+      PublicKey key = present(key("--remove", address, networks), before);
+      if (!before.contains(key)) {
         throw OperatorError.usage("--remove: " + address + " is not a member of the chains.");
       }
-      if (!named.add(address.key())) {
+      if (!named.add(key)) {
         throw OperatorError.usage("--remove: " + address + " is named twice. Name it once.");
       }
     }
+    members.replaceAll(one -> new Member(one.key(), one.role(), before.id(one.key())));
     members.addAll(before.without(named).members());
     try {
       return Committee.of(members);
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage("committee: " + e.getMessage());
     }
+  }
+
+  /** An option may name a member by its identity. That must not bring the first key back. */
+  private static PublicKey present(PublicKey named, Committee members) {
+    return members.key(new ValidatorId(named)).orElse(named);
   }
 
   private static PublicKey key(String option, Address address, List<NetworkId> networks) {

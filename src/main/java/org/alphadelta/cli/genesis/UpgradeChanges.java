@@ -125,7 +125,23 @@ public record UpgradeChanges(
                     true,
                     member.address().toString()))
         .forEach(rows::add);
+    target.members().forEach(member -> newIdentity(member).ifPresent(rows::add));
     return rows;
+  }
+
+  /** A genesis that was not created from the running chains forgets the members' first keys. */
+  private Optional<Row> newIdentity(MemberJson member) {
+    return source.members().stream()
+        .filter(old -> old.key().equals(member.key()) && !old.firstKey().equals(member.firstKey()))
+        .findFirst()
+        .map(
+            old ->
+                new Row(
+                    "identity",
+                    old.firstKey().brief(),
+                    member.firstKey().brief(),
+                    true,
+                    member.address().toString()));
   }
 
   private static Optional<Role> role(PairSummary pair, MemberJson member) {

@@ -78,12 +78,17 @@ final class ProposalFileCommands {
     if (rejection.isEmpty() && source.height().isPresent()) {
       rejection =
           ProposalRules.checkHeights(
-              terms.activationHeight(),
-              source.height().getAsLong() + 1,
-              pair.alpha().parameters().chain(),
-              committee.size());
+                  terms.activationHeight(),
+                  source.height().getAsLong() + 1,
+                  pair.alpha().parameters().chain(),
+                  committee.size())
+              .or(() -> ProposalRules.checkIdentities(terms, committee));
     }
-    Failures.requireValid(what, rejection);
+    Failures.requireValid(
+        source.node().isPresent()
+            ? what
+            : what + " (judged by the founders; after a validator change, use --node)",
+        rejection);
   }
 
   @Command(

@@ -13,7 +13,6 @@ import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.cli.Quantities;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -24,13 +23,13 @@ final class ValidatorText {
 
   private ValidatorText() {}
 
-  static List<String> validators(ValidatorsJson all, ValidatorNames configured) {
+  static List<String> validators(ValidatorsJson all, ValidatorNames names) {
     if (all.alpha().isEmpty()) {
       return List.of("The node has not started its chains yet.");
     }
     ChainValidatorsJson alpha = all.alpha().get();
     List<CommitteeMemberJson> members = alpha.validators();
-    ValidatorNames names = configured.following(key -> currentKey(key, members));
+
     long governors = members.stream().filter(member -> member.role() == Role.GOVERNOR).count();
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -55,14 +54,6 @@ final class ValidatorText {
     Stream.concat(all.scheduled().stream(), all.open().stream())
         .forEach(change -> lines.add("change " + line(change)));
     return lines;
-  }
-
-  private static PublicKey currentKey(PublicKey first, List<CommitteeMemberJson> members) {
-    return members.stream()
-        .filter(member -> member.identity().key().equals(first))
-        .map(CommitteeMemberJson::key)
-        .findFirst()
-        .orElse(first);
   }
 
   private static List<String> roles(ChainValidatorsJson chain) {

@@ -10,6 +10,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -73,6 +74,16 @@ public record Committee(List<Member> members) implements Canonical {
 
   public boolean contains(PublicKey key) {
     return member(key).isPresent();
+  }
+
+  /** Returns the key with which a validator signs in this committee, or empty for a non-member. */
+  public Optional<PublicKey> key(ValidatorId validator) {
+    return members.stream().filter(m -> m.id().equals(validator)).map(Member::key).findFirst();
+  }
+
+  /** Returns the identity of the member with this key. Any other key would be a first key. */
+  public ValidatorId id(PublicKey key) {
+    return member(key).map(Member::id).orElseGet(() -> new ValidatorId(key));
   }
 
   public Optional<Role> role(PublicKey key) {

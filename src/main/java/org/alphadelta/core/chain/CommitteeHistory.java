@@ -1,10 +1,12 @@
 package org.alphadelta.core.chain;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 
 /**
@@ -61,6 +63,12 @@ public record CommitteeHistory(
   public Committee at(long height) {
     Map.Entry<Long, Committee> change = successors.lowerEntry(height);
     return change == null ? founders : change.getValue();
+  }
+
+  /** Returns the committee that signs a height and all later committees, oldest first. */
+  public List<Committee> from(long height) {
+    return Stream.concat(Stream.of(at(height)), successors.tailMap(height).values().stream())
+        .toList();
   }
 
   /** Returns the newest committee. */

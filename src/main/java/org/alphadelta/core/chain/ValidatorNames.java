@@ -2,24 +2,35 @@ package org.alphadelta.core.chain;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 
 /**
- * The names that an operator has given to validators, and the key of the node's own validator.
+ * The names that an operator has given to validators, and which validator is the node's own. A name
+ * may be given to any key of a validator, and holds for all keys that are known to be its.
  *
  * <p>Names are local and only for display. They never go to peers or into the journal.
  *
  * @param names the name of each validator that has one; no two are equal
- * @param own the node's own validator; empty for an observer
+ * @param own the keys in the node's home, oldest first; empty for an observer
+ * @param ids the identity of each known key that is not a first key
+ * @param replaced the keys whose validator is known to have a newer one
  */
-public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<PublicKey> own) {
+public record ValidatorNames(
+    SortedMap<PublicKey, String> names,
+    List<PublicKey> own,
+    SortedMap<PublicKey, ValidatorId> ids,
+    SortedSet<PublicKey> replaced) {
   /** Shows every validator by its address. */
-  public static final ValidatorNames NONE = new ValidatorNames(new TreeMap<>(), Optional.empty());
+  public static final ValidatorNames NONE = new ValidatorNames(new TreeMap<>());
 
   private static final String OWN = " (this node)";
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,31}");
@@ -28,6 +39,13 @@ public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<Public
 
   public ValidatorNames {
     names = Collections.unmodifiableSortedMap(new TreeMap<>(names));
+    own = List.copyOf(own);
+    ids = Collections.unmodifiableSortedMap(new TreeMap<>(ids));
+    replaced = Collections.unmodifiableSortedSet(new TreeSet<>(replaced));
+  }
+
+  public ValidatorNames(SortedMap<PublicKey, String> names) {
+    this(names, List.of(), new TreeMap<>(), new TreeSet<>());
   }
 
   /**
@@ -47,12 +65,12 @@ public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<Public
         return Optional.empty();
       }
     }
-    return Optional.of(new ValidatorNames(names, Optional.empty()));
+    return Optional.of(new ValidatorNames(names));
   }
 
-  /** Returns these names for a node whose validator has the given key. */
-  public ValidatorNames withOwn(Optional<PublicKey> key) {
-    return new ValidatorNames(names, key);
+  /** Returns these names for a node whose validator has the given keys. */
+  public ValidatorNames withOwn(List<PublicKey> keys) {
+    return new ValidatorNames(names, keys, ids, replaced);
   }
 
   /** Returns the key to which the operator has given this name, if any. */
@@ -60,28 +78,59 @@ public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<Public
     return names.keySet().stream().filter(key -> name.equals(names.get(key))).findFirst();
   }
 
-  /**
-   * Returns these names after validators have changed their keys. A name passes to the newest key,
-   * unless that key has a name of its own.
-   */
-  public ValidatorNames following(UnaryOperator<PublicKey> newestKey) {
-    SortedMap<PublicKey, String> moved = new TreeMap<>(names);
-    names.forEach(
-        (key, name) -> {
-          if (moved.putIfAbsent(newestKey.apply(key), name) == null) {
-            moved.remove(key);
-          }
-        });
-    return new ValidatorNames(moved, own.map(newestKey));
+  /** Returns these names with the keys of successive committees of one chain, oldest first. */
+  public ValidatorNames following(List<Committee> committees) {
+    SortedMap<PublicKey, ValidatorId> known = new TreeMap<>(ids);
+    SortedSet<PublicKey> old = new TreeSet<>(replaced);
+    Map<ValidatorId, PublicKey> newest = new TreeMap<>();
+    for (Committee committee : committees) {
+      for (Member member : committee.members()) {
+        PublicKey before = newest.getOrDefault(member.id(), member.id().firstKey());
+        if (!before.equals(member.key())) {
+          newest.put(member.id(), member.key());
+          known.put(member.key(), member.id());
+          old.add(before);
+        }
+      }
+    }
+    return new ValidatorNames(names, own, known, old);
   }
 
-  /** Returns the operator's name for a validator, without the mark of this node. */
+  /** Returns the identity of the validator that has or had a key, as far as it is known. */
+  public ValidatorId id(PublicKey key) {
+    return ids.getOrDefault(key, new ValidatorId(key));
+  }
+
+  /** Returns the key in a committee of the validator that has or had {@code key}. */
+  public Optional<PublicKey> keyIn(Committee committee, PublicKey key) {
+    return committee.contains(key) ? Optional.of(key) : committee.key(id(key));
+  }
+
+  /** Returns the key of the node's validator in a committee, or else the newest in its home. */
+  public Optional<PublicKey> ownKey(Committee committee) {
+    return Stream.concat(
+            own.stream().flatMap(key -> keyIn(committee, key).stream()), own.reversed().stream())
+        .findFirst();
+  }
+
+  /** Returns the operator's name for a validator, without any mark. */
   public Optional<String> name(PublicKey key) {
-    return Optional.ofNullable(names.get(key));
+    return Optional.ofNullable(names.get(key))
+        .or(
+            () ->
+                names.entrySet().stream()
+                    .filter(named -> areOfOne(named.getKey(), key))
+                    .map(Map.Entry::getValue)
+                    .findFirst());
+  }
+
+  private boolean areOfOne(PublicKey one, PublicKey other) {
+    return id(one).equals(id(other));
   }
 
   /**
-   * Returns {@code alice}, {@code alice (this node)}, or the address in place of a missing name.
+   * Returns {@code alice}, {@code alice (this node)}, {@code alice (earlier key)}, or the address
+   * in place of a missing name.
    */
   public String of(Address validator) {
     return name(validator.key()).orElseGet(validator::toString) + mark(validator.key());
@@ -106,6 +155,9 @@ public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<Public
   }
 
   private String mark(PublicKey key) {
-    return own.equals(Optional.of(key)) ? OWN : "";
+    if (replaced.contains(key) && name(key).isPresent()) {
+      return " (earlier key)";
+    }
+    return own.stream().anyMatch(held -> areOfOne(held, key)) ? OWN : "";
   }
 }

@@ -2,23 +2,18 @@ package org.alphadelta.inspect.verify;
 
 import java.util.EnumSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.BallotCount;
-import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.governance.VoteKey;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
@@ -123,8 +118,8 @@ final class ChainFacts {
    * @param raised the height of a raised watermark; a restored journal may lack votes up to there
    */
   void compareOwn(
-      GovernanceState state, PublicKey first, long raised, SemanticCheck.Objections objections) {
-    Set<PublicKey> own = rotations(state.changes(), first);
+      GovernanceState state, Set<PublicKey> own, long raised, SemanticCheck.Objections objections) {
+
     state
         .votes()
         .forEach(
@@ -155,22 +150,6 @@ final class ChainFacts {
     } else if (recorded && !entry.fact().equals(fact)) {
       objections.wrong(entry.at(), "the " + name + " differs between the journal and the chain");
     }
-  }
-
-  /** Returns a key and those that it has rotated to. A key that replaced it is in another home. */
-  private static Set<PublicKey> rotations(ValidatorChanges changes, PublicKey first) {
-    Set<PublicKey> keys = new TreeSet<>();
-    Optional<PublicKey> key = Optional.of(first);
-    while (key.isPresent() && keys.add(key.get())) {
-      key =
-          changes
-              .ended(key.get())
-              .map(ChangeProposal::change)
-              .filter(ValidatorChange::isRequest)
-              .flatMap(ValidatorChange::incoming)
-              .map(Application::key);
-    }
-    return keys;
   }
 
   private Map<String, Fact> facts(GovernanceState state) {

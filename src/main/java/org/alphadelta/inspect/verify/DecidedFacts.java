@@ -20,9 +20,11 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.Correlation;
@@ -148,6 +150,10 @@ public final class DecidedFacts {
   private void noteOwn(JournalRecord record, Object event) {
     if (event instanceof NodeEvent.SignStateCreated e) {
       ownKeys.add(e.key().firstKey());
+    } else if (event instanceof ChangeEvent.ChangeEffective e
+        && e.change() instanceof ValidatorChange.Rotate rotate
+        && ownKeys.contains(rotate.validator())) {
+      ownKeys.add(rotate.application().key());
     } else if (event instanceof GovernorEvent.VoteCast e) {
       ownVotes.put(e.proposal(), new OwnVote(e.ballot(), record.id()));
     } else if (event instanceof GovernorEvent.VoteRecorded e && ownKeys.contains(e.voter())) {

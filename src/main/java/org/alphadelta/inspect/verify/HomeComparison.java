@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -19,14 +20,13 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Trust;
@@ -259,15 +259,11 @@ final class HomeComparison implements SemanticCheck {
     }
     ChainFacts facts = Objects.requireNonNull(pairs.get(pair));
     facts.compare(state, height, objections);
-    KeyFile.publicKey(home.validatorKey())
-        .filter(key -> signing.isFirst())
-        .ifPresent(
-            key ->
-                facts.compareOwn(
-                    state,
-                    key,
-                    signing.raised(pair.pair().chain(ChainKind.ALPHA), new ValidatorId(key)),
-                    objections));
+    Set<PublicKey> own = Set.copyOf(new ValidatorKeyFiles(home.validatorKey()).publicKeys());
+    home.validatorId()
+        .filter(id -> signing.isFirst())
+        .map(id -> signing.raised(pair.pair().chain(ChainKind.ALPHA), id))
+        .ifPresent(raised -> facts.compareOwn(state, own, raised, objections));
   }
 
   private static void voter(

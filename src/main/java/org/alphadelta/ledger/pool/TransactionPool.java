@@ -218,6 +218,7 @@ public final class TransactionPool {
     Optional<Rejection> hopeless =
         signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
             ? ProposalRules.checkCommittees(terms, next.committee())
+                .or(() -> ProposalRules.checkIdentities(terms, next.committee()))
             : Optional.empty();
     if (hopeless.isPresent()) {
       return new Check.Refused(hopeless.get());

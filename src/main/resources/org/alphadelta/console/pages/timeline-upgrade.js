@@ -107,8 +107,8 @@ export class Upgrade {
 
   #isMoving() {
     if (this.last('activated')) return true;
-    const key = this.status?.validator?.key;
-    if (this.last('dropped') || this.decision?.stayers?.members.some((it) => it.key === key)) {
+    const isOwn = (member) => member.id === this.status?.first_key;
+    if (this.last('dropped') || this.decision?.stayers?.members.some(isOwn)) {
       return false;
     }
     return Boolean(this.last('preflighted')) || this.last('vote-cast')?.fields?.ballot === 'yes';

@@ -10,15 +10,16 @@ export const NETWORKS = ['mainnet', 'testnet', 'devnet'];
 
 const MAX_MEMBERS = 200;
 /** As HistoryBudget.MAX_CHANGES in Java. */
-const MAX_CHANGES = 9175;
+const MAX_CHANGES = 8995;
 const [hash, key, signature] = [bytes(32), bytes(32), bytes(64)];
 const [uint32, uint64] = [between(0n, 2n ** 31n - 1n), between(0n, 2n ** 63n - 1n)];
 const [network, kind, generation] = [between(0n, 2n), between(ALPHA, DELTA), uint32];
 const anchor = optional(message({ height: uint64, hash }));
 const trees = list(hash, 16);
 
+const Member = message({ key, role: between(GOVERNOR, PUBLIC), firstKey: optional(key) });
 export const Committee = message({
-  members: list(message({ key, role: between(GOVERNOR, PUBLIC) }), MAX_MEMBERS, (one) => one.key),
+  members: list(Member, MAX_MEMBERS, (one) => one.key),
 });
 export const ChainId = message({ network, generation, kind, genesis: hash });
 export const PairId = message({ network, generation, alpha: hash, delta: hash });

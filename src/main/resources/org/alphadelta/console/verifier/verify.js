@@ -54,7 +54,9 @@ function genesisHeaderOf({ header }, kind) {
 /** Returns the genesis that the node claims: its `pair` id, `chains` and `founders`. */
 function claimedGenesis(json) {
   const [alpha, delta] = [genesisHeaderOf(json.alpha, ALPHA), genesisHeaderOf(json.delta, DELTA)];
-  const member = ({ key, role }) => ({ key, role: role === 'governor' ? GOVERNOR : PUBLIC });
+  const member = ({ key, role, first_key: firstKey }) => ({
+    key, role: role === 'governor' ? GOVERNOR : PUBLIC, firstKey: firstKey === key ? null : firstKey,
+  });
   const founders = checked(Committee, { members: json.alpha.committee.members.map(member) });
   check([alpha, delta].every((header) => header.committee === committeeHash(founders)),
     'wrong-genesis', 'The node names other validators than its genesis does.');

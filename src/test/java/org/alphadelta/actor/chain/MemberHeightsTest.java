@@ -17,10 +17,14 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.MissingKey;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.InheritingChains;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberHeightsTest {
   private static final ChainId CHAIN =
@@ -31,17 +35,46 @@ class MemberHeightsTest {
       IntStream.rangeClosed(1, 4).mapToObj(i -> PublicKey.ofHex(("0" + i).repeat(32))).toList();
   private static final Committee COMMITTEE =
       Committee.of(KEYS.stream().map(key -> new Member(key, Role.GOVERNOR)).toList());
+  private static final ValidatorKeys SELF = ValidatorKeys.of(new MissingKey(KEYS.getFirst()));
 
   private long nanos;
   private final MemberHeights heights = new MemberHeights(() -> nanos);
 
   private Optional<Long> lastSignedWhenAt(long height) {
     heights.stored(CHAIN, COMMITTEE, height);
-    return heights.lastSigned(KEYS.getFirst(), List.of(CHAIN)).map(all -> all.get(CHAIN));
+    return heights.lastSigned(SELF, List.of(CHAIN)).map(all -> all.get(CHAIN));
   }
 
   private void told(int member, long height) {
     heights.heard(CHAIN, KEYS.get(member), height);
+  }
+
+  /** The machine holds only the first key, or only the key that replaced it. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5})
+  void findsAValidatorThatHasANewKey(int held) {
+    ValidatorKeys self = ValidatorKeys.of(Actors.pair(held));
+    Committee rotated = Actors.rotated(Actors.committee(4, 0), 1, 5);
+    heights.stored(CHAIN, rotated, 10);
+    assertThat(heights.hears(self)).as("cut off").hasValue(0);
+    assertThat(heights.whyNotReady(self, Map.of())).isPresent();
+
+    rotated.keys().forEach(key -> heights.heard(CHAIN, key, 10));
+    heights.stored(CHAIN, rotated, 12);
+
+    assertThat(heights.hears(self)).hasValue(3);
+    assertThat(heights.whyNotReady(self, Map.of())).isEmpty();
+    assertThat(heights.lastSigned(self, List.of(CHAIN))).contains(Map.of(CHAIN, 12L));
+  }
+
+  @Test
+  void countsAPeerOnceWhileDeltaHasItsOldKey() {
+    heights.stored(CHAIN, Actors.rotated(Actors.committee(4, 0), 2, 5), 10);
+    heights.stored(DELTA, Actors.committee(4, 0), 10);
+    heights.heard(CHAIN, Actors.v(5), 10);
+    heights.heard(DELTA, Actors.v(2), 10);
+
+    assertThat(heights.hears(ValidatorKeys.of(Actors.pair(1)))).hasValue(1);
   }
 
   /** Time counted for any other block would shorten the minimum block interval. */
@@ -112,18 +145,18 @@ class MemberHeightsTest {
     heights.stored(CHAIN, COMMITTEE, 9);
     List.of(1, 2, 3).forEach(member -> told(member, 9));
     heights.stored(CHAIN, COMMITTEE.without(new TreeSet<>(List.of(KEYS.getFirst()))), 11);
-    assertThat(heights.lastSigned(KEYS.getFirst(), List.of(CHAIN))).isEmpty();
+    assertThat(heights.lastSigned(SELF, List.of(CHAIN))).isEmpty();
   }
 
   @Test
   void countsOtherMembersUntilTheyFallSilent() {
-    assertThat(heights.hears(KEYS.getFirst())).isEmpty();
+    assertThat(heights.hears(SELF)).isEmpty();
     heights.stored(CHAIN, COMMITTEE, 9);
     List.of(0, 1, 2).forEach(member -> told(member, 9));
-    assertThat(heights.hears(KEYS.getFirst())).hasValue(2);
+    assertThat(heights.hears(SELF)).hasValue(2);
     nanos += Duration.ofSeconds(4).toNanos();
     told(1, 9);
-    assertThat(heights.hears(KEYS.getFirst())).hasValue(1);
+    assertThat(heights.hears(SELF)).hasValue(1);
   }
 
   /** Both chains have 2 s blocks. The first validator proposes the heights 4, 8 and so on. */
@@ -138,7 +171,7 @@ class MemberHeightsTest {
     assertThat(lullAfter(2000 - deltaLagMillis, CHAIN, 5)).isEqualTo(afterAlpha);
     assertThat(lullAfter(deltaLagMillis, DELTA, 5)).isEqualTo(afterDelta);
     pass(200);
-    assertThat(heights.isLull(KEYS.getFirst())).as("too late").isFalse();
+    assertThat(heights.isLull(SELF)).as("too late").isFalse();
     lullAfter(1800 - deltaLagMillis, CHAIN, 6);
     lullAfter(deltaLagMillis, DELTA, 6);
     assertThat(lullAfter(2000 - deltaLagMillis, CHAIN, 7)).isFalse();
@@ -154,9 +187,9 @@ class MemberHeightsTest {
     assertThat(lullAfter(2000, CHAIN, 4)).isFalse();
     assertThat(lullAfter(2000, CHAIN, 5)).isTrue();
     pass(1000);
-    assertThat(heights.isLull(KEYS.getFirst())).isFalse();
+    assertThat(heights.isLull(SELF)).isFalse();
     pass(4000);
-    assertThat(heights.isLull(KEYS.getFirst())).isTrue();
+    assertThat(heights.isLull(SELF)).isTrue();
   }
 
   @Test
@@ -180,7 +213,7 @@ class MemberHeightsTest {
     heights.stored(CHAIN, COMMITTEE, 3);
     List.of(1, 2).forEach(member -> heights.heard(next, KEYS.get(member), 1));
     assertThat(isReadyWhenSignerAt(50)).isTrue();
-    assertThat(heights.isLull(KEYS.getFirst())).isTrue();
+    assertThat(heights.isLull(SELF)).isTrue();
   }
 
   @Test
@@ -199,17 +232,17 @@ class MemberHeightsTest {
     ChainId heir = InheritingChains.TARGET.id().chain(ChainKind.ALPHA);
     heights.awaits(heir);
     assertThat(isReadyWhenSignerAt(5)).isTrue();
-    assertThat(heights.whyNotReady(KEYS.getFirst(), Map.of(heir.genesis(), 0L))).isPresent();
+    assertThat(heights.whyNotReady(SELF, Map.of(heir.genesis(), 0L))).isPresent();
   }
 
   private boolean isReadyWhenSignerAt(long height) {
-    return heights.whyNotReady(KEYS.getFirst(), Map.of(CHAIN.genesis(), height)).isEmpty();
+    return heights.whyNotReady(SELF, Map.of(CHAIN.genesis(), height)).isEmpty();
   }
 
   private boolean lullAfter(long millis, ChainId chain, long height) {
     pass(millis);
     heights.stored(chain, COMMITTEE, height);
-    return heights.isLull(KEYS.getFirst());
+    return heights.isLull(SELF);
   }
 
   private void pass(long millis) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -26,7 +27,7 @@ class SnapshotSearchTest {
   private GenesisFetcher.Joiner joiner(GenesisPair pair, boolean dials) {
     return new GenesisFetcher.Joiner(
         Pairs.observer(home, pair),
-        new FollowRule(true, Optional.of(Actors.v(1)), network -> true),
+        new FollowRule(true, Optional.of(new ValidatorId(Actors.v(1))), network -> true),
         true,
         dials ? 1 : 0);
   }

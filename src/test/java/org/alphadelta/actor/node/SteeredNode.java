@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
@@ -24,6 +25,7 @@ import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.peer.NoPeers;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -142,7 +144,7 @@ final class SteeredNode implements AutoCloseable {
             TestChains.VERIFIER,
             Optional.of(SELF),
             Pairs.pins(first)),
-        new FollowRule(true, Optional.of(SELF.publicKey()), network -> true),
+        new FollowRule(true, Optional.of(new ValidatorId(SELF.publicKey())), network -> true),
         NoPeers.settings(nodeKey),
         Pairs.settings(nodeKey.publicKey()),
         ActorSystemRun.JOURNALING,
@@ -152,7 +154,7 @@ final class SteeredNode implements AutoCloseable {
         new NodeStart(
             Hash.of(new byte[Hash.LENGTH]), List.of(), List.of(), SeatReport.ONLY_MACHINE),
         new FreeSpaceCheck(directory, 1),
-        ValidatorNames.NONE,
+        new AtomicReference<>(ValidatorNames.NONE),
         runs,
         stop);
   }

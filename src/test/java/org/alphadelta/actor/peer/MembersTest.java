@@ -3,6 +3,7 @@ package org.alphadelta.actor.peer;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,8 +41,9 @@ class MembersTest {
     assertThat(members().keys()).containsExactlyInAnyOrder(v(1), v(2), v(3), v(9));
     assertThat(members().retired()).containsExactly(v(4));
     ValidatorNames names =
-        new ValidatorNames(new TreeMap<>(Map.of(v(4), "dora")), Optional.of(v(4)))
-            .following(chains.alpha.state().governance().changes()::newestKey);
+        new ValidatorNames(new TreeMap<>(Map.of(v(4), "dora")))
+            .withOwn(List.of(v(4)))
+            .following(chains.alpha.committees().from(0));
     assertThat(names.brief(v(9))).isEqualTo("dora (this node)");
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.core.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.junit.jupiter.api.Test;
 
@@ -16,16 +15,30 @@ class ValidatorNamesTest {
       ValidatorNames.parse(List.of("alice=" + ONE, "bob = " + TWO)).orElseThrow();
 
   @Test
+  void aNameForAnyKeyHoldsForTheValidator() {
+    Member second = new Member(THREE.key(), Role.PUBLIC).with(ONE.key());
+    Address newest = address(4);
+    Committee now = Committee.of(List.of(second.with(newest.key())));
+
+    ValidatorNames later =
+        names.withOwn(List.of(THREE.key())).following(List.of(Committee.of(List.of(second)), now));
+
+    assertThat(later.in(THREE + ", " + ONE + ", " + newest))
+        .isEqualTo("alice (earlier key), alice (earlier key), alice (this node)");
+    assertThat(later.ownKey(now)).contains(newest.key());
+  }
+
+  @Test
   void showsNamesAndMarksTheOwnValidator() {
     String text = ONE + ", " + TWO + " and " + THREE + ".";
 
-    assertThat(names.withOwn(Optional.of(TWO.key())).in(text))
+    assertThat(names.withOwn(List.of(TWO.key())).in(text))
         .isEqualTo("alice, bob (this node) and " + THREE + ".");
   }
 
   @Test
   void marksAnUnnamedOwnValidatorOnce() {
-    ValidatorNames mine = names.withOwn(Optional.of(THREE.key()));
+    ValidatorNames mine = names.withOwn(List.of(THREE.key()));
 
     assertThat(mine.in(mine.in(THREE.toString()))).isEqualTo(THREE + " (this node)");
   }

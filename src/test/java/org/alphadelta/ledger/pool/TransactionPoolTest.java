@@ -144,6 +144,15 @@ class TransactionPoolTest {
     assertThat(pool.candidates()).containsExactly(pay(2, 0, 1));
   }
 
+  @Test
+  void refusesAnUpgradeThatGivesAnIdentityToAnotherKey() {
+    TermsBuilder terms =
+        TermsBuilder.from(chains.alpha.chain(), Actors.rotated(committee(4, 0), 4, 5));
+
+    assertThat(add(sign(1, 0, new Payload.SubmitProposal(terms.activation(40).build()))))
+        .isEqualTo("wrong-identity");
+  }
+
   /** Returns a proposal that adds these keys to the committee. */
   private SignedTransaction proposalAdding(PublicKey... keys) {
     List<Member> members = new ArrayList<>(committee(4, 0).members());

@@ -23,8 +23,10 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.wire.PeerMessage;
 
@@ -324,13 +326,27 @@ public final class Adversary implements Interceptor {
         chain.pair() == PairName.SOURCE ? laterCommittees(pair.committee()) : List.of());
   }
 
+  /** A key that comes in for another continues its identity. */
+  private static Committee withIdentities(Committee next, Committee before) {
+    Optional<PublicKey> gone = before.without(Set.copyOf(next.keys())).keys().stream().findFirst();
+    List<Member> members = new ArrayList<>();
+    for (Member one : next.members()) {
+      PublicKey earlier = before.contains(one.key()) ? one.key() : gone.orElse(one.key());
+      members.add(new Member(one.key(), one.role(), before.id(earlier)));
+    }
+    return new Committee(members);
+  }
+
   /** Returns the committees that the scenario's changes and its upgrade give the source chains. */
   private List<Committee> laterCommittees(Committee founders) {
     List<Committee> later = new ArrayList<>();
     for (int count = 1; count <= scenario.changes().size(); count++) {
       List<Change> done = scenario.changes().subList(0, count);
       Scenario.Network network = scenario.network().after(done);
-      later.add(Roster.committee(network.members(), network.governors(), done));
+      later.add(
+          withIdentities(
+              Roster.committee(network.members(), network.governors(), done),
+              later.isEmpty() ? founders : later.getLast()));
     }
     scenario
         .upgrade()

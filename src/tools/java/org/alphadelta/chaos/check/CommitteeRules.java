@@ -17,6 +17,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
@@ -275,9 +276,16 @@ final class CommitteeRules extends NamedProperty {
     return Optional.of(
             Committee.of(
                 roles.entrySet().stream()
-                    .map(one -> new Member(one.getKey(), one.getValue()))
+                    .map(
+                        one ->
+                            new Member(one.getKey(), one.getValue(), idAfter(one.getKey(), member)))
                     .toList()))
         .filter(any -> roles.containsValue(Role.GOVERNOR));
+  }
+
+  /** A key that comes in for another continues its identity. */
+  private ValidatorId idAfter(PublicKey key, Optional<PublicKey> replaced) {
+    return current().id(current().contains(key) ? key : replaced.orElse(key));
   }
 
   private PublicKey newest(PublicKey key) {

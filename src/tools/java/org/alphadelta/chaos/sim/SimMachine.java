@@ -18,6 +18,8 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.crypto.MissingKey;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.disk.DiskFailure;
 
@@ -211,7 +213,7 @@ final class SimMachine {
       }
     }
     return heights.lastSigned(
-        node.key(),
+        ValidatorKeys.of(new MissingKey(node.key())),
         node.homes().stream()
             .filter(chain -> chain.name().pair() == pair)
             .map(ChainHome::chain)

@@ -48,7 +48,7 @@ function row(signatures, validator) {
     <span class="row who">
       ${accountLink(signatures.chain, address)}
       <span class="muted small">${member ? format.label(role) : 'Has left'}</span>
-      ${address === node.status.validator?.address ? badge('This node', 'info') : nothing}
+      ${validator.first_key === node.status.first_key ? badge('This node', 'info') : nothing}
       ${node.status.offenders.includes(address) ? badge('Evidence', 'bad') : nothing}
     </span>
     ${cells(signatures, validator)}

@@ -96,9 +96,12 @@ function members(old, proposed) {
   const change = (member) => row(html`Member ${whole(member.address)}`,
     role(old, member) ?? 'none', role(proposed, member) ?? 'removed');
   const everybody = [...proposed, ...old.filter((member) => !role(proposed, member))];
+  const identity = (member) => row(html`Identity of ${whole(member.address)}`,
+    (old.find(({ key }) => key === member.key) ?? member).first_key.slice(0, 8),
+    member.first_key.slice(0, 8));
   return [
     row('Members', sizes(old), sizes(proposed)),
-    ...everybody.map(change).filter((one) => one.differs),
+    ...[...everybody.map(change), ...proposed.map(identity)].filter((one) => one.differs),
   ];
 }
 

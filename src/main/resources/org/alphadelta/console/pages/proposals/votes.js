@@ -80,9 +80,9 @@ export function votersCard(review) {
   </span>`);
 }
 
-function identity(chain, { address, key, role }) {
+function identity(chain, { address, first_key: firstKey, role }) {
   return html`${accountLink(chain, address)} <span class="muted small">${role}</span>
-    ${key === node.status.validator?.key ? badge('This node', 'info') : nothing}`;
+    ${firstKey === node.status.first_key ? badge('This node', 'info') : nothing}`;
 }
 
 /** Phones have no column for readiness, so there it follows the vote. */

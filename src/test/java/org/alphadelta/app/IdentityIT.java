@@ -1,0 +1,91 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A validator rotates its key and upgrades its network, and stays the same validator. */
+@Tag("full")
+@NotInMainnetBuild
+class IdentityIT {
+  @TempDir private Path directory;
+
+  @Test
+  void namesAndMetricsOutliveARotationAndAnUpgrade() throws IOException, InterruptedException {
+    try (SoleValidator sole = SoleValidator.onDemand(directory)) {
+      String first = sole.address();
+      Files.write(
+          new HomeLayout(sole.home()).config(),
+          List.of("adn.validators.names = [\"alice=" + first + "\"]"),
+          StandardOpenOption.APPEND);
+      sole.start();
+      sole.startDelta();
+      type(sole, "validator rotate-key --yes");
+      sole.runTo(sole.get("/network/alpha/height/latest").body().path("height").asLong() + 15);
+      sole.until("/v1/validators", all -> !all.body().findValuesAsText("address").contains(first));
+      assertThat(type(sole, "validator history"))
+          .contains("alice (earlier key) to alice (this node)");
+
+      upgrade(sole);
+      sole.stop();
+      type(sole, "journal verify");
+      sole.start();
+
+      sole.until(
+          "/v1/validators",
+          all -> all.body().findValuesAsText("identity").equals(List.of(first, first)));
+      assertThat(type(sole, "validator list")).contains("alice (this node)");
+      assertThat(sole.metrics())
+          .contains(
+              "adn_validator_info{validator=\"" + first,
+              "adn_signatures_made_total{chain=\"alpha\",validator=\"" + first);
+      new Cli()
+          .type("validator propose role alice public --home %s", sole.home())
+          .isRefused(3, "no-governor-left");
+    }
+  }
+
+  private void upgrade(SoleValidator sole) {
+    Path next = directory.resolve("next");
+    Path terms = directory.resolve("terms");
+    long activation =
+        5
+            + ChainTiming.ON_DEMAND.activation(
+                sole.get("/network/alpha/height/latest").body().path("height").asLong());
+    new Cli()
+        .type("genesis create --from %s --out %s --block-interval-ms 100", sole.home(), next)
+        .exitsWith(0);
+    new Cli()
+        .type(
+            "proposal draft %s --params %s --activation-height %s --home %s",
+            terms, next, String.valueOf(activation), sole.home())
+        .exitsWith(0);
+    new Cli()
+        .type("proposal submit %s --params %s --home %s", terms, next, sole.home())
+        .exitsWith(0);
+    String id = sole.newestProposal(0).path("proposal_id").asText();
+    type(sole, "proposal vote " + id + " yes --yes");
+    sole.until(
+        "/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());
+    assertThat(type(sole, "proposal votes " + id)).contains("alice (this node)");
+    sole.runTo(activation);
+    sole.until(
+        "/network/delta/height/latest?generation=1",
+        answer -> answer.body().path("height").asLong() > 0);
+  }
+
+  private static String type(SoleValidator sole, String command) {
+    return new Cli().type(command + " --home %s", sole.home()).exitsWith(0).out();
+  }
+}

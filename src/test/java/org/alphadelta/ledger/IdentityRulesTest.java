@@ -1,0 +1,93 @@
+package org.alphadelta.ledger;
+
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ValidatorChange;
+import org.junit.jupiter.api.Test;
+
+/** The chain after an upgrade, before which validator 4 had rotated to key 6. */
+class IdentityRulesTest {
+  private static final ValidatorId FOURTH = new ValidatorId(v(4));
+  private static final Committee FOUNDERS = Actors.rotated(Actors.committee(4, 0), 4, 6);
+  private static final GenesisPair PAIR =
+      Pairs.pair(1, FOUNDERS, 1, Optional.of(Pairs.testnet(4).alpha().hash()));
+
+  private final TestChains chains = Pairs.chains(PAIR);
+
+  @Test
+  void bothChainsKnowTheKeyOfEachHeight() {
+    Pairs.include(
+        chains,
+        6,
+        new Payload.ProposeChange(
+            new ValidatorChange.Rotate(v(6), application(7, Optional.of(v(6))))));
+    chains.alphaTo(20);
+    chains.deltaBlock();
+    chains.deltaBlock();
+
+    for (CommitteeHistory history : List.of(chains.alpha.committees(), chains.delta.committees())) {
+      assertThat(history.at(history.lastChange()).key(FOURTH)).contains(v(6));
+      assertThat(history.at(history.lastChange() + 1).key(FOURTH)).contains(v(7));
+    }
+  }
+
+  @Test
+  void aProposalNamesAValidatorByItsIdentity() {
+    Pairs.include(chains, 1, new Payload.ProposeChange(new ValidatorChange.Remove(v(4))));
+
+    assertThat(chains.alpha.state().governance().changes().open().getFirst().change().member())
+        .contains(v(6));
+  }
+
+  @Test
+  void aFirstKeyCannotJoinAgain() {
+    var add = new ValidatorChange.Add(application(4, Optional.empty()), Role.PUBLIC);
+
+    assertThat(verdict(new Payload.ProposeChange(add))).isEqualTo("key-retired");
+  }
+
+  @Test
+  void anUpgradeGivesNoIdentityToAnotherKey() {
+    assertThat(upgradeTo(FOUNDERS)).isEqualTo("accepted");
+    assertThat(upgradeTo(Actors.committee(List.of(1, 2, 3, 6), List.of()))).isEqualTo("accepted");
+    assertThat(upgradeTo(Actors.rotated(FOUNDERS, 6, 7))).isEqualTo("wrong-identity");
+    assertThat(upgradeTo(Actors.rotated(FOUNDERS, 3, 7))).isEqualTo("wrong-identity");
+    assertThat(upgradeTo(Actors.committee(4, 0))).isEqualTo("wrong-identity");
+  }
+
+  private String upgradeTo(Committee next) {
+    return verdict(
+        new Payload.SubmitProposal(
+            Pairs.terms(PAIR, Pairs.pair(2, next, 1, Optional.of(PAIR.alpha().hash())), 40)));
+  }
+
+  private Application application(int key, Optional<PublicKey> rotates) {
+    return Application.sign(chains.alpha.chain(), Actors.pair(key), rotates);
+  }
+
+  private String verdict(Payload payload) {
+    SignedTransaction signed = TestChains.sign(chains.alpha, Actors.pair(1), payload);
+    Rejection why =
+        Execution.select(
+                chains.alpha.state(),
+                chains.alpha.next(Optional.empty()),
+                List.of(signed),
+                TestChains.VERIFIER)
+            .refused()
+            .get(signed.id());
+    return why == null ? "accepted" : why.code();
+  }
+}
