@@ -49,9 +49,36 @@ final class OperationDefences {
               "cli.JournalServeTest#servesADamagedHomeToLocalNamesOnlyAndChangesNoFile",
               edit("api.JournalServer", "LOCAL.matcher(found).matches()", "true")),
           row(
-              "RESTORED_KEY_IS_NOT_LOADED",
-              "app.BackupTest#aRestoredHomeSignsNothingUntilBothWatermarksAreRaised",
-              edit("cli.HomeFiles", "SigningHold.of(layout(config.home())).requireNone();", "")),
+              "RESTORE_REVOKES_THE_ORIGIN",
+              "app.BackupTest#aKilledRestoreSignsNothingAndLowersNoSigningState",
+              edit("backup.Restore", "new FileTree(disk, home.signingOrigin()).delete();", "")),
+          row(
+              "ORIGIN_OF_ONE_VALIDATOR",
+              "store.signing.SigningOriginTest#aKeyFromElsewhereStartsNoChain",
+              edit("store.signing.SigningOrigin", "lines.contains(firstLine())", "true")),
+          row(
+              "ORIGIN_STARTS_A_CHAIN_ONCE",
+              "store.signing.SigningOriginTest#aNewKeyStartsEachChainOnce",
+              edit("store.signing.SigningOrigin", "!lines.contains(started(chain))", "true")),
+          row(
+              "ORIGIN_AFTER_RECOVERY",
+              "store.signing.SigningOriginTest#aRecoveredKeyStartsOnlyLaterGenerations",
+              edit("store.signing.SigningOrigin", "line.startsWith(RECOVERED)", "false")),
+          row(
+              "RECOVERY_FOLLOWS_THE_COMMITTEE",
+              "cli.node.SignerRecoverTest#aStalledChainGetsNoMarginAndNeedsTheOperatorsConsent",
+              edit("cli.node.SignerRecover", "owner.follow(heights, tips);", "")),
+          row(
+              "RECOVERY_ON_THE_NEWEST_CHAINS",
+              "cli.node.SignerRecoverTest#nodesOfOlderChainsAreRefused",
+              edit("cli.node.SignerRecover", "requireOwnChains(owner, heights);", "")),
+          row(
+              "SIGNER_NODE_ADOPTS_ITS_VOTE",
+              "actor.governance.GovernorTest#aNodeWithASignerAdoptsItsNewerVoteWithoutAWatermark",
+              edit(
+                  "actor.governance.ForgottenVotes",
+                  "!decidedHere.contains(vote.proposal())",
+                  "false")),
           row(
               "RESTORE_KEEPS_THE_HIGHER_STATE",
               "app.BackupTest#aKilledRestoreSignsNothingAndLowersNoSigningState",
@@ -80,9 +107,9 @@ final class OperationDefences {
               "app.MoveTest#aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup",
               edit("backup.Restore", "age.compareTo(MoveTicket.LIFETIME) > 0", "false")),
           row(
-              "RESTORE_BARS_OTHER_CHAINS",
-              "app.BackupTest#theKeyIsBarredFromTheChainsThatNobodyHasRaised",
-              edit("cli.node.RestoredHome", "other.covering(FOR_EVER)", "other")),
+              "RECOVERY_BARS_OTHER_CHAINS",
+              "store.signing.SigningOriginTest#recoveryBarsEarlierChainsAndLowersNothing",
+              edit("store.signing.SigningOrigin", "all.putIfAbsent(chain, FOR_EVER)", "{}")),
           row(
               "NO_VOTE_BELOW_THE_WATERMARK",
               "actor.governance.GovernorTest#aRestoredJournalSendsNoVoteBelowTheWatermark",

@@ -42,6 +42,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -149,6 +150,7 @@ final class StartCommand extends AdnCommand {
       KeyPair nodeKey = HomeFiles.nodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey)) {
 
+        HomeFiles.origin(config).ifPresent(SigningOrigin::require);
         Retention retention =
             Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights());
         long now = wiring.clock().millis();

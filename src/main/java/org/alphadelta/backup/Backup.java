@@ -12,10 +12,12 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * Creates a backup: it copies the home to a scratch directory, checks the copy, and packs it. An
@@ -45,8 +47,12 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     if (origin.validator().isEmpty()) {
       throw OperatorError.usage(home.home() + " has no validator to move. Leave out --move-to.");
     }
-    hold.requireNotRestored();
+    if (origin.remoteSigner()) {
+      throw OperatorError.usage(
+          "A node with a remote signer needs no ticket. Leave out --move-to, and restore the backup on the new machine.");
+    }
     hold.requireNoTicket();
+    signingOrigin().require();
     if (!hold.retired().lines().equals(origin.moveTo().stream().toList())) {
       hold.requireNotRetired();
     }
@@ -87,14 +93,19 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
         .sum();
   }
 
+  private SigningOrigin signingOrigin() {
+    return new SigningOrigin(new FileDisk(), home, origin.validator().orElseThrow());
+  }
+
   private void retire(String ticket) {
     new SigningHold(disk, home).retired().set(List.of(ticket));
   }
 
   /** Copies until the check passes, or repeats its findings, which rules out a race. */
   private void cut(HomeLayout copy) throws IOException {
-    if (origin.signsAlone()) {
-      SigningHold.of(copy).restored().set(List.of()); // also holds a copy that is unpacked by hand
+    if (origin.moveTo().isPresent()) {
+      signingOrigin()
+          .copyTo(copy); // suspended, so that a copy that is unpacked by hand does not start
     }
     HomeCut cut = new HomeCut(home, copy, origin);
     List<Finding> findings = attempt(cut);

@@ -31,6 +31,7 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, List
    * @param network the network in the home's configuration
    * @param validator the validator's public key; empty for an observer
    * @param clustered whether the home is one machine of a clustered validator
+   * @param remoteSigner whether a remote signer owns the signing state
    * @param moveTo the ticket of the home to which the validator moves; empty in an ordinary backup
    */
   public record Origin(
@@ -38,6 +39,7 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, List
       NetworkId network,
       Optional<ValidatorId> validator,
       boolean clustered,
+      boolean remoteSigner,
       Optional<String> moveTo) {
     public Origin {
       created = Instant.parse(created).toString();
@@ -45,7 +47,7 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, List
 
     /** Returns whether the home's own files decide what a validator key may sign. */
     boolean signsAlone() {
-      return validator.isPresent() && !clustered;
+      return validator.isPresent() && !clustered && !remoteSigner;
     }
   }
 

@@ -40,7 +40,7 @@ final class Contents {
       Pattern.compile(
           "(archive/|follower/)?("
               + "config/([^/]+\\.conf|pins\\.json|database-ca\\.pem)"
-              + "|signing/(journal\\.anchor|restored|[^/]+\\.(state|slot)|certificates/[^/]+)"
+              + "|signing/(journal\\.anchor|origin|[^/]+\\.(state|slot)|certificates/[^/]+)"
               + "|(journal|mempool|params|state)/[^/]+"
               + "|chains/(current|[^/]+/(genesis\\.pair|attestations))"
               + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/[^/]+)"
@@ -76,16 +76,14 @@ final class Contents {
   }
 
   /**
-   * Returns all allowed files of a home. Those that keep it from signing come first. The main
-   * configuration comes last, because it is unreadable without the files that it includes.
+   * Returns all allowed files of a home. The main configuration comes last, because it is
+   * unreadable without the files that it includes.
    */
   static List<String> of(Path home) {
     return Stream.of(List.of("signing", "follower"), DATA, List.of("config"))
         .flatMap(List::stream)
         .flatMap(top -> below(home, top).stream())
-        .sorted(
-            Comparator.comparing((String path) -> !path.equals("signing/restored"))
-                .thenComparing(CONFIGURATION::equals))
+        .sorted(Comparator.comparing(CONFIGURATION::equals))
         .toList();
   }
 }

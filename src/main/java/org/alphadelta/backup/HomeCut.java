@@ -129,7 +129,7 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
    */
   private boolean isPlainFile(String file) {
     return !file.matches("(archive/)?(journal/.*|chains/.*/blocks/.*|signing/journal\\.anchor)")
-        && !file.equals("signing/restored")
+        && !file.equals("signing/origin")
         && !(origin.clustered() && file.endsWith("/consensus.log"));
   }
 

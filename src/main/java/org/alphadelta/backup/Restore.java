@@ -22,6 +22,7 @@ import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * A restore that has been checked and has not yet changed anything.
@@ -38,9 +39,9 @@ public final class Restore {
   public enum Outcome {
     /** The validator has moved here, and may sign at once. */
     MOVED,
-    /** The validator signs nothing until its watermarks have been raised. */
+    /** The validator signs nothing until it has been recovered. */
     HELD,
-    /** The home is an observer, or a machine whose database decides what it may sign. */
+    /** The home is an observer, or a database or a remote signer decides what it may sign. */
     READY
   }
 
@@ -182,7 +183,10 @@ public final class Restore {
       HomeCheck.start(disk, home, archive.manifest().origin());
       if (outcome() == Outcome.MOVED) {
         hold.retired().clear();
-        hold.restored().clear();
+        new SigningOrigin(disk, home, archive.manifest().origin().validator().orElseThrow())
+            .resume();
+      }
+      if (outcome() != Outcome.HELD) {
         hold.ticket().clear();
       }
       hold.restoring().clear();
@@ -199,9 +203,8 @@ public final class Restore {
     }
     if (archive.manifest().origin().clustered()) {
       disk.mkdirs(home.follower().records());
-    } else if (archive.manifest().origin().signsAlone()) {
-      hold.restored().set(List.of());
     }
+    new FileTree(disk, home.signingOrigin()).delete();
     for (Path old : data()) {
       if (repeated) {
         new FileTree(disk, old).delete();

@@ -47,6 +47,7 @@ import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and creates the files in a node's home directory. It never overwrites an existing file. */
@@ -185,16 +186,28 @@ public final class HomeFiles {
     return KeyFile.read(config.nodeKeyFile(), Passphrase.read(config.passphraseFile()));
   }
 
+  /** Returns the origin of the signing state, or empty unless this home is its owner. */
+  public static Optional<SigningOrigin> origin(NodeConfig config) {
+    HomeLayout home = layout(config.home());
+    boolean owns =
+        config.role() == NodeConfig.NodeRole.VALIDATOR
+            && !config.hasRemoteSigner()
+            && !config.clustered();
+    return home.validatorId()
+        .filter(any -> owns)
+        .map(id -> new SigningOrigin(new FileDisk(), home, id));
+  }
+
   private static void requireNoHold(NodeConfig config) {
     SigningHold.of(layout(config.home())).requireNone();
   }
 
   /**
    * Reads the validator's keys, oldest first, and writes nothing. Fails with exit code 10 in a
-   * restored or retired home.
+   * retired home.
    */
   public static ValidatorKeys readKeys(NodeConfig config) throws KeyFileException {
-    requireMaySign(config);
+    requireNoHold(config);
     return new ValidatorKeys(
         new ValidatorKeyFiles(config.home().validatorKey())
             .read(Passphrase.read(config.passphraseFile())));
@@ -211,10 +224,10 @@ public final class HomeFiles {
 
   /**
    * Returns the public keys that a validator has at its remote signer, oldest first. Fails with
-   * exit code 10 in a restored or retired home, and with 2 if the home also has a private key.
+   * exit code 10 in a retired home, and with 2 if the home also has a private key.
    */
   public static List<PublicKey> remoteKeys(NodeConfig config) throws KeyFileException {
-    requireMaySign(config);
+    requireNoHold(config);
     List<Path> present = new ValidatorKeyFiles(config.home().validatorKey()).present();
     if (!present.isEmpty()) {
       throw OperatorError.usage(
@@ -233,10 +246,6 @@ public final class HomeFiles {
     return config.hasRemoteSigner()
         ? new ValidatorId(remoteKeys(config).getFirst())
         : readKeys(config).identity();
-  }
-
-  private static void requireMaySign(NodeConfig config) {
-    requireNoHold(config);
   }
 
   /** Creates a file and syncs it to disk. If {@code secret} is set, only its owner can read it. */

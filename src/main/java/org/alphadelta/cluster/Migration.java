@@ -11,6 +11,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.home.JournalCopy;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.RecordSource;
@@ -23,6 +24,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * Converts a validator from one machine to several, or back. It moves the signing files and the
@@ -50,10 +52,13 @@ public final class Migration {
    * happens if they were already moved away, or if the node has no genesis yet.
    */
   public void requireSignStates() {
-    if (disk.list(home.signing()).isEmpty()) {
+    if (new LocalCopies(disk, home).signStates().isEmpty()) {
       throw OperatorError.usage(
           home.signing()
               + " holds no signing states. Run 'adn genesis import' or start the node once first.");
+    }
+    if (!new ValidatorKeyFiles(home.validatorKey()).present().isEmpty()) {
+      new SigningOrigin(disk, home, validator).require();
     }
   }
 

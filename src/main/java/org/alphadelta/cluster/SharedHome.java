@@ -37,6 +37,7 @@ import org.alphadelta.store.genesis.GenesisRebuild;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * Keeps one machine's local signing files in step with the database that a clustered validator's
@@ -389,5 +390,11 @@ public final class SharedHome {
       recover(file);
     }
     disk.replace(file, local.read(file, LIMIT).orElseThrow(), copies.position(file));
+  }
+
+  /** Applies {@link SigningOrigin#recover} to the database. Signing stays paused. */
+  public void recover(ValidatorId validator, Map<ChainId, Position> watermarks) {
+    uploadLost();
+    new SigningOrigin(disk, home, validator).recover(watermarks);
   }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.ValidatorId;
@@ -21,6 +22,7 @@ import org.alphadelta.core.chain.CommitteeHistory;
  */
 public final class ValidatorKeys {
   private final List<Signer> keys;
+  private final ValidatorId identity;
   private final List<Consumer<Signer>> listeners = new CopyOnWriteArrayList<>();
   private volatile Signer current;
   private volatile KeyRotation rotation =
@@ -33,6 +35,7 @@ public final class ValidatorKeys {
     checkArgument(!keys.isEmpty(), "a validator needs at least one key");
     this.keys = new CopyOnWriteArrayList<>(keys);
     this.current = keys.getFirst();
+    this.identity = new ValidatorId(current.publicKey());
   }
 
   public static ValidatorKeys of(Signer only) {
@@ -41,7 +44,12 @@ public final class ValidatorKeys {
 
   /** Returns the validator's identity. It names the signing states, which all keys share. */
   public ValidatorId identity() {
-    return new ValidatorId(keys.getFirst().publicKey());
+    return identity;
+  }
+
+  /** Returns whether a remote signer has the keys, and so owns the signing state. */
+  public boolean areRemote() {
+    return keys.getLast() instanceof RemoteSigner;
   }
 
   public List<Signer> all() {
@@ -92,8 +100,17 @@ public final class ValidatorKeys {
 
   /** Adds a key, unless it is already held, and runs the listeners on the calling thread. */
   public synchronized void add(Signer key) {
+    add(keys.size(), key);
+  }
+
+  /** Like {@link #add(Signer)}, for a key that is older than all others. The identity stays. */
+  public synchronized void addEarlier(Signer key) {
+    add(0, key);
+  }
+
+  private void add(int index, Signer key) {
     if (!holds(key.publicKey())) {
-      keys.add(key);
+      keys.add(index, key);
       listeners.forEach(listener -> listener.accept(key));
     }
   }

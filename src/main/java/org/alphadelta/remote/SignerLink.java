@@ -118,7 +118,7 @@ public final class SignerLink implements AutoCloseable {
     }
   }
 
-  /** Adds the keys that the signer has made since the newest key that this node knows. */
+  /** Adds the keys that this node lacks. A rebuilt node may have been given any one of them. */
   private synchronized void learn(SignerMessage.Hello hello) throws ProtocolException {
     if (hello.version() != SignerMessage.VERSION) {
       throw new ProtocolException(
@@ -135,9 +135,22 @@ public final class SignerLink implements AutoCloseable {
           "a validator can have at most " + PublicKeyFile.MAX_KEYS + " keys");
     }
     if (!newer.isEmpty()) {
-      remember(Stream.concat(keys.all().stream().map(Signer::publicKey), newer.stream()).toList());
+      remember(
+          Stream.concat(
+                  keys.all().stream()
+                      .map(Signer::publicKey)
+                      .dropWhile(key -> !key.equals(keys.identity().firstKey())),
+                  newer.stream())
+              .toList());
       newer.forEach(key -> keys.add(new RemoteKey(key, this)));
     }
+    // These are not stored, because the first key in the file names the home's stubs.
+    hello.keys().stream()
+        .takeWhile(key -> !keys.holds(key))
+        .limit(PublicKeyFile.MAX_KEYS - keys.all().size())
+        .toList()
+        .reversed()
+        .forEach(key -> keys.addEarlier(new RemoteKey(key, this)));
   }
 
   /** The keys may be mounted read-only. The signer then names them again after each start. */

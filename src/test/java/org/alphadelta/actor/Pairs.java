@@ -51,6 +51,7 @@ import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /** Test fixtures for genesis pairs, attestations, homes and governance snapshots. */
 public final class Pairs {
@@ -123,8 +124,18 @@ public final class Pairs {
   }
 
   public static NodeEnvironment machine(Path home, Pins pins, Optional<Signer> validator) {
-    return new NodeEnvironment(
-        new FileDisk(), new HomeLayout(home), TestChains.VERIFIER, validator, pins);
+    return ofNewKey(
+        new NodeEnvironment(
+            new FileDisk(), new HomeLayout(home), TestChains.VERIFIER, validator, pins));
+  }
+
+  /** Records that the node's key is new, as {@code adn init} would, unless its home has a past. */
+  public static NodeEnvironment ofNewKey(NodeEnvironment node) {
+    node.keys()
+        .map(keys -> new SigningOrigin(node.disk(), node.home(), keys.identity()))
+        .filter(origin -> !origin.isKnown())
+        .ifPresent(SigningOrigin::declareNew);
+    return node;
   }
 
   /** Returns chain settings that use the system clocks. */

@@ -76,7 +76,7 @@ class BackupRunbooksIT {
 
     network.kill(own);
     restores();
-    type("restore", "adn signer watermark raise --home node1 --node", 0);
+    type("restore", "adn signer recover --home node1 --node", 0);
     network.start(own);
     signs(own);
 
@@ -103,7 +103,7 @@ class BackupRunbooksIT {
     Path twin = directory.resolve("twin");
     adn(0, "backup restore %s --home %s", words.get("node1.zip"), twin);
     Directories.copy(own.home().resolve("keys"), twin.resolve("keys"));
-    String raise = "signer watermark raise --home %s --node %s --yes";
+    String raise = "signer recover --home %s --node %s --yes";
     adn(ExitCode.SAFETY_STOP, raise, twin, words.get("http://10.0.0.2:4180"));
 
     upgrade.approve(network.members());
@@ -120,7 +120,7 @@ class BackupRunbooksIT {
 
     network.kill(own);
     restores();
-    type("restore", "adn signer watermark raise --home node1 --node", 0);
+    type("restore", "adn signer recover --home node1 --node", 0);
     network.start(own);
     await("the repeated upgrade", () -> !network.isAlive(own) || own.hasUpgraded());
     signs(own);
@@ -143,7 +143,7 @@ class BackupRunbooksIT {
       Directories.delete(sole.home());
       type("restore", "adn backup restore", 0);
       Files.move(keys, sole.home().resolve("keys"));
-      type("restore", "adn signer watermark raise --home node1 --unchecked", 0);
+      type("restore", "adn signer recover --home node1 --accept", 0);
       sole.start();
       sole.awaitBlocks(2);
     }
@@ -223,7 +223,7 @@ class BackupRunbooksIT {
       SystemCommand.run(typed);
       return "";
     }
-    String yes = line.contains("raise") || line.contains("--move-to") ? " --yes" : "";
+    String yes = line.contains("recover") || line.contains("--move-to") ? " --yes" : "";
     String patience = line.contains("--node") ? " --wait " + PATIENCE.toSeconds() : "";
     return adn(
         exitCode,

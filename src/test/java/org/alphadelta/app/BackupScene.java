@@ -25,6 +25,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +70,11 @@ abstract class BackupScene {
   }
 
   static boolean isHeld(Path home) {
-    return SigningHold.of(new HomeLayout(home)).reason().isPresent();
+    HomeLayout layout = new HomeLayout(home);
+    return SigningHold.of(layout).reason().isPresent()
+        || SignStates.validator(layout)
+            .filter(own -> !new SigningOrigin(new FileDisk(), layout, own).isKnown())
+            .isPresent();
   }
 
   void backUp() {
@@ -88,8 +93,8 @@ abstract class BackupScene {
     return cli.type("backup create %s --home %s --move-to %s --yes", file, from, ticket);
   }
 
-  Cli.Outcome raise(Path home, String options) {
-    return cli.type("signer watermark raise --home %s --unchecked --yes " + options, home);
+  Cli.Outcome recover(Path home) {
+    return cli.type("signer recover --home %s --accept-double-signing --yes", home);
   }
 
   void refusesToSign(Path home) {

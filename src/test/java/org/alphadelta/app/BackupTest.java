@@ -56,7 +56,8 @@ class BackupTest extends BackupScene {
     backUp();
     assertThat(HomeTree.of(old)).isEqualTo(before);
     assertThat(entries(zip).keySet())
-        .contains("config/pins.json", "genesis.cache", "signing/restored")
+        .contains("config/pins.json", "genesis.cache")
+        .doesNotContain("signing/origin")
         .containsSubsequence("config/local.conf", "config/adn.conf")
         .noneMatch(name -> name.contains("key") || name.contains("passphrase"));
     assertThat(cli.type("backup verify %s", zip).exitsWith(0).out())
@@ -66,7 +67,7 @@ class BackupTest extends BackupScene {
   }
 
   @Test
-  void aRestoredHomeSignsNothingUntilBothWatermarksAreRaised() throws IOException {
+  void aRestoredHomeSignsNothingUntilItIsRecovered() throws IOException {
     backUp();
     Files.createDirectories(fresh);
     Files.createSymbolicLink(
@@ -76,12 +77,36 @@ class BackupTest extends BackupScene {
     refusesToSign(fresh);
     move(directory.resolve("on.zip"), fresh, ticket(directory.resolve("third")))
         .isRefused(ExitCode.SAFETY_STOP, "");
-    raise(fresh, "--chain alpha --height 20").exitsWith(0);
-    raise(fresh, "--chain alpha --height 21").exitsWith(0);
-    refusesToSign(fresh);
-    raise(fresh, "--chain delta --height 20").exitsWith(0);
+    recover(fresh).exitsWith(0);
     assertThat(isHeld(fresh)).isFalse();
     assertThat(fresh.resolve("signing")).isSymbolicLink();
+  }
+
+  @Test
+  void keysThatAreCopiedIntoANewHomeNeitherSignNorAttest() {
+    Directories.copy(old.resolve("config"), fresh.resolve("config"));
+    Directories.copy(old.resolve("keys"), fresh.resolve("keys"));
+    cli.type("genesis import %s --home %s", sole.pair(), fresh).exitsWith(0);
+    assertThat(fresh.resolve("signing")).doesNotExist();
+    refusesToSign(fresh);
+    recover(fresh).isRefused(ExitCode.USAGE, "--node");
+  }
+
+  @Test
+  void aNodeWithASignerIsRestoredWithoutTicketOrRecovery() throws IOException {
+    Files.writeString(
+        old.resolve("config/adn.conf"),
+        "\nadn.signer.link-key = \"" + Actors.v(1).hex() + "\"\n",
+        StandardOpenOption.APPEND);
+    change(old, SignRecord::atSigner);
+    move(zip, old, ticket(fresh)).isRefused(ExitCode.USAGE, "--move-to");
+    backUp();
+    assertThat(restore(zip, fresh).exitsWith(0).out()).contains("adn start");
+    assertThat(SigningHold.of(new HomeLayout(fresh)).reason()).isEmpty();
+    assertThat(cli.type("signer status --home %s -o json", fresh).json().path("owner").asText())
+        .isEqualTo("signer");
+    recover(fresh).exitsWith(0);
+    assertThat(states(fresh)).isEqualTo(states(old));
   }
 
   @Test
@@ -91,26 +116,6 @@ class BackupTest extends BackupScene {
     backUp();
     restore(zip, fresh).exitsWith(0);
     assertThat(isHeld(fresh)).isFalse();
-  }
-
-  @Test
-  void theKeyIsBarredFromTheChainsThatNobodyHasRaised() {
-    SignRecord own = states(old).iterator().next();
-    ChainId later = new ChainId(own.chain().network(), 1, ChainKind.DELTA, Sha256.plain());
-    FileSignState.overwrite(
-        new FileDisk(), new HomeLayout(old), SignRecord.fresh(later, own.validator()));
-    backUp();
-    restore(zip, fresh).exitsWith(0);
-    for (SignRecord state : states(old)) {
-      if (!state.chain().equals(later)) {
-        String chain = state.chain().kind().label();
-        raise(fresh, "--height 20 --chain " + chain + " --genesis " + state.chain().genesis().hex())
-            .exitsWith(0);
-      }
-    }
-    assertThat(states(fresh))
-        .extracting(state -> state.watermark().height())
-        .containsExactlyInAnyOrder(20L, 20L, Long.MAX_VALUE - 1);
   }
 
   @Test
@@ -152,10 +157,10 @@ class BackupTest extends BackupScene {
     backUp();
     restore(zip, old).exitsWith(0);
     SigningHold.of(new HomeLayout(old)).restoring().set(List.of());
-    raise(old, "--accept-double-signing").isRefused(ExitCode.SAFETY_STOP, "");
+    recover(old).isRefused(ExitCode.SAFETY_STOP, "");
     refusesToSign(old);
     SigningHold.of(new HomeLayout(old)).restoring().clear();
-    raise(old, "--accept-double-signing").exitsWith(0);
+    recover(old).exitsWith(0);
     assertThat(isHeld(old)).isFalse();
   }
 

@@ -311,7 +311,7 @@ class ClusterCommandsIT extends OnClusterHome {
             "cluster status",
             "cluster seat release",
             "cluster seat move m2",
-            "cluster recover --complete",
+            "signer recover",
             "cluster migrate --back --yes",
             "journal streams",
             "signer status",

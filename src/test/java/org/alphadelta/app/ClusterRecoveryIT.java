@@ -52,8 +52,7 @@ class ClusterRecoveryIT extends OnClusterHome {
     Path later = initWithASecondHome();
     assertThat(init(later, "m2", "--database-name", "typo").exitCode()).isEqualTo(ExitCode.USAGE);
 
-    for (String command :
-        List.of("journal retire --yes", "signer watermark raise --chain alpha --height 9 --yes")) {
+    for (String command : List.of("journal retire --yes", "signer recover --yes")) {
       isUsageError(at(later, command), "clustered validator");
     }
     Files.move(later.resolve("signing"), directory.resolve("never copied"));
@@ -81,8 +80,9 @@ class ClusterRecoveryIT extends OnClusterHome {
     assertThat(init(later, "m2").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(init(home, "m1").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(at(home, "cluster migrate").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    for (String command : List.of("recover", "recover --complete", "migrate --back --yes")) {
-      isUsageError(at(home, "cluster " + command), "holds no validator");
+    for (String command :
+        List.of("cluster recover", "signer recover", "cluster migrate --back --yes")) {
+      isUsageError(at(home, command), "holds no validator");
     }
     assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo("0");
   }

@@ -200,7 +200,8 @@ class ClusteredValidatorIT extends OnPostgres {
         until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
         shows(sole, node, "adn_database_in_order 0", "adn_seat_held 0");
         isReady(sole, node, false);
-        SoleValidator.command("cluster", "recover", "--complete", "--yes", "--home", home);
+        SoleValidator.command(
+            "signer", "recover", "--accept-double-signing", "--yes", "--home", home);
         signsOn(sole, node);
         shows(sole, node, "adn_database_in_order 1", "adn_seat_held 1", "adn_database_machines 1");
         assertThat(sole.metrics(node))
@@ -273,7 +274,8 @@ class ClusteredValidatorIT extends OnPostgres {
       }
       server().restore();
       until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
-      SoleValidator.command("cluster", "recover", "--complete", "--yes", "--home", home.toString());
+      SoleValidator.command(
+          "signer", "recover", "--accept-double-signing", "--yes", "--home", home.toString());
       until(() -> second.log().contains("holds the seat"));
       assertThat(sql(newest)).isEqualTo(prevote);
 

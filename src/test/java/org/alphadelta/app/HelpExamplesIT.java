@@ -35,7 +35,7 @@ class HelpExamplesIT {
    */
   private static final Pattern NOT_RUN =
       Pattern.compile(
-          "^adn (start|cluster|certificate|proposal publish|validator (?!list|history)|journal serve|signer (serve|approv|dismiss|add-key|init .*--(from|key))|testnet|bench|chaos (?!twins|simulate)|backup (restore|ticket))|watch( |$)| -f |--move-to|raise .*--node");
+          "^adn (start|cluster|certificate|proposal publish|validator (?!list|history)|journal serve|signer (serve|approv|dismiss|add-key|init .*--(from|key))|testnet|bench|chaos (?!twins|simulate)|backup (restore|ticket))|watch( |$)| -f |--move-to|signer recover");
 
   /** The input that a command creates, and that must therefore not exist. */
   private static final Map<String, String> CREATES =
@@ -130,7 +130,7 @@ class HelpExamplesIT {
     words.put("--network testnet", "--network " + SoleValidator.NETWORK);
     words.put("--activation-height [0-9]+", "--activation-height " + SoleValidator.FAR);
     words.put("(--min-governors|--min-height) [0-9]+", "$1 1");
-    words.put("--accept|--unchecked", "$0 --yes");
+    words.put("--accept", "$0 --yes");
     files.put("node1", sole.home());
     files.put("node2", sole.home());
     files.put("next", sole.genesis(1));

@@ -8,18 +8,24 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.backup.SignStates;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,9 +39,9 @@ class LostDiskIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int INIT = 0;
   private static final int COPY = 1;
-  private static final int RAISE = 2;
+  private static final int RECOVER = 2;
   private static final int START = 3;
-  private static final int RAISE_WITH_RISK = 4;
+  private static final int RECOVER_WITH_RISK = 4;
 
   @TempDir private Path directory;
   private LiveNetwork network;
@@ -50,9 +56,8 @@ class LostDiskIT {
   @Test
   void oneOfFourSignsAgainAboveEverythingThatItMayHaveSigned() throws IOException {
     losesItsDisk(4);
-    type(RAISE, "--chain alpha --height 1 --yes", ExitCode.NO);
-    type(RAISE, "--chain alpha --height 330000 --yes", ExitCode.NO);
-    type(RAISE, "--node http://127.0.0.1:1 --yes", ExitCode.DONE);
+    type(START, "", ExitCode.SAFETY_STOP);
+    type(RECOVER, "--node http://127.0.0.1:1 --yes", ExitCode.DONE);
     signsAgain();
   }
 
@@ -60,35 +65,76 @@ class LostDiskIT {
   void oneOfTwoIsToldThatNoPositionIsSafeAndContinuesWhenTheOperatorAcceptsThat()
       throws IOException {
     losesItsDisk(2);
-    long inProgress = other.height(ChainKind.ALPHA) + 1;
-    type(RAISE, "--chain alpha --height " + inProgress + " --yes", ExitCode.NO);
-    assertThat(type(RAISE, "--yes", ExitCode.NO).err()).contains("--accept-double-signing");
-    assertThat(lost.home().resolve("signing")).doesNotExist();
+
+    assertThat(type(RECOVER, "--yes", ExitCode.NO).err()).contains("--accept-double-signing");
+    assertThat(SignStates.of(new HomeLayout(lost.home()))).isEmpty();
     await("the stall", () -> isStalled(other));
     List<String> stall = Runbook.named("stalled-chain").commands();
     assertThat(typeOnTheOther(stall.getFirst())).contains(ConditionCode.CHAIN_STALLED.label());
     stall.forEach(this::typeOnTheOther);
-    type(RAISE_WITH_RISK, "--yes", ExitCode.DONE);
+    type(RECOVER_WITH_RISK, "--yes", ExitCode.DONE);
     signsAgain();
     await("the end of the stall", () -> !isStalled(other));
     typeOnTheOther(stall.getLast());
   }
 
+  /** The new chains need its vote, and their genesis lacks its attestation. */
+  @Test
+  @Tag("full")
+  void aYesVoterThatLostItsDiskBeforeTheUpgradeRecoversOnTheNewChains() throws IOException {
+    ChainTiming timing = new ChainTiming(100, 120);
+    start(LiveNetwork.found(directory, 4, timing));
+    List<LiveMember> leavers = network.members().subList(0, 3);
+    ProposedUpgrade upgrade =
+        ProposedUpgrade.submit(
+            network, network.pair(), timing, leavers, ChainTiming.running(100).inheriting());
+    upgrade.approve(leavers);
+    await("the last blocks", () -> lost.newestHeight() >= upgrade.activation() - 12);
+    loseDisk();
+    LiveMember moved = leavers.getLast();
+    await(
+        "the new chains",
+        () -> moved.ask("/network/genesis").toString().contains(upgrade.target().alpha().hex()));
+
+    assertThat(type(RECOVER_WITH_RISK, "--yes", ExitCode.NO).err()).contains("new chains");
+    type(RECOVER_WITH_RISK, "--yes --node http://127.0.0.1:" + moved.restPort(), ExitCode.DONE);
+    network.start(
+        lost,
+        Map.of(
+            "ADN_P2P_PEERS",
+            "127.0.0.1:" + moved.p2pPort() + ",127.0.0.1:" + leavers.get(1).p2pPort()));
+    await(
+        "the upgrade",
+        () -> !network.isAlive(lost) || (moved.hasUpgraded() && signed(ChainKind.DELTA) > 1));
+    assertThat(network.isAlive(lost)).as(network.lastWords(lost)).isTrue();
+    network.stop(List.of(lost));
+    SoleValidator.command("journal", "verify", "--home", lost.home().toString());
+  }
+
   private void losesItsDisk(int validators) throws IOException {
-    network = LiveNetwork.found(directory, validators, 100);
+    start(LiveNetwork.found(directory, validators, 100));
+    loseDisk();
+  }
+
+  private void start(LiveNetwork founded) {
+    network = founded;
     lost = network.members().getFirst();
     other = network.members().getLast();
-    Path backup = directory.resolve("backup");
-    Directories.copy(lost.home().resolve("keys"), backup);
+
     network.members().forEach(network::start);
     await("both chains", () -> lost.status().isPresent() && signed(ChainKind.DELTA) >= 1);
+  }
+
+  private void loseDisk() throws IOException {
+    Path backup = directory.resolve("backup");
+    Directories.copy(lost.home().resolve("keys"), backup);
     network.kill(lost);
     Directories.delete(lost.home());
 
     String ports = "--p2p-host 127.0.0.1 --p2p-port " + lost.p2pPort();
     type(INIT, ports + " --rest-port " + lost.restPort(), ExitCode.DONE);
     assertThat(guide().get(COPY)).isEqualTo("cp -p backup/keys/* node1/keys/");
-    type(RAISE, "--yes", ExitCode.NO); // the new keys are not those of a validator
+    type(RECOVER, "--yes", ExitCode.NO); // the new keys are not those of a validator
     try (Stream<Path> files = Files.list(backup)) {
       for (Path file : files.toList()) {
         Files.copy(
@@ -140,6 +186,7 @@ class LostDiskIT {
   private Adn.Outcome type(int command, String more, int exitCode) throws IOException {
     String line =
         (guide().get(command) + " " + more)
+            .strip()
             .replace("node1", lost.home().toString())
             .replace("testnet", "devnet")
             .replace("pins.json", directory.resolve("genesis/pins.json").toString())

@@ -42,7 +42,7 @@ class MoveTest extends BackupScene {
     assertThat(isHeld(old)).isFalse();
     move(zip, old, ticket).exitsWith(0);
     refusesToSign(old);
-    raise(old, "--chain alpha --height 20").isRefused(ExitCode.SAFETY_STOP, "");
+    recover(old).isRefused(ExitCode.SAFETY_STOP, "");
     isRefused(zip, old, ExitCode.SAFETY_STOP);
     Path other = directory.resolve("other");
     move(directory.resolve("second.zip"), old, ticket(other)).isRefused(ExitCode.SAFETY_STOP, "");
@@ -83,6 +83,7 @@ class MoveTest extends BackupScene {
             Instant.now().toString(),
             SoleValidator.NETWORK,
             SignStates.validator(new HomeLayout(old)),
+            false,
             false,
             Optional.of(ticket(fresh)));
     for (int operations = 0; !Files.exists(zip); operations++) {

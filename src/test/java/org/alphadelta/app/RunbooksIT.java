@@ -25,7 +25,7 @@ class RunbooksIT {
       List.of("not-signing", "node-behind", "peers", "firewall", "time", "resources", "new-binary");
 
   /** These need a stopped node or a cluster. LostDiskIT and ClusterGuideIT type them. */
-  private static final String ELSEWHERE = "adn (start|signer watermark raise|cluster) .*";
+  private static final String ELSEWHERE = "adn (start|signer recover|cluster) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;

@@ -176,20 +176,7 @@ class SignStateIT {
     replace(first, newest);
     replace(first.resolve("chains"), old.resolve("chains"));
     assertThat(startsAndStops(first)).contains("the block store ends at height");
-    for (String chain : List.of("alpha", "delta")) {
-      SoleValidator.command(
-          "signer",
-          "watermark",
-          "raise",
-          "--home",
-          first.toString(),
-          "--chain",
-          chain,
-          "--height",
-          String.valueOf(FAR),
-          "--unchecked",
-          "--yes");
-    }
+    BackupScene.change(first, state -> state.covering(FAR));
     node = start(first);
     reaches(node, height(other));
     assertThat(json(ask(node, "/v1/node/status")).at("/chains/0/activity").asText())

@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.backup.SignStates;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +30,7 @@ class CatchUpIT {
   /** The number of blocks to catch up, which is more than fit in two block sync responses. */
   private static final long FAR = 120;
 
-  private static final String NEVER_SIGNED = "1000000";
+  private static final long NEVER_SIGNED = 1_000_000;
 
   @TempDir private Path directory;
 
@@ -43,21 +46,11 @@ class CatchUpIT {
       network.stop(List.of(lost));
       Directories.delete(lost.home());
       Directories.copy(fresh, lost.home());
-      for (ChainKind kind : ChainKind.values()) {
-        OperatorCommands.run(
-            List.of(
-                "signer",
-                "watermark",
-                "raise",
-                "--home",
-                lost.home().toString(),
-                "--chain",
-                kind.label(),
-                "--height",
-                NEVER_SIGNED,
-                "--unchecked",
-                "--yes"));
-      }
+      HomeLayout home = new HomeLayout(lost.home());
+      SignStates.of(home)
+          .values()
+          .forEach(
+              state -> FileSignState.overwrite(new FileDisk(), home, state.covering(NEVER_SIGNED)));
       network.start(lost);
       for (ChainKind kind : ChainKind.values()) {
         long there = still.height(kind);

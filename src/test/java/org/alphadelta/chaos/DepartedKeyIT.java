@@ -51,7 +51,6 @@ import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Tag;
@@ -125,11 +124,11 @@ class DepartedKeyIT {
       Directories.copy(departed.resolve("keys"), home.resolve("keys"));
       split(network, stayer);
 
-      String raise = "signer watermark raise --home %s --node %s --wait 0 --accept-double-signing";
+      String raise = "signer recover --home %s --node %s --wait 0 --accept-double-signing";
       new Cli()
           .type(raise + " --yes", home, "http://127.0.0.1:" + stayer.restPort())
           .isRefused(ExitCode.NO, "new chains");
-      assertThat(SigningHold.of(new HomeLayout(home)).restored().isSet()).isTrue();
+      assertThat(new HomeLayout(home).signingOrigin()).doesNotExist();
     }
   }
 

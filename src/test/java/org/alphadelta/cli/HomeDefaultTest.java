@@ -35,7 +35,7 @@ class HomeDefaultTest {
   void aCommandThatNeedsAHomeAndAUrlStillGetsTheHome() {
     new Cli()
         .with("ADN_HOME", directory.toString())
-        .type("signer watermark raise --node http://127.0.0.1:1")
+        .type("signer recover --node http://127.0.0.1:1")
         .isRefused(ExitCode.USAGE, directory.toString());
   }
 

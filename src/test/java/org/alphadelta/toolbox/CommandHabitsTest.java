@@ -165,8 +165,7 @@ class CommandHabitsTest {
             "adn journal prune",
             "adn journal retire",
             "adn journal anchor",
-            "adn signer watermark raise",
-            "adn cluster recover",
+            "adn signer recover",
             "adn cluster migrate",
             "adn testnet clean");
   }

@@ -22,7 +22,7 @@ class CompletionIT {
   private static final Map<String, String> LINES =
       ImmutableMap.of(
           "adn propo", "adn proposal",
-          "adn signer watermark ra", "adn signer watermark raise",
+          "adn signer rec", "adn signer recover",
           "adn chaos simulate --hei", "adn chaos simulate --heights",
           "adn status -o js", "adn status -o json",
           "adn status --output=js", "adn status --output=json",

@@ -74,12 +74,13 @@ final class NodeRun {
     this.dice = dice;
     actors = new VirtualActors(dice.fork());
     environment =
-        new NodeEnvironment(
-            victim.disk(),
-            Victim.HOME,
-            TestChains.VERIFIER,
-            settings.validator().map(Actors::pair),
-            settings.pins());
+        Pairs.ofNewKey(
+            new NodeEnvironment(
+                victim.disk(),
+                Victim.HOME,
+                TestChains.VERIFIER,
+                settings.validator().map(Actors::pair),
+                settings.pins()));
     victim.stores().forEach(environment.stores()::add);
     root = actors.listener(this::notified);
     store = actors.spawn(GenesisStore.create(environment, root.narrow(), root.narrow()));

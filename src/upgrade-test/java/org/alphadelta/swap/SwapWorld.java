@@ -19,7 +19,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -54,7 +53,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.ParameterStore;
-import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * One approved upgrade with real signatures from fixed seeds. On testnet g0, v1 to v4 are governors
@@ -149,24 +148,16 @@ final class SwapWorld {
           environment.disk(),
           environment.home().consensusLog(sourceId(), kind),
           "agreement on " + kind);
-      environment
-          .validator()
-          .ifPresent(
-              key -> {
-                FileSignState state =
-                    new FileSignState(
-                        environment.disk(),
-                        environment.home(),
-                        sourceId().chain(kind),
-                        new ValidatorId(key.publicKey()));
-                try {
-                  state.create();
-                } catch (java.io.IOException e) {
-                  throw new java.io.UncheckedIOException(e);
-                }
-                state.close();
-              });
     }
+    environment
+        .keys()
+        .ifPresent(
+            keys -> {
+              var origin =
+                  new SigningOrigin(environment.disk(), environment.home(), keys.identity());
+              origin.declareNew();
+              origin.start(sourceId());
+            });
     pin(environment, target.alpha().parameters());
     pin(environment, target.delta().parameters());
   }

@@ -20,6 +20,7 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * Creates the files that a validator needs before it may sign on the new chains of an upgrade. Each
@@ -67,8 +68,9 @@ record SigningFiles(NodeEnvironment environment) {
     if (new ChainDirectory(environment.disk(), environment.home(), upgrade.target()).exists()) {
       requireSignStates(upgrade, validator);
     }
-    for (ChainKind kind : ChainKind.values()) {
-      signState(upgrade.target().chain(kind), validator, FileSignState::ensure);
+    var origin = new SigningOrigin(environment.disk(), environment.home(), validator);
+    if (!origin.startNode(upgrade.target(), environment.keys().orElseThrow().areRemote())) {
+      throw new StoreDamage(environment.home().signingOrigin(), 0, origin.advice());
     }
     // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());

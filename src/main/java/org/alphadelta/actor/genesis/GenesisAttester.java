@@ -1,21 +1,18 @@
 package org.alphadelta.actor.genesis;
 
-import java.io.IOException;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
-import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.signing.AttestationSlot;
-import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * Prepares a validator's disk for a new genesis. It creates the signing states (the files that
@@ -56,7 +53,7 @@ final class GenesisAttester {
     if (keys.isEmpty()) {
       return new Prepared(Optional.empty());
     }
-    Optional<String> unsafe = ensureSignStates(pair.id(), keys.get().identity(), acceptedBefore);
+    Optional<String> unsafe = ensureSignStates(pair.id(), keys.get(), acceptedBefore);
     if (unsafe.isPresent()) {
       return new Refused(unsafe.get());
     }
@@ -67,35 +64,22 @@ final class GenesisAttester {
         .orElseGet(() -> new Prepared(Optional.empty()));
   }
 
-  /**
-   * Creates the validator's signing states for both chains of a genesis pair, or returns an error
-   * message. If the node has accepted or run these chains before, a missing signing state is an
-   * error, because it suggests that the disk was restored from a backup.
-   */
+  /** Creates the signing states of a pair if it is new to this validator, or says why it cannot. */
   private Optional<String> ensureSignStates(
-      GenesisPairId id, ValidatorId validator, boolean acceptedBefore) {
-    boolean worked =
-        acceptedBefore || new ChainDirectory(environment.disk(), environment.home(), id).exists();
-    for (ChainKind kind : ChainKind.values()) {
-      FileSignState sign =
-          new FileSignState(environment.disk(), environment.home(), id.chain(kind), validator);
-      if (worked && !sign.exists()) {
-        return Optional.of(
-            "the signing state "
-                + sign.path()
-                + " is missing although this node has run the chain before. The disk may have "
-                + "been restored from a backup; see docs/damage.md");
-      }
-      try {
-        sign.ensure();
-      } catch (IOException e) {
-        return Optional.of(
-            "the signing state " + sign.path() + " cannot be written: " + e.getMessage());
-      } finally {
-        sign.close();
-      }
+      GenesisPairId id, ValidatorKeys keys, boolean acceptedBefore) {
+    var origin = new SigningOrigin(environment.disk(), environment.home(), keys.identity());
+    boolean isLost = acceptedBefore && !keys.areRemote() && !origin.hasStates(id);
+    try {
+      return !isLost && origin.startNode(id, keys.areRemote())
+          ? Optional.empty()
+          : Optional.of(
+              "the signing state is missing for "
+                  + id
+                  + ", as on a restored disk. "
+                  + origin.advice());
+    } catch (DiskFailure failure) {
+      return Optional.of("the signing state cannot be written: " + failure.getMessage());
     }
-    return Optional.empty();
   }
 
   private Outcome attest(GenesisPair pair, Signer governor) {

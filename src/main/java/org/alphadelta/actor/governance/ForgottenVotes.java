@@ -1,10 +1,13 @@
 package org.alphadelta.actor.governance;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.chain.RaisedWatermarks;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Ballot;
@@ -16,16 +19,35 @@ import org.alphadelta.governance.GovernorState;
  * Keeps a validator that has lost a part of its journal from undoing its own governance votes. Up
  * to a watermark that the operator has raised, the chain may hold votes that are newer than the
  * journal's. The journal's older vote would look like a change that still has to be sent.
+ *
+ * <p>A node with a remote signer is restored without a watermark, so any start may follow a
+ * restore. Its journal counts as old up to the signer's height.
  */
-record ForgottenVotes(Optional<ValidatorKeys> keys, RaisedWatermarks watermarks) {
-  static ForgottenVotes of(NodeEnvironment environment) {
+final class ForgottenVotes {
+  private final Optional<ValidatorKeys> keys;
+  private final RaisedWatermarks watermarks;
+  private final boolean hasSigner;
 
-    return new ForgottenVotes(environment.keys(), RaisedWatermarks.of(environment));
+  /** The proposals on which the operator has voted since the start. */
+  private final Set<Hash> decidedHere = new HashSet<>();
+
+  ForgottenVotes(NodeEnvironment environment) {
+    this.keys = environment.keys();
+    this.watermarks = RaisedWatermarks.of(environment);
+    this.hasSigner = keys.filter(ValidatorKeys::areRemote).isPresent();
   }
 
   /** Returns whether the chain may still reveal forgotten votes, so that nothing must be resent. */
   boolean areAhead(GovernanceSnapshot snapshot) {
-    return snapshot.height() < watermark(snapshot);
+    return snapshot.height() < watermark(snapshot) || (hasSigner && !hasReachedSigner(snapshot));
+  }
+
+  private boolean hasReachedSigner(GovernanceSnapshot snapshot) {
+    return watermarks.records().get().stream()
+        .anyMatch(
+            state ->
+                state.chain().genesis().equals(snapshot.chain())
+                    && state.watermark().height() <= snapshot.height() + 1);
   }
 
   /**
@@ -36,6 +58,9 @@ record ForgottenVotes(Optional<ValidatorKeys> keys, RaisedWatermarks watermarks)
       GovernorState before, List<GovernorEvent> events, List<GovernanceSnapshot> chains) {
     List<GovernorEvent> adopted = new ArrayList<>();
     for (GovernorEvent event : events) {
+      if (event instanceof GovernorEvent.VoteCast cast) {
+        decidedHere.add(cast.proposal());
+      }
       if (event instanceof GovernorEvent.VoteRecorded vote
           && chains.stream().anyMatch(chain -> isForgotten(vote, chain))
           && before
@@ -53,7 +78,8 @@ record ForgottenVotes(Optional<ValidatorKeys> keys, RaisedWatermarks watermarks)
     return keys.filter(own -> own.holds(vote.voter())).isPresent()
         && chain.chain().equals(vote.chain())
         && chain.state().open().stream().anyMatch(open -> open.id().equals(vote.proposal()))
-        && vote.cast().height() <= watermark(chain);
+        && (vote.cast().height() <= watermark(chain)
+            || (hasSigner && !decidedHere.contains(vote.proposal())));
   }
 
   private static boolean differ(Ballot journaled, Ballot counted) {

@@ -153,7 +153,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     this.timers = timers;
     this.selfRef = context.getSelf();
     this.links = links;
-    this.forgotten = ForgottenVotes.of(environment);
+    this.forgotten = new ForgottenVotes(environment);
     this.duties =
         new GovernorDuties(
             environment,

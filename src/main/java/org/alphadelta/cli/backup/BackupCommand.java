@@ -97,7 +97,7 @@ public final class BackupCommand extends CommandGroup {
       name = "ticket",
       description =
           "Prepare a home to receive a validator, and print its ticket for 'adn backup create "
-              + "--move-to'. Only this home can then take over without raising its watermarks.",
+              + "--move-to'. Only this home can then take over without 'adn signer recover'.",
       footer = "  adn backup ticket --home node2")
   static final class Ticket extends ContextCommand {
     @Mixin private final HomeOption home = new HomeOption();

@@ -22,6 +22,7 @@ import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
+import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.FileDisk;
@@ -71,12 +72,14 @@ final class BackupCreate extends ContextCommand {
     Volumes.requireLinksResolve(layout);
     SigningHold.of(layout).requireWhole();
     requireNewFile();
+    NodeConfig config = HomeFiles.config(existing, context);
     var origin =
         new BackupManifest.Origin(
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-            HomeFiles.config(existing, context).network(),
+            config.network(),
             SignStates.validator(layout),
             SharedRecords.isMachine(layout),
+            config.hasRemoteSigner(),
             moveTo.map(MoveTicket::parse).map(MoveTicket::text));
     Backup backup = new Backup(new FileDisk(), layout, origin, BackupCommand.check(context));
     if (moveTo.isEmpty()) {

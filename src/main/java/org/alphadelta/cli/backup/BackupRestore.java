@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Restore a backup into a new directory, or over a stopped home. Keys and configuration "
             + "that are there stay, and no signing state is lowered. A validator then signs nothing "
-            + "until 'adn signer watermark raise' has run, unless it has moved here with a ticket.",
+            + "until 'adn signer recover' has run, unless it has a remote signer or has moved here with a ticket.",
     footer = "  adn backup restore node1.zip --home node1")
 final class BackupRestore extends ContextCommand {
   @Mixin private final HomeOption home = new HomeOption();
@@ -119,7 +119,7 @@ final class BackupRestore extends ContextCommand {
       case READY -> first + "run 'adn start'.";
       case HELD ->
           lenientFormat(
-              "The validator signs nothing yet. %srun 'adn signer watermark raise --home %s --node"
+              "The validator signs nothing yet. %srun 'adn signer recover --home %s --node"
                   + " URL'.",
               first, layout.home());
     };

@@ -25,6 +25,7 @@ import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.KnownHistories;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.BlockPin;
@@ -78,6 +79,13 @@ public final class LightClient {
     return trust.pins().retires(predecessor.id())
         ? of(predecessor, Optional.empty())
         : new LightClient(predecessor, trust, verifier);
+  }
+
+  /**
+   * Returns the verified certificates that lead from the pin file to {@link #pair}, oldest first.
+   */
+  public List<UpgradeCertificate> upgrades() {
+    return trust.line().until(pair.id()).map(Succession::certificates).orElse(List.of());
   }
 
   public GenesisPair pair() {

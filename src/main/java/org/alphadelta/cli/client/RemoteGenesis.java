@@ -100,16 +100,31 @@ public final class RemoteGenesis {
    * node's upgrade certificates. Fails with exit code 3 if the genesis is unproven or disputed.
    */
   public static LightClient verified(NodeHttpClient node, Path pins) throws ConfigException {
+    return verified(node, pins, true);
+  }
+
+  private static LightClient verified(NodeHttpClient node, Path pins, boolean needsAttestations)
+      throws ConfigException {
     GenesisPair pair = pair(node);
     SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
     Trust trust = Trust.of(PinFile.read(pins)).withCertificates(upgrades(node), verifier);
     LightClient.require(trust.dispute(), node);
     Pins governors = governors(node, pair.id(), trust);
     WrongPins.requireMatch(node, pair, governors, pins);
-    requireAttested(node, pair, governors);
+    if (needsAttestations || !governors.genesis().equals(Optional.of(pair.id()))) {
+      requireAttested(node, pair, governors);
+    }
     LightClient client = new LightClient(pair, trust, verifier);
     LightClient.require(client.checkUndisputed(), node);
     return client;
+  }
+
+  /**
+   * Like {@link #verified}, but needs no attestations if the pin file or a certificate names the
+   * genesis hashes. This is for a governor whose own attestation may be the missing one.
+   */
+  public static LightClient certified(NodeHttpClient node, Path pins) throws ConfigException {
+    return verified(node, pins, false);
   }
 
   /** Returns a client that trusts a genesis and knows the node's upgrade certificates. */

@@ -1,13 +1,16 @@
 package org.alphadelta.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Streams;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
@@ -18,6 +21,7 @@ import org.alphadelta.genesis.Trust;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.tree.StateKey;
 
 /**
@@ -37,6 +41,7 @@ public final class RemoteProofs {
   private final LightClient client;
   private final boolean isRunning;
   private final Map<ChainKind, ChainTrust> followed = new EnumMap<>(ChainKind.class);
+  private final Map<Hash, CommitteeChange> changes = new HashMap<>();
 
   /** Asks about the chains that the node runs. */
   public RemoteProofs(NodeHttpClient node, LightClient client) {
@@ -77,6 +82,16 @@ public final class RemoteProofs {
    */
   public ProvenEntry proveEvenIfBehind(StateKey at) {
     return await(at, entry -> entry.check(client));
+  }
+
+  /**
+   * Returns the newest validator change or split that was verified for one of this node's entries.
+   */
+  public Optional<CommitteeChange> lastChange(ProvenEntry entry) {
+    return entry
+        .split()
+        .map(SplitProof::asChange)
+        .or(() -> Streams.findLast(entry.trust().changes().values().stream()).map(changes::get));
   }
 
   private ProvenEntry await(StateKey at, Function<ProvenEntry, Optional<Rejection>> check) {
@@ -134,6 +149,7 @@ public final class RemoteProofs {
       claim = ProvenEntry.follow(claim, page, node);
       client.show(claim, Optional.empty());
       followed.put(kind, claim);
+      page.forEach(change -> changes.put(change.header().hash(), change));
     }
     return claim;
   }

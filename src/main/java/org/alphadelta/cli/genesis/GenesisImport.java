@@ -24,7 +24,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
@@ -35,7 +34,6 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.Disk;
@@ -46,7 +44,7 @@ import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.signing.AttestationSlot;
-import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -128,8 +126,8 @@ final class GenesisImport extends ContextCommand {
       }
       // Only the database knows what a clustered validator has signed.
       Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
-      if (signer.isPresent()) {
-        signStates(layout, pair, signer.get());
+      if (signer.isPresent() && !signStates(config, pair.id(), signer.get())) {
+        signer = Optional.empty();
       }
       if (isOfUpgrade(pair)) {
         shell()
@@ -248,21 +246,22 @@ final class GenesisImport extends ContextCommand {
         && new CertificateStore(disk, layout).all().isEmpty();
   }
 
-  private void signStates(HomeLayout layout, GenesisPair pair, ValidatorId validator)
-      throws IOException {
-    for (ChainKind kind : ChainKind.values()) {
-      var state = new FileSignState(disk, layout, pair.id().chain(kind), validator);
-      if (!state.exists() && new ChainDirectory(disk, layout, pair.id()).exists()) {
-        throw new OperatorError(
-            ExitCode.SAFETY_STOP,
-            lenientFormat(
-                "The signing state %s is missing, although %s exists. The disk may have been"
-                    + " restored from a backup; see docs/damage.md.",
-                state.path(), layout.chain(pair.id(), kind)));
-      }
-      state.ensure();
-      state.close();
+  /**
+   * Returns whether the validator may sign on the pair. A key from elsewhere must be recovered
+   * first.
+   */
+  private boolean signStates(NodeConfig config, GenesisPairId pair, ValidatorId validator) {
+    HomeLayout layout = HomeFiles.layout(config.home());
+    SigningOrigin origin = new SigningOrigin(disk, layout, validator);
+    if (!config.hasRemoteSigner() && !origin.isKnown() && !disk.exists(layout.genesisCache())) {
+      shell().say("note: " + origin.advice());
+      return false;
     }
+    HomeFiles.origin(config).ifPresent(SigningOrigin::require);
+    if (!origin.startNode(pair, config.hasRemoteSigner())) {
+      throw new OperatorError(ExitCode.SAFETY_STOP, origin.advice());
+    }
+    return true;
   }
 
   private Optional<SignedAttestation> attest(

@@ -3,7 +3,6 @@ package org.alphadelta.cli.node;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -76,8 +76,11 @@ final class CertifiedHeights {
     nodes.addAll(named);
     for (NodeHttpClient node : named) {
       try {
-        upgrades.addAll(RemoteGenesis.upgrades(node));
-        clients.add(RemoteGenesis.verified(node, pins));
+        List<UpgradeCertificate> shown = RemoteGenesis.upgrades(node);
+        upgrades.addAll(shown);
+        LightClient verified = RemoteGenesis.certified(node, pins);
+        requireOwnSide(node, verified.pair().id(), shown);
+        clients.add(verified);
       } catch (OperatorError failure) {
         skip(node, failure);
       }
@@ -90,19 +93,52 @@ final class CertifiedHeights {
     client.show(upgrades);
   }
 
+  /** The certificates need not be verified here, because a node can only rule itself out. */
+  private void requireOwnSide(
+      NodeHttpClient node, GenesisPairId pair, List<UpgradeCertificate> shown) {
+    for (UpgradeCertificate upgrade : shown) {
+      GenesisPairId source = UpgradeCertificates.source(upgrade);
+      boolean stays = keys.stream().anyMatch(upgrade.stayers()::contains);
+      if (source.equals(pair) && !stays) {
+        throw upgraded(node, pair);
+      }
+      if (pair.isLaterThan(source) && stays) {
+        throw OperatorError.no(
+            lenientFormat(
+                "%s runs %s, but this validator has stayed on %s. Name a node of those chains.",
+                node, pair, source));
+      }
+    }
+  }
+
+  /**
+   * The validator would repeat the upgrade, and then sign the new chains from their first height.
+   */
+  private static OperatorError upgraded(NodeHttpClient node, GenesisPairId pair) {
+    return OperatorError.no(
+        lenientFormat(
+            "%s runs %s, which has been upgraded and continues without this validator. Name a node of the new chains.",
+            node, pair));
+  }
+
   GenesisPair pair() {
     return client.pair();
   }
 
-  /**
-   * Returns whether {@link #pair} directly follows {@code source}, and the key has not stayed
-   * there. A node can lie about the second part only to make the validator sign less.
-   */
-  boolean succeeds(GenesisPairId source) {
-    return pair().alpha().header().predecessor().equals(Optional.of(source.alpha()))
-        && RemoteGenesis.upgrades(nodes.getFirst()).stream()
-            .filter(upgrade -> UpgradeCertificates.source(upgrade).equals(source))
-            .anyMatch(upgrade -> keys.stream().noneMatch(upgrade.stayers()::contains));
+  List<UpgradeCertificate> upgrades() {
+    return client.upgrades();
+  }
+
+  /** Returns whether a chain is one of {@link #pair}, or of an earlier generation. */
+  boolean continues(ChainId own) {
+    ChainId asked = pair().id().chain(own.kind());
+    return asked.equals(own)
+        || (asked.isLaterThan(own)
+            && pair().alpha().header().predecessor().isPresent()
+            && upgrades().stream()
+                .map(upgrade -> UpgradeCertificates.source(upgrade).chain(own.kind()))
+                .filter(own::hasPlaceOf)
+                .allMatch(own::equals));
   }
 
   /**
@@ -113,12 +149,11 @@ final class CertifiedHeights {
    *     quorum, so one block does not show that the key is out of use.
    * @throws OperatorError with exit code 10 if a new block carries the key's signature
    */
-  List<ChainTip> watch(List<ChainKind> kinds, Duration patience, int blocks)
-      throws InterruptedException {
+  List<ChainTip> watch(Duration patience, int blocks) throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.millis() + patience.toMillis();
     while (true) {
-      pollAll(kinds);
+      pollAll();
       boolean seenEnough = newBlocks.size() >= blocks;
       if (tips.values().stream()
               .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey())
@@ -137,14 +172,27 @@ final class CertifiedHeights {
   /**
    * A newly shown change discards all earlier answers, because departed keys may have given them.
    */
-  private void pollAll(List<ChainKind> kinds) {
+  private void pollAll() {
     tips.putAll(
         client.settled(
             () -> {
-              Map<ChainKind, ChainTip> polled = Maps.toMap(kinds, this::poll);
+              ChainTip alpha = poll(ChainKind.ALPHA);
+              ChainTip delta = pollDelta(alpha);
               tips.clear();
-              return polled;
+              return Map.of(ChainKind.ALPHA, alpha, ChainKind.DELTA, delta);
             }));
+  }
+
+  /** Delta has no block before Alpha reaches its gate, and until then the same committee. */
+  private ChainTip pollDelta(ChainTip alpha) {
+    return alpha.height() < pair().delta().header().deltaMinAlphaBlocks()
+        ? new ChainTip(
+            pair().id().chain(ChainKind.DELTA),
+            0,
+            alpha.needsKey(),
+            alpha.advancesWithoutKey(),
+            Optional.empty())
+        : poll(ChainKind.DELTA);
   }
 
   private ChainTip poll(ChainKind kind) {
@@ -167,10 +215,9 @@ final class CertifiedHeights {
     // A state proof brings the latest certified header, and proves any change of the committee.
     String account = new Address(pair().id().network(), keys.getFirst()).toString();
     // Delta may need this very validator to make the change that Alpha has made.
+    RemoteProofs asked = proofs.computeIfAbsent(node, one -> new RemoteProofs(one, client));
     ProvenEntry latest =
-        proofs
-            .computeIfAbsent(node, one -> new RemoteProofs(one, client))
-            .proveEvenIfBehind(new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account));
+        asked.proveEvenIfBehind(new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account));
     Optional<Header> made =
         latest
             .header()
@@ -181,14 +228,14 @@ final class CertifiedHeights {
     PublicKey key = keys.stream().filter(next::contains).findFirst().orElse(keys.getLast());
     isMember |= next.contains(key);
     if (latest.split().isPresent() && !next.contains(key)) {
-      // The node would repeat the upgrade, and then sign the new chains from their first height.
-      throw OperatorError.no(
-          lenientFormat(
-              "%s runs %s, which has been upgraded and continues without this validator."
-                  + " Name a node of the new chains.",
-              node, pair().id()));
+      throw upgraded(node, pair().id());
     }
-    return ChainTip.of(latest.trust().chain(), latest.height(), next, key, made.isPresent());
+    return new ChainTip(
+        latest.trust().chain(),
+        latest.height(),
+        ChainTip.isNeeded(key, next),
+        made.isPresent(),
+        asked.lastChange(latest));
   }
 
   private void requireUnsigned(NodeHttpClient node, ProvenEntry latest, Header header) {

@@ -31,6 +31,7 @@ import org.alphadelta.config.ValueFormat;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
@@ -39,6 +40,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -155,7 +158,7 @@ public final class InitCommand extends ContextCommand {
   @Option(
       names = "--validator-key",
       paramLabel = "KEY",
-      description = "Public key, in hex, of the validator key that the remote signer holds.")
+      description = "Public key, in hex, of any validator key that the remote signer holds.")
   private Optional<String> remoteKey = Optional.empty();
 
   @Option(
@@ -209,6 +212,10 @@ public final class InitCommand extends ContextCommand {
             : Optional.of(newKey(created.validatorKey(), passphrase));
     if (remote.isPresent()) {
       HomeFiles.write(config.validatorFile(), PublicKeyFile.text(List.of(remote.get())), false);
+    }
+    if (validator.isPresent() && remote.isEmpty()) {
+      new SigningOrigin(new FileDisk(), HomeFiles.layout(created), new ValidatorId(validator.get()))
+          .declareNew();
     }
     if (pinned.isPresent()) {
       HomeFiles.write(created.pinFile(), PinFile.text(pinned.get()), false);

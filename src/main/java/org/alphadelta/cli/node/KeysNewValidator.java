@@ -15,7 +15,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -25,9 +24,8 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.genesis.GenesisFiles;
-import org.alphadelta.store.genesis.GenesisSummary;
-import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -83,18 +81,9 @@ final class KeysNewValidator extends ContextCommand {
     return ExitCode.DONE;
   }
 
-  private static void createSignStates(HomeLayout layout, PublicKey key) throws IOException {
-    for (GenesisSummary known : GenesisFiles.read(new FileDisk(), layout).pairs()) {
-      for (ChainKind kind : ChainKind.values()) {
-        var state =
-            new FileSignState(
-                new FileDisk(), layout, known.pair().chain(kind), new ValidatorId(key));
-        try {
-          state.create();
-        } finally {
-          state.close();
-        }
-      }
-    }
+  private static void createSignStates(HomeLayout layout, PublicKey key) {
+    SigningOrigin origin = new SigningOrigin(new FileDisk(), layout, new ValidatorId(key));
+    origin.declareNew();
+    GenesisFiles.read(new FileDisk(), layout).pairs().forEach(known -> origin.start(known.pair()));
   }
 }

@@ -43,7 +43,7 @@ final class SigningReport {
             case SigningFolder.Damaged damaged -> List.of("damaged     " + damaged.reason());
           });
     }
-    return lines.isEmpty() ? List.of("this home has never signed anything") : lines;
+    return lines.isEmpty() ? List.of("there is no signing state here") : lines;
   }
 
   private static List<String> text(SignRecord record) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
@@ -21,6 +22,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
@@ -33,11 +35,16 @@ import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.Permission;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SignerSettings;
+import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.FollowedCommittee;
 import org.alphadelta.store.signing.SigningFolder;
 import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
@@ -99,6 +106,9 @@ public final class SignerInit extends ContextCommand {
       }
       home.write(new SignerSettings(network.id(), List.of(key)));
     }
+    if (!home.origin().isKnown()) {
+      shell().say("note: " + home.origin().advice());
+    }
     report(home);
     return ExitCode.DONE;
   }
@@ -117,7 +127,7 @@ public final class SignerInit extends ContextCommand {
 
   /**
    * The node loses its keys only when the signer has them, and the signer may sign only when the
-   * node has lost them. No crash can therefore leave two directories that sign, or none with a key.
+   * node may not. No crash can therefore leave two directories that sign, or none with a key.
    */
   private void move(SignerHome home, KeyLoader loader, Optional<HeldKey> given, NodeConfig node)
       throws IOException, KeyFileException {
@@ -125,6 +135,9 @@ public final class SignerInit extends ContextCommand {
     try (HomeLock lock = HomeFiles.lock(node.home())) {
       List<Signer> pairs = HomeFiles.readKeys(node).all();
       List<SigningFolder.Entry> signed = movable(node, layout);
+      var origin =
+          new SigningOrigin(home.disk(), layout, new ValidatorId(pairs.getFirst().publicKey()));
+      origin.require();
       if (given.isPresent()
           && pairs.stream().noneMatch(pair -> pair.publicKey().equals(given.get().publicKey()))) {
         throw OperatorError.usage(
@@ -143,12 +156,15 @@ public final class SignerInit extends ContextCommand {
         boolean isGiven = given.filter(key -> key.publicKey().equals(pair.publicKey())).isPresent();
         keys.add(isGiven ? given.orElseThrow() : loader.store(pair, true));
       }
-      for (SigningFolder.Entry entry : signed) {
-        new AtomicFile(home.disk(), home.layout().signing().resolve(entry.path().getFileName()))
-            .replace(Bytes.of(Files.readAllBytes(entry.path())));
-      }
+      copyState(layout, signed, home);
+      SigningOrigin moved = origin.copyTo(home.layout());
       SignerSettings settings = new SignerSettings(network.id(), keys);
       home.write(settings);
+      origin.revoke();
+      moved.resume();
+      SignStates.of(layout)
+          .values()
+          .forEach(state -> FileSignState.overwrite(home.disk(), layout, state.atSigner()));
 
       new AtomicFile(home.disk(), PublicKeyFile.of(layout.validatorKey()))
           .replace(Bytes.utf8(PublicKeyFile.text(settings.publicKeys())));
@@ -159,6 +175,22 @@ public final class SignerInit extends ContextCommand {
         if (entry instanceof SigningFolder.State state) {
           approvals.approve(Permission.chain(state.record().chain()), Optional.empty());
         }
+      }
+    }
+  }
+
+  /** The newest committees come along, so that keys that have left cannot mislead the signer. */
+  private static void copyState(HomeLayout node, List<SigningFolder.Entry> signed, SignerHome to)
+      throws IOException {
+    for (SigningFolder.Entry entry : signed) {
+      new AtomicFile(to.disk(), to.layout().signing().resolve(entry.path().getFileName()))
+          .replace(Bytes.of(Files.readAllBytes(entry.path())));
+    }
+    for (GenesisSummary known : GenesisFiles.read(to.disk(), node).pairs()) {
+      for (ChainKind kind : ChainKind.values()) {
+        StoredBlocks.lastChange(node.blocks(known.pair(), kind))
+            .ifPresent(
+                new FollowedCommittee(to.disk(), to.layout(), known.pair().chain(kind))::write);
       }
     }
   }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Overview;
@@ -20,7 +19,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -35,8 +33,7 @@ import picocli.CommandLine.Option;
             + "paused, and this command reports the last signatures of its home. Exits with 3 while the pause lasts, or while a restarted database is unchecked.",
     footer = {
       "  adn cluster recover --home node1",
-      "  adn cluster recover --restored --home node1",
-      "  adn cluster recover --complete --home node1"
+      "  adn cluster recover --restored --home node1"
     })
 final class RecoverCommand extends DatabaseCommand {
   private static final String UNCHECKED =
@@ -55,16 +52,6 @@ final class RecoverCommand extends DatabaseCommand {
               + "have reported their last signatures. Run this after every restore, before you start a machine.")
   private boolean restored;
 
-  @Option(
-      names = "--complete",
-      description =
-          "Resume signing after a database rollback without waiting for every machine to "
-              + "report its last signatures. DANGEROUS: if a machine that has not reported "
-              + "signed more recently than the others, the validator may double-sign.")
-  private boolean complete;
-
-  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
   RecoverCommand(CliContext context) {
     super(context);
   }
@@ -76,7 +63,7 @@ final class RecoverCommand extends DatabaseCommand {
     if (restored) {
       database.pause(home, "an operator has restored the database");
     }
-    SeatPoll look = complete ? database.lookOrPause(home) : database.look(home);
+    SeatPoll look = database.look(home);
     return look.seat().doubt().exists() ? paused(database, home) : notPaused(database, look);
   }
 
@@ -138,30 +125,14 @@ final class RecoverCommand extends DatabaseCommand {
                     + PositionText.parse(position)
                     + ", and perhaps later, in "
                     + file));
-    if (complete) {
-      if (!found.isComplete()) {
-        confirmation.require(
-            shell(),
-            "Signing will resume although reports are missing. If a machine that has not reported has signed more recently than the others, the validator may sign twice. 'adn cluster recover' shows what is known.");
-      }
-      database.complete(found.seat());
-      lines.add("Signing will resume using the records of these machines.");
-      if (!unaccounted.isEmpty()) {
-        lines.add(
-            "The validator will not sign again up to those positions. If a chain needs its vote there, start the missing machine, which sends the signature again.");
-      }
-    } else {
-      lines.add(
-          found.isComplete()
-              ? "No report is missing. The running machines now resume signing by themselves."
-              : "To resume signing, start the missing machines, or wait for responses from "
-                  + "other validators with more than two thirds of the voting weight, or use "
-                  + "--complete.");
-    }
+    lines.add(
+        found.isComplete()
+            ? "No report is missing. The running machines now resume signing by themselves."
+            : "To resume signing, start the missing machines, or run 'adn signer recover --node URL'.");
 
     print(
         lines,
         new Report(Optional.of(doubt.reason()), found.missing(), found.silent(), unaccounted));
-    return complete ? ExitCode.DONE : ExitCode.NO;
+    return ExitCode.NO;
   }
 }

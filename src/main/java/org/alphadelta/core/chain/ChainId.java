@@ -1,5 +1,6 @@
 package org.alphadelta.core.chain;
 
+import java.util.Comparator;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
@@ -24,6 +25,11 @@ public record ChainId(NetworkId network, int generation, ChainKind kind, Hash ge
           Field.of(4, "genesis", FieldType.HASH, ChainId::genesis),
           ChainId::new);
 
+  /** Sorts chains like {@link GenesisPairId#BY_SUCCESSION}. */
+  public static final Comparator<ChainId> BY_SUCCESSION =
+      Comparator.comparing(ChainId::network, Comparator.reverseOrder())
+          .thenComparingInt(ChainId::generation);
+
   public ChainId {
     if (generation < 0) {
       throw new IllegalArgumentException("a generation must not be negative, found " + generation);
@@ -33,6 +39,11 @@ public record ChainId(NetworkId network, int generation, ChainKind kind, Hash ge
   /** Returns whether two ids differ at most in their genesis. */
   public boolean hasPlaceOf(ChainId other) {
     return network == other.network && generation == other.generation && kind == other.kind;
+  }
+
+  /** Returns whether upgrades could lead from the generation of {@code other} to this one. */
+  public boolean isLaterThan(ChainId other) {
+    return BY_SUCCESSION.compare(this, other) > 0;
   }
 
   @Override

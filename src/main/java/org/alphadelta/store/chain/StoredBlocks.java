@@ -22,6 +22,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEntries;
@@ -150,5 +151,20 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
         new HashMap<>(LevelEntries.values(directory, LevelLog.Content.OF_PEERS, keys));
     values.replaceAll((key, stored) -> CheckedRecords.content(directory, key.toArray(), stored));
     return values;
+  }
+
+  /**
+   * Returns the split of an upgrade or else the newest validator change, if the chain has either.
+   */
+  public static Optional<CommitteeChange> lastChange(Path directory) {
+    return newest(directory, BlockKeys.SPLIT)
+        .map(value -> SplitProof.CODEC.decode(Bytes.of(value)).orThrow().asChange())
+        .or(
+            () ->
+                newest(directory, BlockKeys.CHANGES)
+                    .map(BlockKeys::number)
+                    .filter(count -> count > 0)
+                    .flatMap(count -> newest(directory, BlockKeys.change(count - 1)))
+                    .map(value -> CommitteeChange.CODEC.decode(Bytes.of(value)).orThrow()));
   }
 }

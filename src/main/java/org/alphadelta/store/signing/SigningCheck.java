@@ -90,6 +90,7 @@ public final class SigningCheck {
       }
     }
     guarded(() -> new CertificateStore(disk, home).all());
+    guarded(() -> SigningOrigin.read(disk, home));
     genesis.pairs().stream()
         .flatMap(pair -> folder.lacking(pair.pair()).stream())
         .forEach(lacking -> found.accept(lacking.damage()));
@@ -233,7 +234,7 @@ public final class SigningCheck {
           end.offset(),
           lenientFormat(
               "the block store ends at height %s, but consensus had already started height %s;"
-                  + " move this chain's directory away and run 'adn signer watermark raise',"
+                  + " move this chain's directory away and run 'adn signer recover',"
                   + " so that the node fetches the blocks again",
               stored, begun));
     }
@@ -360,6 +361,6 @@ public final class SigningCheck {
         0,
         "the consensus log is missing or empty, although this validator signed at "
             + record.watermark()
-            + "; to continue without it, run 'adn signer watermark raise'");
+            + "; to continue without it, run 'adn signer recover'");
   }
 }

@@ -15,7 +15,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 
 /**
- * The marker files that keep a home from signing after a restore or a move. A marker counts by its
+ * The marker files that keep a home from signing during a restore or a move. A marker counts by its
  * existence, so damage to its content cannot lift it. Changes are durable on return, and the caller
  * must hold the home's lock to make them.
  */
@@ -57,14 +57,6 @@ public record SigningHold(Disk disk, HomeLayout home) {
     return new Marker(disk, home.home().resolve("restoring"));
   }
 
-  /**
-   * Returns the marker of a home whose key may have signed more than the home knows. Its lines are
-   * the genesis hashes of the chains whose watermark has been raised since.
-   */
-  public Marker restored() {
-    return new Marker(disk, home.signing().resolve("restored"));
-  }
-
   /** Returns the marker of a home whose validator has moved away. Its line is the move's ticket. */
   public Marker retired() {
     return new Marker(disk, home.signing().resolve("retired"));
@@ -77,7 +69,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
 
   /** Returns one line that says why the home must not sign, or empty if it may. */
   public Optional<String> reason() {
-    return unfinished().or(this::moved).or(this::behind).or(this::awaiting);
+    return unfinished().or(this::moved).or(this::awaiting);
   }
 
   /** Fails with exit code 10 if the home must not sign. */
@@ -93,11 +85,6 @@ public record SigningHold(Disk disk, HomeLayout home) {
   /** Fails with exit code 10 if the validator has moved to another home. */
   public void requireNotRetired() {
     refuse(moved());
-  }
-
-  /** Fails with exit code 10 if the home does not know its key's last signatures. */
-  public void requireNotRestored() {
-    refuse(behind());
   }
 
   /** Fails with exit code 10 if the home awaits a validator, which still runs in another home. */
@@ -121,13 +108,6 @@ public record SigningHold(Disk disk, HomeLayout home) {
         retired(),
         "is retired, because its validator has moved to another home. Run the validator there;"
             + " see docs/runbooks/move.md.");
-  }
-
-  private Optional<String> behind() {
-    return when(
-        restored(),
-        "was restored from a backup, and does not know what its key has signed since. Run 'adn"
-            + " signer watermark raise' first; see docs/runbooks/restore.md.");
   }
 
   private Optional<String> when(Marker marker, String what) {

@@ -1,20 +1,30 @@
 package org.alphadelta.store.signing;
 
+import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
@@ -29,7 +39,7 @@ import org.alphadelta.store.disk.StoreDamage;
  *
  * <ul>
  *   <li>{@code validator ID} comes first. The file counts for no other validator.
- *   <li>{@code recovered PAIR}: only the chains of later generations are known to be unsigned.
+ *   <li>{@code recovered CHAIN}: only the chains of later generations are known to be unsigned.
  *   <li>{@code started HASH}: the chain with this genesis has had a signing state.
  *   <li>{@code suspended}: no node may start until the line is removed.
  * </ul>
@@ -40,16 +50,64 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   private static final String SUSPENDED = "suspended";
   private static final Object WRITING = new Object();
 
+  /** A position that no chain reaches. */
+  private static final Position FOR_EVER =
+      new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
+
   /** Records that the validator has never signed anything, anywhere. */
   public void declareNew() {
     write(List.of(firstLine()));
   }
 
   /**
-   * Records that the signing states cover all signatures up to this pair, and that none is later.
+   * Raises the watermarks of these chains, and records that the validator has signed on no later
+   * generation. Nobody has said how far it got on its other chains, so it may never sign there
+   * again. A stub that a remote signer has left counts as a lost state.
    */
-  public void declareRecovered(GenesisPairId pair) {
-    write(List.of(firstLine(), RECOVERED + pair.canonical().hex()));
+  public void recover(Map<ChainId, Position> watermarks) {
+    ChainId newest = Collections.max(watermarks.keySet(), ChainId.BY_SUCCESSION);
+    Map<ChainId, SignRecord> states = states();
+    Map<ChainId, Position> all = new LinkedHashMap<>(watermarks);
+    states.keySet().stream()
+        .filter(chain -> !chain.isLaterThan(newest))
+        .forEach(chain -> all.putIfAbsent(chain, FOR_EVER));
+    all.forEach(
+        (chain, to) -> raise(states.getOrDefault(chain, SignRecord.fresh(chain, validator)), to));
+    write(
+        Stream.concat(
+                Stream.of(firstLine(), RECOVERED + newest.canonical().hex()),
+                states.keySet().stream().map(SigningOrigin::started))
+            .toList());
+  }
+
+  private void raise(SignRecord before, Position to) {
+    if (before.isAtSigner()) {
+      FileSignState.overwrite(
+          disk,
+          home,
+          new SignRecord(before.chain(), validator, to, Optional.empty(), 0, before.lastHeight()));
+    } else if (to.compareTo(before.watermark()) > 0) {
+      FileSignState.overwrite(disk, home, before.raisedTo(to));
+    }
+  }
+
+  private Map<ChainId, SignRecord> states() {
+    Map<ChainId, SignRecord> states = new LinkedHashMap<>();
+    for (String name : disk.list(home.signing())) {
+      if (name.endsWith(validator.hex() + ".state")) {
+        Path path = home.signing().resolve(name);
+        try (DiskFile file = disk.open(path)) {
+          SignRecord state = FileSignState.read(path, file);
+          states.put(state.chain(), state);
+        }
+      }
+    }
+    return states;
+  }
+
+  /** Returns whether the validator is known to have had a signing state. */
+  public boolean hasStarted() {
+    return lines().size() > 1;
   }
 
   /** Returns whether the directory knows all of the validator's signatures. */
@@ -98,15 +156,42 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     }
   }
 
+  /** Like {@link #start(ChainId)}, for both chains of a pair. */
+  public boolean start(GenesisPairId pair) {
+    return Stream.of(ChainKind.values()).map(pair::chain).allMatch(this::start);
+  }
+
+  /**
+   * Prepares a node's home for a pair, like {@link #start(ChainId)}. With a remote signer, the
+   * home's files are only stubs, and are always created.
+   */
+  public boolean startNode(GenesisPairId pair, boolean hasSigner) {
+    if (!hasSigner) {
+      // An old copy of signing/ does not list the chains that the home has run since.
+      return (hasStates(pair) || !new ChainDirectory(disk, home, pair).exists()) && start(pair);
+    }
+    for (ChainKind kind : ChainKind.values()) {
+      if (!disk.exists(home.signState(pair.chain(kind), validator))) {
+        FileSignState.overwrite(
+            disk, home, SignRecord.fresh(pair.chain(kind), validator).atSigner());
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether both chains of a pair have a signing state. */
+  public boolean hasStates(GenesisPairId pair) {
+    return Stream.of(ChainKind.values())
+        .allMatch(kind -> disk.exists(home.signState(pair.chain(kind), validator)));
+  }
+
   private static boolean isUnsigned(ChainId chain, List<String> lines) {
-    var pair =
-        new GenesisPairId(chain.network(), chain.generation(), chain.genesis(), chain.genesis());
+
     return !lines.contains(started(chain))
         && lines.stream()
             .filter(line -> line.startsWith(RECOVERED))
             .map(line -> Bytes.ofHex(line.substring(RECOVERED.length())))
-            .allMatch(
-                recovered -> pair.isLaterThan(GenesisPairId.CODEC.decode(recovered).orThrow()));
+            .allMatch(recovered -> chain.isLaterThan(ChainId.CODEC.decode(recovered).orThrow()));
   }
 
   /** Keeps a node from starting, as in the archive of a move. A running node is not affected. */

@@ -35,6 +35,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -45,6 +46,7 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.remote.SignerLink;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.BeforeEach;
@@ -309,6 +311,28 @@ class GovernorTest extends RestartedActorTest {
     assertThat(orders()).noneMatch(Submission.class::isInstance);
     assertThat(life.journal(Streams.GOVERNOR))
         .contains(new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.ABSTAIN));
+  }
+
+  @Test
+  void aNodeWithASignerAdoptsItsNewerVoteWithoutAWatermark() throws IOException {
+    observe();
+    cast(proposal, Ballot.NO);
+    orders();
+    try (SignerLink link =
+        new SignerLink(
+            environment.home(), List.of(Actors.v(SELF)), NodeTls.of(Actors.pair(8)), Actors.v(9))) {
+      environment = environment.withKeys(Optional.of(link.keys()));
+      restart();
+      observe();
+      assertThat(orders())
+          .as("before the signer's height is known")
+          .noneMatch(Submission.class::isInstance);
+      Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.ABSTAIN));
+      observe();
+      orders();
+      assertThat(life.journal(Streams.GOVERNOR))
+          .contains(new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.ABSTAIN));
+    }
   }
 
   @Test

@@ -138,12 +138,13 @@ final class SteeredNode implements AutoCloseable {
       Consumer<Node.Stop> stop) {
     KeyPair nodeKey = KeyPair.generate(new SecureRandom());
     return new NodeSetup(
-        new NodeEnvironment(
-            disk,
-            new HomeLayout(directory),
-            TestChains.VERIFIER,
-            Optional.of(SELF),
-            Pairs.pins(first)),
+        Pairs.ofNewKey(
+            new NodeEnvironment(
+                disk,
+                new HomeLayout(directory),
+                TestChains.VERIFIER,
+                Optional.of(SELF),
+                Pairs.pins(first))),
         new FollowRule(true, Optional.of(new ValidatorId(SELF.publicKey())), network -> true),
         NoPeers.settings(nodeKey),
         Pairs.settings(nodeKey.publicKey()),

@@ -17,7 +17,6 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.ProofCase;
 import org.alphadelta.cli.client.ProofCase.Node;
 import org.alphadelta.config.PinFile;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Trust;
 import org.junit.jupiter.api.Tag;
@@ -45,9 +44,7 @@ class CertifiedHeightsTest {
               PAIR.committee().keys().subList(0, 1),
               shell);
 
-      assertThat(heights.watch(List.of(ChainKind.values()), Duration.ZERO, 0))
-          .map(ChainTip::height)
-          .containsExactly(25L, 25L);
+      assertThat(heights.watch(Duration.ZERO, 0)).map(ChainTip::height).containsExactly(25L, 25L);
       assertThat(notes.toString()).contains(liar.url(), Trust.REPLACED);
     }
   }

@@ -6,19 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.Typed;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.consensus.signing.SigningVerdict;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -40,10 +35,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the signer commands, and that a watermark can only be raised. */
+/** Tests the signer commands on intact and damaged homes. */
 @Tag("slow")
 class SignerCommandTest {
   private static final KeyPair KEY = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
@@ -93,23 +86,8 @@ class SignerCommandTest {
     state.close();
   }
 
-  private SignRecord record(ChainId chain) throws IOException {
-    FileSignState state = state(chain);
-    try {
-      return state.load().orElseThrow();
-    } finally {
-      state.close();
-    }
-  }
-
-  private boolean maySign(ChainId chain, long height, int round, VoteType type) throws IOException {
-    return record(chain).judge(vote(chain, height, round, type)) instanceof SigningVerdict.Fresh;
-  }
-
-  private Cli.Outcome raise(String options, Object... values) {
-    Stream<String> command =
-        Stream.of(Typed.words("signer watermark raise --unchecked --home %s", home));
-    return cli.run(Stream.concat(command, Stream.of(Typed.words(options, values))).toArray());
+  private Cli.Outcome recover() {
+    return cli.type("signer recover --home %s --accept-double-signing --yes", home);
   }
 
   private Map<String, Hash> signing() {
@@ -125,7 +103,6 @@ class SignerCommandTest {
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
       Cli.Outcome text = cli.run("signer", "status", "--home", home);
       Cli.Outcome json = cli.run("signer", "status", "--home", home, "-o", "json");
-      Cli.Outcome shown = cli.type("signer watermark show --home %s --chain alpha", home);
 
       text.exitsWith(0);
       assertThat(text.out())
@@ -141,7 +118,7 @@ class SignerCommandTest {
           .isEqualTo("{\"height\":\"12\",\"round\":1,\"step\":\"prevote\"}");
       assertThat(alpha.path("value").asText()).isEqualTo(VALUE.hex());
       assertThat(alpha.path("last_height").isNull()).isTrue();
-      assertThat(shown.out().lines()).containsExactly(ALPHA + "  height 12, round 1, prevote");
+      assertThat(json.json().path("owner").asText()).isEqualTo("home");
     }
     assertThat(signing()).isEqualTo(before);
   }
@@ -149,100 +126,22 @@ class SignerCommandTest {
   @Test
   void showsAMarkAndARaisedWatermark() throws Exception {
     FileSignState state = state(ALPHA);
-    state.change(record -> record.stoppedAfter(40));
+    state.change(record -> record.stoppedAfter(40).covering(30));
     state.close();
 
-    raise("--chain alpha --genesis %s --height 30 --yes", ALPHA.genesis().brief()).exitsWith(0);
     assertThat(cli.run("signer", "status", "--home", home).out())
         .contains("signs nothing above height 40")
         .contains("up to height 30, every round");
   }
 
   @Test
-  void aRaisedHeightIsNeverSignedInAnyRound() throws Exception {
-    Cli.Outcome raised = raise("--chain alpha --height 20 --yes -o json").exitsWith(0);
-    assertThat(raised.json().at("/sign_states/0/watermark/height").asText()).isEqualTo("20");
-    assertThat(maySign(ALPHA, 20, 900, VoteType.PRECOMMIT)).isFalse();
-    assertThat(maySign(ALPHA, 12, 1, VoteType.PREVOTE)).isFalse();
-    assertThat(maySign(ALPHA, 21, 0, VoteType.PREVOTE)).isTrue();
-    assertThat(maySign(DELTA, 1, 0, VoteType.PREVOTE)).isTrue();
-  }
-
-  @Test
-  void canBeRaisedWithinAHeight() throws Exception {
-    raise("--chain alpha --height 12 --round 3 --step prevote --yes").exitsWith(0);
-    assertThat(maySign(ALPHA, 12, 3, VoteType.PREVOTE)).isFalse();
-    assertThat(maySign(ALPHA, 12, 3, VoteType.PRECOMMIT)).isTrue();
-    assertThat(record(ALPHA).ordinal()).as("messages at that height").isEqualTo(1);
-  }
-
-  @ParameterizedTest(name = "{0} {1} {2}")
-  @CsvSource({"11,9,precommit", "12,0,precommit", "12,1,proposal", "12,1,prevote"})
-  void neverLowersTheWatermark(long height, int round, String step) throws Exception {
-    Map<String, Hash> before = signing();
-    Cli.Outcome refused =
-        raise("--chain alpha --height %s --round %s --step %s --yes", height, round, step)
-            .exitsWith(ExitCode.NO);
-    assertThat(refused.errLines())
-        .singleElement()
-        .asString()
-        .contains(ALPHA.toString(), "height 12, round 1, prevote");
-    assertThat(signing()).isEqualTo(before);
-  }
-
-  @Test
-  void yesAloneDoesNotSetAHeightThatNobodyHasChecked() {
-    Map<String, Hash> before = signing();
-    cli.type("signer watermark raise --home %s --chain alpha --height 33 --yes", home)
-        .exitsWith(ExitCode.USAGE);
-    assertThat(signing()).isEqualTo(before);
-  }
-
-  @Test
-  void raiseNeedsConfirmation() throws Exception {
-    Map<String, Hash> before = signing();
-    raise("--chain alpha --height 20").exitsWith(ExitCode.NOT_CONFIRMED);
-    cli.answering("n");
-    raise("--chain alpha --height 20").exitsWith(ExitCode.NOT_CONFIRMED);
-    assertThat(signing()).isEqualTo(before);
-    cli.answering("y");
-    Cli.Outcome agreed = raise("--chain alpha --height 20").exitsWith(0);
-    assertThat(agreed.err()).contains("cannot be undone");
-  }
-
-  @Test
   void isRefusedWhileTheHomeIsInUse() throws Exception {
     Map<String, Hash> before = signing();
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
-      Cli.Outcome refused =
-          raise("--chain alpha --height 20 --yes").exitsWith(ExitCode.SAFETY_STOP);
+      Cli.Outcome refused = recover().exitsWith(ExitCode.SAFETY_STOP);
       assertThat(refused.err()).contains("home-in-use");
     }
     assertThat(signing()).isEqualTo(before);
-  }
-
-  @Test
-  void raiseRequiresExactlyOneMatchingChain() throws Exception {
-    state(chain(ChainKind.ALPHA, 1)).create();
-    Cli.Outcome several = raise("--chain alpha --height 20 --yes");
-    Cli.Outcome none = raise("--chain alpha --genesis %s --height 20 --yes", DELTA.genesis().hex());
-    several.exitsWith(ExitCode.NO);
-    assertThat(several.err()).contains("2 signing states");
-    none.exitsWith(ExitCode.NO);
-    assertThat(none.err()).contains("no signing state for alpha " + DELTA.genesis().brief());
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "--height 0,--height",
-    "--height 5 --round -1,--round",
-    "--height 5 --step prevote,--round",
-    "--height 5 --round 1 --step decide,decide",
-    "--height five,--height"
-  })
-  void usageErrorsNameTheOption(String arguments, String complaint) {
-    Cli.Outcome refused = raise(arguments + " --chain alpha --yes").exitsWith(ExitCode.USAGE);
-    assertThat(refused.err()).contains(complaint);
   }
 
   @Test
@@ -255,7 +154,7 @@ class SignerCommandTest {
         cli.run("signer", "status", "--home", home).exitsWith(ExitCode.SAFETY_STOP);
     assertThat(status.out())
         .contains("damaged     ", file.getFileName().toString(), "chain       " + DELTA);
-    raise("--chain alpha --height 20 --yes").exitsWith(ExitCode.SAFETY_STOP);
+    recover().exitsWith(ExitCode.SAFETY_STOP);
     assertThat(signing()).isEqualTo(before);
   }
 
@@ -270,14 +169,14 @@ class SignerCommandTest {
     Cli.Outcome status =
         cli.run("signer", "status", "--home", home).exitsWith(ExitCode.SAFETY_STOP);
     assertThat(status.err()).isEmpty();
-    assertThat(status.out().lines())
+    assertThat(status.out().lines().skip(1))
         .satisfiesExactlyInAnyOrder(
             line -> assertThat(line).startsWith("damaged").contains(alpha.toString()),
             line ->
                 assertThat(line)
                     .startsWith("damaged")
                     .contains(delta.toString(), "Is a directory"));
-    assertThat(raise("--chain alpha --height 20 --yes").errLines())
+    assertThat(recover().errLines())
         .singleElement()
         .asString()
         .startsWith("adn: safety stop: ")
@@ -292,10 +191,8 @@ class SignerCommandTest {
         new HomeLayout(home).validatorKey(), "Ed25519 public key: " + KEY.publicKey().hex());
     cli.run("signer", "status", "--home", home).exitsWith(0);
     Files.delete(state(DELTA).path());
-    for (String command : List.of("status", "watermark show")) {
-      Cli.Outcome shown =
-          cli.type("signer " + command + " --home %s", home).exitsWith(ExitCode.SAFETY_STOP);
-      assertThat(shown.out()).containsPattern("damaged .*" + DELTA).contains(ALPHA.toString());
-    }
+
+    Cli.Outcome shown = cli.type("signer status --home %s", home).exitsWith(ExitCode.SAFETY_STOP);
+    assertThat(shown.out()).containsPattern("damaged .*" + DELTA).contains(ALPHA.toString());
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
@@ -66,6 +67,9 @@ class SignerMoveTest {
     assertThat(signer.settings().publicKeys()).isEqualTo(keys).endsWith(next.publicKey());
     assertThat(files.publicKeys()).isEqualTo(keys);
     assertThat(node.validatorKey()).doesNotExist();
+    assertThat(signer.origin().isKnown()).isTrue();
+    assertThat(node.signingOrigin()).doesNotExist();
+    assertThat(SignStates.of(node).values()).containsExactly(record.atSigner());
     assertThat(rotated).isNotEmpty().noneMatch(Files::exists);
     assertThat(new SigningFolder(signer.layout()).entries())
         .containsExactly(

@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
 import java.io.IOException;
+import java.util.Map;
 import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.Disk;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.Test;
 class SigningOriginTest {
   private static final ValidatorId OWN = new ValidatorId(Actors.pair(1).publicKey());
   private static final ChainId FIRST = alpha(NetworkId.TESTNET, 0, "first");
+
+  private static final Position AT_NINE = new Position(9, 0, SigningStep.NONE);
 
   private final Disk disk = new FaultyDisk();
   private final SigningOrigin origin = new SigningOrigin(disk, Faults.HOME, OWN);
@@ -56,13 +60,26 @@ class SigningOriginTest {
 
   @Test
   void aRecoveredKeyStartsOnlyLaterGenerations() {
-    Hash own = alpha(NetworkId.TESTNET, 1, "own").genesis();
-    origin.declareRecovered(new GenesisPairId(NetworkId.TESTNET, 1, own, own));
+    origin.recover(Map.of(alpha(NetworkId.TESTNET, 1, "own"), AT_NINE));
 
     assertThat(origin.start(FIRST)).isFalse();
     assertThat(origin.start(alpha(NetworkId.TESTNET, 1, "rival"))).isFalse();
     assertThat(origin.start(alpha(NetworkId.DEVNET, 5, "earlier"))).isFalse();
     assertThat(origin.start(alpha(NetworkId.TESTNET, 2, "next"))).isTrue();
     assertThat(origin.start(alpha(NetworkId.MAINNET, 0, "last"))).isTrue();
+  }
+
+  @Test
+  void recoveryBarsEarlierChainsAndLowersNothing() throws IOException {
+    ChainId next = alpha(NetworkId.TESTNET, 1, "next");
+    SignRecord ahead = SignRecord.fresh(next, OWN).covering(20);
+    FileSignState.overwrite(disk, Faults.HOME, ahead);
+    FileSignState.overwrite(disk, Faults.HOME, SignRecord.fresh(FIRST, OWN).stoppedAfter(5));
+
+    origin.recover(Map.of(next, AT_NINE));
+
+    assertThat(new FileSignState(disk, Faults.HOME, next, OWN).load()).contains(ahead);
+    assertThat(new FileSignState(disk, Faults.HOME, FIRST, OWN).load())
+        .contains(SignRecord.fresh(FIRST, OWN).stoppedAfter(5).covering(Long.MAX_VALUE - 1));
   }
 }

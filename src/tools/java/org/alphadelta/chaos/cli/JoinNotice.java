@@ -81,7 +81,7 @@ record JoinNotice(JoinPlan plan) {
             + " a minute.");
     lines.add(
         "  In this home: a signing state that covers the forged signatures, so 'adn start' works"
-            + " afterwards. If this command is killed, run 'adn signer watermark raise' first.");
+            + " afterwards. If this command is killed, run 'adn signer recover' first.");
   }
 
   private static String tolerance(Committee committee) {

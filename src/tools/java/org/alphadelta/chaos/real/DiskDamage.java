@@ -81,13 +81,7 @@ record DiskDamage(Homes homes, NodeHome node) {
         .forEach(this::removeIfDamaged);
     List<String> command =
         new ArrayList<>(
-            List.of(
-                "signer",
-                "watermark",
-                "raise",
-                "--yes",
-                "--home",
-                node.member().home().toString()));
+            List.of("signer", "recover", "--yes", "--home", node.member().home().toString()));
     others.forEach(other -> command.addAll(List.of("--node", other.rest().toString())));
     try {
       OperatorCommands.run(command);

@@ -18,6 +18,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -30,7 +31,9 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningOrigin;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -154,6 +157,7 @@ record Homes(
       Passphrase passphrase = Passphrase.read(home.validatorKey().resolveSibling("passphrase"));
       Files.delete(home.validatorKey());
       KeyFile.write(home.validatorKey(), keys, passphrase, new SecureRandom());
+      new SigningOrigin(new FileDisk(), home, new ValidatorId(keys.publicKey())).declareNew();
     } catch (IOException | KeyFileException e) {
       throw new IllegalStateException("cannot write " + home.validatorKey(), e);
     }

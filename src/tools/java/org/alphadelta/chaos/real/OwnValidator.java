@@ -38,6 +38,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /** A stopped validator of a user's own test network, which may be made Byzantine. */
 public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis) {
@@ -76,6 +77,7 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
                 + validator.address(validator.key())
                 + ", which is not in the committee. Give the home of a committee member.");
       }
+      HomeFiles.origin(config).ifPresent(SigningOrigin::require);
       return validator;
     }
   }

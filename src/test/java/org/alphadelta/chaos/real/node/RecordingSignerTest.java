@@ -21,7 +21,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
-import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,11 +38,13 @@ class RecordingSignerTest {
   private HomeLayout home;
   private Watermarks watermarks;
   private Forger forger;
+  private SigningOrigin origin;
 
   @BeforeEach
   void sign(@TempDir Path directory) {
     home = new HomeLayout(directory);
-    new FileDisk().mkdirs(home.signing());
+    origin = new SigningOrigin(new FileDisk(), home, new ValidatorId(KEY.publicKey()));
+    origin.declareNew();
     SignedVote own = new Forger(CHAIN, KEY).vote(VoteType.PREVOTE, 10, 0, Optional.empty()).vote();
     SignRecord record =
         SignRecord.fresh(CHAIN, new ValidatorId(KEY.publicKey()))
@@ -58,11 +60,11 @@ class RecordingSignerTest {
   @CsvSource({"PREVOTE, 10, 0", "PRECOMMIT, 10, 0", "PREVOTE, 10, 1000000", "PREVOTE, 12, 3"})
   void theHomeNeitherStopsAtAForgedVoteNorSignsItsStepAgain(VoteType type, long height, int round) {
     OwnMessage forged = new OwnMessage.OfVote(forger.vote(type, height, round, BLOCK).vote());
-    assertThat(SigningHold.of(home).reason()).as("if the command is killed now").isPresent();
+    assertThat(origin.isKnown()).as("if the command is killed now").isFalse();
 
     SignRecord raised = watermarks.release().getFirst();
 
-    assertThat(SigningHold.of(home).reason()).isEmpty();
+    assertThat(origin.isKnown()).isTrue();
     assertThat(raised.contradicts(forged)).isFalse();
     assertThat(raised.judge(forged)).isInstanceOf(SigningVerdict.Refused.class);
     assertThat(raised.watermark().height()).isEqualTo(height);
@@ -75,7 +77,7 @@ class RecordingSignerTest {
   void leavesASigningStateThatIsPastTheForgedVotes() {
     forger.vote(VoteType.PRECOMMIT, 9, 4, BLOCK);
     assertThat(watermarks.release()).isEmpty();
-    assertThat(SigningHold.of(home).reason()).isEmpty();
+    assertThat(origin.isKnown()).isTrue();
   }
 
   @Test

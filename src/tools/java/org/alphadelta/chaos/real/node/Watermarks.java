@@ -23,6 +23,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningFolder;
 import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * Makes the signing states of a node cover the signatures that its behaviours or its twin have
@@ -54,8 +55,8 @@ public record Watermarks(HomeLayout home) {
   }
 
   /**
-   * Notes durably how far behaviours have signed, in the marker of a home that does not know its
-   * key's last signatures. Until {@link #release}, {@code adn start} refuses the home.
+   * Notes durably how far behaviours have signed. Until {@link #release}, {@code adn start} refuses
+   * the home.
    */
   void hold(PublicKey key, Map<ChainId, Position> newest) {
     List<String> lines = new ArrayList<>();
@@ -68,6 +69,7 @@ public record Watermarks(HomeLayout home) {
                         .canonical()
                         .hex()));
     marker().set(lines);
+    new SigningOrigin(new FileDisk(), home, new ValidatorId(key)).suspend();
   }
 
   /**
@@ -100,6 +102,7 @@ public record Watermarks(HomeLayout home) {
     List<SignRecord> raised = missing();
     raised.forEach(record -> FileSignState.overwrite(new FileDisk(), home, record));
     if (isHeld()) {
+      new SigningOrigin(new FileDisk(), home, held().getFirst().validator()).resume();
       marker().clear();
     }
     return raised;
@@ -119,7 +122,7 @@ public record Watermarks(HomeLayout home) {
   }
 
   private SigningHold.Marker marker() {
-    return SigningHold.of(home).restored();
+    return new SigningHold.Marker(new FileDisk(), home.home().resolve("forged"));
   }
 
   private List<SignRecord> records() {

@@ -1,9 +1,9 @@
-# Prepares an empty volume for a key that has signed before. Set the image and the node's URL, and follow
+# Prepares an empty volume for the validator. Set the image and the node's URL, and follow
 # "The volume is lost" in docs/kubernetes.md.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: raise-watermark
+  name: recover
 spec:
   backoffLimit: 0
   template:
@@ -22,7 +22,7 @@ spec:
       containers:
         - name: adn
           image: adn:0.1.0
-          args: [signer, watermark, raise, --home, /var/lib/adn, --node, "http://peer.example:4180", --yes]
+          args: [signer, recover, --home, /var/lib/adn, --node, "http://peer.example:4180", --yes]
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

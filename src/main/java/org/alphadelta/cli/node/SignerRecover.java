@@ -1,0 +1,247 @@
+package org.alphadelta.cli.node;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.backup.SignStates;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cluster.PausedDatabase;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningHold;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code adn signer recover}: lets a validator sign again after its signing state was lost or
+ * restored (ADR 131). {@link CertifiedHeights} asks the chains, {@link ChainTip} chooses the
+ * watermarks, and the {@link StateOwner} stores them once all of them are accepted.
+ */
+@Command(
+    name = "recover",
+    description =
+        "Let a validator sign again after its signing state was lost or restored. Give a stopped signer's directory, a stopped node's home, or any machine of a cluster. The heights come from other nodes and are verified from the pin file.",
+    footer = {
+      "  adn signer recover --home node1 --node http://10.0.0.2:4180",
+      "  adn signer recover --home signer1 --node http://10.0.0.2:4180 --pins pins.json"
+    })
+final class SignerRecover extends ContextCommand {
+  /** The previous owner may still be running, so look for its signatures in this many blocks. */
+  private static final int WATCHED_BLOCKS = 12;
+
+  @Mixin private final HomeOption home = new HomeOption();
+
+  @Option(
+      names = "--node",
+      paramLabel = "URL",
+      description = "Public port of a current node of the network. Can be repeated.")
+  private List<URI> nodes = new ArrayList<>();
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "The network's pin file (default: that of the home). A signer has none of its own.")
+  private Optional<Path> pins = Optional.empty();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      description = "How long to wait for new blocks (default: 30).")
+  private int waitSeconds = 30;
+
+  @Option(
+      names = ChainTip.ACCEPT,
+      description =
+          "Continue although no position is provably safe. Without --node, continue where the validator's own records end. --yes does not imply this.")
+  private boolean acceptsRisk;
+
+  @Option(
+      names = "--new-key",
+      description = "Ask nobody, because the key was made elsewhere and has never signed.")
+  private boolean isNewKey;
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  SignerRecover(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    SignerHome signer = SignerHome.of(home.path());
+    if (signer.exists()) {
+      return recover(StateOwner.of(signer));
+    }
+    SigningHold.of(new HomeLayout(home.path())).requireWhole();
+    NodeConfig config = HomeFiles.config(home.existing(), context);
+    if (config.hasRemoteSigner()) {
+      return report(
+          List.of(),
+          "Nothing is needed here, because the remote signer owns the signing state. If the signer has lost it, run this command on the signer's directory.");
+    }
+    if (!config.clustered()) {
+      return recover(StateOwner.of(config.home()));
+    }
+    Optional<PausedDatabase> paused = PausedDatabase.of(config);
+    return paused.isPresent()
+        ? recover(StateOwner.of(config, paused.get()))
+        : report(
+            List.of(),
+            "Nothing is needed, because the database is not known to have lost a signature. If you have restored it, run 'adn cluster recover --restored' first.");
+  }
+
+  private int recover(StateOwner owner) throws IOException, ConfigException, InterruptedException {
+    try (owner) {
+      if (owner.states().stream().anyMatch(SignRecord::isAtSigner)) {
+        shell()
+            .say(
+                "note: a remote signer has had this validator's keys. Make sure that it never runs again.");
+      }
+      if (isNewKey) {
+        declareNew(owner);
+      } else if (!nodes.isEmpty()) {
+        askChains(owner);
+      } else {
+        continueAlone(owner);
+      }
+      return report(owner.states(), "The validator may sign again.");
+    }
+  }
+
+  private void declareNew(StateOwner owner) {
+    if (!nodes.isEmpty() || acceptsRisk) {
+      throw OperatorError.usage("--new-key asks no node. Give it alone, or leave it out.");
+    }
+    if (!owner.states().isEmpty() || owner.keys().size() > 1 || owner.origin().hasStarted()) {
+      throw OperatorError.no("This validator has been in use. Give --node in place of --new-key.");
+    }
+    confirmation.require(
+        shell(), "The key will sign from height 1. If it has ever signed, it can sign twice.");
+    owner.origin().declareNew();
+  }
+
+  private void continueAlone(StateOwner owner) {
+    Map<ChainId, Position> ends = owner.recordedEnds();
+    if (!acceptsRisk || ends.isEmpty()) {
+      throw OperatorError.usage(
+          "Add --node with the URL of a current node, which supplies the certified heights.");
+    }
+    confirmation.require(
+        shell(),
+        "The validator will continue where its records end. If it has signed since, it will sign those heights twice, which can fork the chain.");
+    owner.store(ends);
+  }
+
+  private void askChains(StateOwner owner) throws ConfigException, InterruptedException {
+    Path pinFile =
+        pins.or(() -> Optional.of(new HomeLayout(home.path()).pins()).filter(Files::exists))
+            .orElseThrow(() -> OperatorError.usage("Add --pins with the network's pin file."));
+    progress().busy("Watching the chains");
+    var heights =
+        new CertifiedHeights(
+            nodes.stream().map(NodeHttpClient::at).toList(), pinFile, owner.keys(), shell());
+    requireOwnChains(owner, heights);
+    List<ChainTip> tips =
+        heights.watch(
+            Duration.ofSeconds(waitSeconds), owner.origin().isKnown() ? 1 : WATCHED_BLOCKS);
+    progress().erase();
+    if (!heights.knowsValidator() && owner.states().isEmpty()) {
+      requireOwnKeys(owner, heights.pair().id());
+    }
+    Map<ChainId, Position> watermarks = new LinkedHashMap<>();
+    for (ChainTip tip : tips) {
+      watermarks.put(tip.chain(), tip.watermark(acceptsRisk));
+      requireReachable(owner, tip);
+    }
+    confirm(tips);
+    owner.follow(heights, tips);
+    owner.store(watermarks);
+  }
+
+  /** Recovery bars every other chain for ever, so the nodes' chains must continue the owner's. */
+  private static void requireOwnChains(StateOwner owner, CertifiedHeights heights) {
+    Optional<ChainId> other = owner.usedChains().filter(own -> !heights.continues(own)).findFirst();
+    if (other.isPresent()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "This validator has run %s, but the nodes run %s. Name nodes of its newest chains.",
+              other.get(), heights.pair().id()));
+    }
+  }
+
+  /**
+   * The keys that 'adn init' has made a moment ago are a mistake. Those of an applicant are not.
+   */
+  private void requireOwnKeys(StateOwner owner, GenesisPairId pair) {
+    String found = owner.origin().validator().brief() + " is not a validator of " + pair + ".";
+    if (owner.origin().isKnown() || !SignStates.of(owner.origin().home()).isEmpty()) {
+      throw OperatorError.no(found + " Restore the keys from your backup first.");
+    }
+    shell().say("note: " + found);
+  }
+
+  private static void requireReachable(StateOwner owner, ChainTip tip) {
+    for (SignRecord state : owner.states()) {
+      if (state.chain().equals(tip.chain())
+          && state.isRaised()
+          && !tip.canPass(state.watermark())) {
+        throw OperatorError.no(
+            lenientFormat(
+                "The watermark is already at %s, which %s cannot reach from height %s. Name a more current node, or recover into a new directory.",
+                SigningReport.position(state.watermark()), tip.chain(), tip.height()));
+      }
+    }
+  }
+
+  private void confirm(List<ChainTip> tips) {
+    for (ChainTip tip : tips) {
+      shell()
+          .say(
+              lenientFormat(
+                  "The validator will refuse to sign on %s up to %s.%s",
+                  tip.chain(),
+                  SigningReport.position(tip.watermark(acceptsRisk)),
+                  tip.hasSafePosition()
+                      ? ""
+                      : " It may sign twice above that. Compare the height with other operators, because nothing proves that these nodes are current."));
+    }
+    confirmation.require(shell(), "This cannot be undone.");
+  }
+
+  private int report(List<SignRecord> states, String outcome) {
+    record Report(List<Record> signStates, String outcome) {}
+    print(
+        Stream.concat(
+                states.stream()
+                    .map(state -> state.chain() + "  " + SigningReport.position(state.watermark())),
+                Stream.of(outcome))
+            .toList(),
+        new Report(states.stream().map(SigningReport::json).toList(), outcome));
+    return ExitCode.DONE;
+  }
+}

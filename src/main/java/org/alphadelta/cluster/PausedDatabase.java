@@ -1,0 +1,51 @@
+package org.alphadelta.cluster;
+
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningOrigin;
+
+/**
+ * A cluster's database that may have lost signatures, so that no machine signs.
+ *
+ * @param seen the seat as it was before the chains were asked; any later change voids the answer
+ */
+public record PausedDatabase(Database database, SeatPoll seen) {
+  /** Compares the database with a machine's home. Returns empty if signing is not paused. */
+  public static Optional<PausedDatabase> of(NodeConfig machine) {
+    Database database = Database.ofValidator(machine);
+    try {
+      database.requireInUse();
+      return Optional.of(database.lookOrPause(new HomeLayout(machine.home().root())))
+          .filter(look -> look.seat().doubt().exists())
+          .map(look -> new PausedDatabase(database, look));
+    } catch (SQLException e) {
+      throw database.failure(e);
+    }
+  }
+
+  /**
+   * Raises the watermarks, and lets the running machines resume without the missing ones. They
+   * first write back any later signature that they have.
+   *
+   * @param scratch a directory for copies of the database's files
+   */
+  public void resume(SigningOrigin scratch, Map<ChainId, Position> watermarks) {
+    try (HeldSeat seat = database.take(scratch.validator(), seen)) {
+      new SharedHome(scratch.disk(), scratch.home(), new PostgresStore(seat))
+          .recover(scratch.validator(), watermarks);
+      database.complete(seat.seat());
+    } catch (SQLException e) {
+      throw database.failure(e);
+    } catch (SeatLost | DiskFailure e) {
+      throw new OperatorError(ExitCode.UNREACHABLE, e.getMessage() + "; run the command again");
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.alphadelta.cli.node;
+
+import static org.alphadelta.ledger.SplitChains.PAIR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.backup.SignStates;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.client.ProofCase;
+import org.alphadelta.cli.client.ProofCase.Node;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.signer.serve.HeldKey;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.SignerSettings;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.FollowedCommittee;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Recovers a signer that has only its keys and settings, on chains that have stalled at height 25.
+ */
+@Tag("slow")
+class SignerRecoverTest {
+  private static final ChainId ALPHA = PAIR.id().chain(ChainKind.ALPHA);
+
+  @TempDir private Path directory;
+  private final Cli cli = new Cli();
+  private SignerHome signer;
+
+  @BeforeEach
+  void restore() {
+    signer = SignerHome.of(directory.resolve("signer"));
+    var key =
+        new HeldKey(Actors.v(3), new HeldKey.InFile(Path.of("unread"), Optional.empty()), false);
+    signer.write(new SignerSettings(NetworkId.DEVNET, List.of(key)));
+  }
+
+  private Cli.Outcome recover(String options) throws IOException {
+    Path pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pins.of(PAIR)));
+    try (FakeNode node = new FakeNode()) {
+      Node.at(25, ProofCase::real).serve(node);
+      return cli.type(
+          "signer recover --home %s --pins %s --node %s --wait 0 " + options,
+          signer.root(),
+          pins,
+          node.url());
+    }
+  }
+
+  private void has(ChainId chain, long height) {
+    FileSignState.overwrite(
+        signer.disk(),
+        signer.layout(),
+        SignRecord.fresh(chain, signer.settings().identity()).covering(height));
+  }
+
+  @Test
+  void aStalledChainGetsNoMarginAndNeedsTheOperatorsConsent() throws IOException {
+    assertThat(recover("--yes").exitsWith(ExitCode.NO).err()).contains(ChainTip.ACCEPT);
+    recover(ChainTip.ACCEPT).exitsWith(ExitCode.NOT_CONFIRMED);
+    assertThat(signer.origin().start(ALPHA)).isFalse();
+
+    recover(ChainTip.ACCEPT + " --yes").exitsWith(ExitCode.DONE);
+
+    assertThat(signer.origin().start(ALPHA)).isTrue();
+    assertThat(SignStates.of(signer.layout()).values())
+        .hasSize(2)
+        .map(SignRecord::watermark)
+        .containsOnly(new Position(26, 0, SigningStep.NONE));
+    assertThat(new FollowedCommittee(signer.disk(), signer.layout(), ALPHA).read())
+        .contains(ProofCase.real(ProofCase.ALPHA).changes().getLast());
+  }
+
+  @Test
+  void aPositionThatTheChainCannotReachIsRefused() throws IOException {
+    has(ALPHA, 26);
+    recover(ChainTip.ACCEPT + " --yes").isRefused(ExitCode.NO, "height 26");
+  }
+
+  @Test
+  void nodesOfOlderChainsAreRefused() throws IOException {
+    ChainId later = Pairs.successor(PAIR, 3, 1000).id().chain(ChainKind.ALPHA);
+    has(later, 3);
+    recover(ChainTip.ACCEPT + " --yes").isRefused(ExitCode.NO, later.toString());
+  }
+
+  @Test
+  void onlyAKeyWithoutAPastCanBeDeclaredNew() {
+    String declare = "signer recover --home %s --new-key --yes";
+    cli.type(declare, signer.root()).exitsWith(ExitCode.DONE);
+    assertThat(signer.origin().start(ALPHA)).isTrue();
+    signer.disk().delete(signer.layout().signState(ALPHA, signer.settings().identity()));
+    cli.type(declare, signer.root()).isRefused(ExitCode.NO, "--node");
+  }
+}
