@@ -17,6 +17,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
   static List<RemovedDefence> all() {
     return Stream.of(
             GenesisDefences.ROWS,
+            ApprovalDefences.ROWS,
             TrustSearchDefences.ROWS,
             SigningOwnerDefences.ROWS,
             ChangedUpgradeDefences.ROWS,

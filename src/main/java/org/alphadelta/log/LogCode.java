@@ -181,7 +181,10 @@ public enum LogCode {
       WARN, MANY, "The connection to the remote signer has ended. Gives the reason."),
   SIGNER_REJECTED(WARN, FEW, "A connection to the signer port was not from the expected signer."),
   SIGNER_KEY_NOT_SAVED(WARN, FEW, "The remote signer has a new key, which the home cannot record."),
-  SIGNER_AWAITED(WARN, FEW, "The node cannot go on until its remote signer signs an attestation."),
+  SIGNER_AWAITED(
+      WARN,
+      FEW,
+      "The node waits for its remote signer to attest a genesis, or to accept an upgrade certificate."),
   SIGNER_SERVING(INFO, ALL, "In the signer's log: it has loaded a key, and signs with it."),
   SIGNER_KEY_UNUSABLE(WARN, MANY, "In the signer's log: it cannot load a key, or a token is away."),
   SIGNER_NODE_CONNECTED(INFO, MANY, "In the signer's log: a node has accepted its connection."),

@@ -15,11 +15,14 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.RemoteAttester;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 
 /** One of the validator's keys at the remote signer. It verifies every signature that it gets. */
-record RemoteKey(PublicKey publicKey, SignerLink link) implements RemoteSigner, SignerChannels.Key {
+record RemoteKey(PublicKey publicKey, SignerLink link)
+    implements RemoteSigner, RemoteAttester, SignerChannels.Key {
   /** How long after a request {@link Request#poll} still waits. A near signer needs less. */
   private static final Duration POLL_WAIT = Duration.ofMillis(25);
 
@@ -32,6 +35,13 @@ record RemoteKey(PublicKey publicKey, SignerLink link) implements RemoteSigner, 
   @Override
   public SignerChannels channels() {
     return link.channels();
+  }
+
+  @Override
+  public void show(GenesisPair genesis) {
+    if (isConnected()) {
+      link.files().show(genesis);
+    }
   }
 
   @Override

@@ -49,6 +49,7 @@ public final class SignerLink implements AutoCloseable {
   private final HomeLayout home;
   private final ValidatorKeys keys;
   private final SignerPort port;
+  private final FileSender files;
   private final AtomicReference<@Nullable SignerSession> current = new AtomicReference<>();
   private final SignerChannels channels =
       new SignerChannels(this::session, MonotonicClock.system());
@@ -63,6 +64,7 @@ public final class SignerLink implements AutoCloseable {
   public SignerLink(HomeLayout home, List<PublicKey> known, NodeTls tls, PublicKey linkKey)
       throws IOException {
     this.home = home;
+    this.files = new FileSender(home);
     this.keys = new ValidatorKeys(known.stream().map(key -> new RemoteKey(key, this)).toList());
     this.port = new SignerPort(tls, linkKey, this::connected);
     keys.rotateWith(this::nextKey);
@@ -80,6 +82,10 @@ public final class SignerLink implements AutoCloseable {
 
   SignerChannels channels() {
     return channels;
+  }
+
+  FileSender files() {
+    return files;
   }
 
   Optional<SignerSession> session() {
@@ -179,6 +185,10 @@ public final class SignerLink implements AutoCloseable {
   }
 
   private void ping(SignerSession session) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("signer-files")
+        .start(() -> files.serve(session, () -> session.equals(current.get())));
     while (session.equals(current.get())) {
       session.requireAnswers();
       try {

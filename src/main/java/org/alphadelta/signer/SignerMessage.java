@@ -25,7 +25,17 @@ import org.alphadelta.ledger.CommitteeChange;
  * SignConsensus}, {@link Recall} and {@link Ping}. The signer answers each of them once, and may
  * answer any with {@link Refused}. Every request may safely be repeated.
  */
-public sealed interface SignerMessage {
+public sealed interface SignerMessage
+    permits FileMessage,
+        SignerMessage.Hello,
+        SignerMessage.Sign,
+        SignerMessage.Signed,
+        SignerMessage.SignConsensus,
+        SignerMessage.Recall,
+        SignerMessage.State,
+        SignerMessage.Ping,
+        SignerMessage.Pong,
+        SignerMessage.Refused {
   /** The version of this protocol. A node closes a connection whose hello names another. */
   int VERSION = 2;
 
@@ -46,6 +56,10 @@ public sealed interface SignerMessage {
           .with(8, "ping", Ping.class, Ping.CODEC)
           .with(9, "pong", Pong.class, Pong.CODEC)
           .with(10, "refused", Refused.class, Refused.CODEC)
+          .with(20, "poll", FileMessage.Poll.class, FileMessage.Poll.CODEC)
+          .with(21, "inventory", FileMessage.Inventory.class, FileMessage.Inventory.CODEC)
+          .with(22, "piece", FileMessage.Piece.class, FileMessage.Piece.CODEC)
+          .with(23, "taken", FileMessage.Taken.class, FileMessage.Taken.CODEC)
           .complete();
 
   /**

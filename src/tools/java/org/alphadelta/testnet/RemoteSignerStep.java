@@ -70,7 +70,7 @@ final class RemoteSignerStep {
       nodes.add(signer.connect(machine.home()));
     }
     String genesis = run.directory().genesis(0).resolve("genesis.pair").toString();
-    signer.run("approve", "--genesis", genesis, "--above-height", "0", "--yes");
+    signer.run("approve", "--genesis", genesis, "--yes");
     start();
     run.runner().whenRefused(this::approve);
   }

@@ -265,7 +265,7 @@ public final class CertificateCommand extends CommandGroup {
    * Reads an upgrade certificate from a file. The file holds either plain canonical bytes or the
    * format in which a node stores certificates under {@code signing/certificates}.
    */
-  private static UpgradeCertificate read(Path file) throws IOException {
+  public static UpgradeCertificate read(Path file) throws IOException {
     Bytes found = InputFile.bytes(file, CertificateStore.MAX_FILE_BYTES);
     return UpgradeCertificate.CODEC
         .decode(CertificateStore.content(found).orElse(found))

@@ -16,7 +16,9 @@ import org.alphadelta.cli.signer.SignerApprovals;
 import org.alphadelta.cli.signer.SignerApprove;
 import org.alphadelta.cli.signer.SignerDismiss;
 import org.alphadelta.cli.signer.SignerInit;
+import org.alphadelta.cli.signer.SignerLogCommand;
 import org.alphadelta.cli.signer.SignerServe;
+import org.alphadelta.cli.signer.SignerWithdraw;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -51,6 +53,8 @@ public final class SignerCommand extends CommandGroup {
         .addSubcommand(new SignerApprovals(context))
         .addSubcommand(new SignerApprove(context))
         .addSubcommand(new SignerDismiss(context))
+        .addSubcommand(new SignerWithdraw(context))
+        .addSubcommand(new SignerLogCommand(context))
         .addSubcommand(new SignerAddKey(context))
         .addSubcommand(new Status(context))
         .addSubcommand(new SignerRecover(context));

@@ -23,7 +23,8 @@ import org.alphadelta.genesis.GenesisPair;
  * @param changes empty if the source chains are not available
  * @param notes say why something is unknown
  */
-record ProposalReview(boolean dropsBalances, Optional<UpgradeChanges> changes, List<String> notes) {
+public record ProposalReview(
+    boolean dropsBalances, Optional<UpgradeChanges> changes, List<String> notes) {
   private static final String WARNING =
       "warning: this proposal DROPS ALL BALANCES. The new chains have only the accounts that their"
           + " genesis lists.";
@@ -34,7 +35,7 @@ record ProposalReview(boolean dropsBalances, Optional<UpgradeChanges> changes, L
   }
 
   /** Returns the line with which a command must begin, if the proposal drops the balances. */
-  static Optional<String> warning(TermsJson terms) {
+  public static Optional<String> warning(TermsJson terms) {
     return dropsBalances(terms) ? Optional.of(WARNING) : Optional.empty();
   }
 

@@ -1,7 +1,10 @@
 package org.alphadelta.cli.signer;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.core.ExitCode;
@@ -12,10 +15,14 @@ import org.alphadelta.signer.serve.Permission;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code adn signer approvals}: lists the requests that await the signer's operator. */
+/**
+ * {@code adn signer approvals}: lists the requests that await the signer's operator, and the
+ * approvals.
+ */
 @Command(
     name = "approvals",
-    description = "List what a remote signer has refused to sign until its operator approves.",
+    description =
+        "List the requests that await a remote signer's operator, and the approvals in force.",
     footer = "  adn signer approvals --home signer1")
 public final class SignerApprovals extends ContextCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
@@ -24,6 +31,25 @@ public final class SignerApprovals extends ContextCommand {
   record Request(Hash id, String text) {
     static Request of(Permission permission) {
       return new Request(permission.id(), permission.sentence());
+    }
+  }
+
+  /** An approval as the commands print it. A signed Yes has no expiry. */
+  record InForce(Hash id, String text, boolean used, Optional<String> expires) {
+    static InForce of(Approvals.Approved approval) {
+      return new InForce(
+          approval.permission().id(),
+          approval.permission().sentence(),
+          approval.isUsed(),
+          approval.expires().map(SignerApprovals::time));
+    }
+
+    String heading() {
+      return "approved "
+          + id.hex()
+          + " until "
+          + expires.orElse("its proposal closes")
+          + (used ? " (used)" : "");
     }
   }
 
@@ -38,23 +64,38 @@ public final class SignerApprovals extends ContextCommand {
 
   @Override
   protected int run() {
-    record Report(List<Request> requests) {}
-    List<Request> requests =
-        new Approvals(directory.home()).awaiting().stream().map(Request::of).toList();
-    List<String> lines =
-        requests.stream().flatMap(one -> Stream.of(one.id().hex(), "  " + one.text())).toList();
-    print(lines.isEmpty() ? List.of("no request awaits approval") : lines, new Report(requests));
+    record Report(List<Request> requests, List<InForce> approvals) {}
+    Approvals files = new Approvals(directory.existing());
+    Report report =
+        new Report(
+            files.awaiting().stream().map(Request::of).toList(),
+            files.approved().stream().map(InForce::of).toList());
+    List<String> lines = new ArrayList<>();
+    report.requests().forEach(one -> lines.addAll(List.of(one.id().hex(), "  " + one.text())));
+    if (lines.isEmpty()) {
+      lines.add("no request awaits approval");
+    }
+    report.approvals().forEach(one -> lines.addAll(List.of(one.heading(), "  " + one.text())));
+    print(lines, report);
     return ExitCode.DONE;
   }
 
-  /** Finds a request by its whole id. A hostile node could make another request match a part. */
-  static Permission find(Approvals approvals, String id) {
+  static String time(Instant instant) {
+    return instant.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  /** Parses a whole id. A hostile node could make another request match a part. */
+  static Hash id(String id) {
     if (!id.matches("[0-9a-fA-F]{64}")) {
       throw OperatorError.usage(
           "ID", "'" + id + "'", "all 64 digits of an id from 'adn signer approvals'");
     }
+    return Hash.ofHex(id);
+  }
+
+  static Permission find(Approvals approvals, String id) {
     return approvals
-        .awaiting(Hash.ofHex(id))
+        .awaiting(id(id))
         .orElseThrow(
             () ->
                 OperatorError.no(

@@ -2,17 +2,25 @@ package org.alphadelta.cli.signer;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.signer.serve.Approvals;
+import org.alphadelta.signer.serve.ChainAdmission;
 import org.alphadelta.signer.serve.Permission;
+import org.alphadelta.signer.serve.ServedChains;
+import org.alphadelta.signer.serve.SignerHome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,12 +30,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "approve",
     description =
-        "Allow a remote signer to sign a request, or to sign on the chains of a genesis. Safe to use while the signer is running.",
+        "Allow a remote signer to sign a request, or to sign on the chains of a genesis or an upgrade certificate. Safe to use while the signer is running.",
     footer = {
       "  adn signer approve ID --home signer1",
-      "  adn signer approve --genesis genesis.pair --home signer1"
+      "  adn signer approve --genesis genesis.pair --home signer1",
+      "  adn signer approve --certificate upgrade.certificate --home signer1"
     })
 public final class SignerApprove extends ContextCommand {
+  private static final int MAX_MINUTES = 30 * 24 * 60;
+
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
@@ -40,15 +51,22 @@ public final class SignerApprove extends ContextCommand {
   @Option(
       names = "--genesis",
       paramLabel = "FILE",
-      description = "Approve attesting this genesis, and signing blocks on its two chains.")
+      description =
+          "Approve attesting this genesis, and signing blocks on its two chains. For a signer's first chains.")
   private Optional<Path> genesis = Optional.empty();
 
   @Option(
-      names = "--above-height",
+      names = "--certificate",
+      paramLabel = "FILE",
+      description = "Approve the same for the chains that this upgrade certificate leads to.")
+  private Optional<Path> certificateFile = Optional.empty();
+
+  @Option(
+      names = "--minutes",
       paramLabel = "N",
       description =
-          "Sign only above this height. Needed for a chain on which the key may have signed before; 0 says that it has not.")
-  private Optional<Long> aboveHeight = Optional.empty();
+          "The approval expires after this many minutes (default: 1440, one day). A signed Yes does not expire.")
+  private int minutes = 24 * 60;
 
   public SignerApprove(CliContext context) {
     super(context);
@@ -61,33 +79,64 @@ public final class SignerApprove extends ContextCommand {
 
   @Override
   protected int run() throws IOException {
-    if (id.isPresent() == genesis.isPresent()) {
-      throw OperatorError.usage("Give either the ID of a request or --genesis FILE.");
+    if (Stream.of(id, genesis, certificateFile).filter(Optional::isPresent).count() != 1) {
+      throw OperatorError.usage(
+          "Give one of these: the ID of a request, --genesis FILE, or --certificate FILE.");
     }
-    if (aboveHeight.filter(height -> height < 0).isPresent()) {
-      throw OperatorError.usage("--above-height must not be negative.");
+    if (minutes < 1 || minutes > MAX_MINUTES) {
+      throw OperatorError.usage(
+          "--minutes", String.valueOf(minutes), "1 to " + MAX_MINUTES + " (30 days)");
     }
-    Approvals approvals = new Approvals(directory.home());
+    SignerHome home = directory.existing();
+    Approvals approvals = new Approvals(home);
+    Optional<UpgradeCertificate> certificate =
+        certificateFile.isPresent()
+            ? Optional.of(certificate(home, certificateFile.get()))
+            : Optional.empty();
     Permission permission =
-        id.isPresent()
-            ? SignerApprovals.find(approvals, id.get())
-            : ofGenesis(approvals, genesis.orElseThrow());
-    approvals.check(permission, aboveHeight);
+        genesis.isPresent()
+            ? ofGenesis(home, genesis.get())
+            : certificate
+                .map(Permission::certificate)
+                .orElseGet(() -> SignerApprovals.find(approvals, id.orElseThrow()));
+    if (permission.chains().isPresent()) {
+      ServedChains.requireStartable(home, permission.chains().get());
+    }
+    permission
+        .upgrade()
+        .ifPresent(upgrade -> UpgradeReview.lines(home, upgrade).forEach(shell()::say));
     confirmation.require(shell(), "You are approving: " + permission.sentence());
-    approvals.approve(permission, aboveHeight);
-    print("approved " + permission.id().hex(), SignerApprovals.Request.of(permission));
+    String expires =
+        SignerApprovals.time(approvals.approve(permission, Duration.ofMinutes(minutes)));
+    certificate.ifPresent(approvals::attach);
+    print(
+        "approved " + permission.id().hex() + " until " + expires,
+        new SignerApprovals.InForce(
+            permission.id(), permission.sentence(), false, Optional.of(expires)));
     return ExitCode.DONE;
   }
 
-  private static Permission ofGenesis(Approvals approvals, Path file) throws IOException {
-    GenesisPairId pair = InputFile.read(file, GenesisPair.CODEC).id();
-    if (!approvals.serves(pair.network())) {
-      throw OperatorError.no(
-          file
-              + " is a genesis of "
-              + pair.network()
-              + ", but the signer was created for another network. Check the file.");
+  private static Permission ofGenesis(SignerHome home, Path file) throws IOException {
+    GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
+    refuse(
+        file,
+        ChainAdmission.check(pair.id(), home.settings().network(), home.chains())
+            .or(() -> GenesisGenerator.check(pair)));
+    return Permission.genesis(pair.id());
+  }
+
+  private static UpgradeCertificate certificate(SignerHome home, Path file) throws IOException {
+    UpgradeCertificate certificate = CertificateCommand.read(file);
+    refuse(
+        file,
+        ChainAdmission.check(certificate, home.settings().network(), home.chains())
+            .or(() -> ChainAdmission.verify(certificate)));
+    return certificate;
+  }
+
+  private static void refuse(Path file, Optional<Rejection> why) {
+    if (why.isPresent()) {
+      throw OperatorError.no(file + ": " + why.get().message());
     }
-    return Permission.genesis(pair);
   }
 }

@@ -26,9 +26,9 @@ public final class SignerDismiss extends ContextCommand {
 
   @Override
   protected int run() {
-    Approvals approvals = new Approvals(directory.home());
+    Approvals approvals = new Approvals(directory.existing());
     Permission permission = SignerApprovals.find(approvals, id);
-    approvals.dismiss(permission.id());
+    approvals.dismiss(permission);
     print("dismissed " + permission.id().hex(), SignerApprovals.Request.of(permission));
     return ExitCode.DONE;
   }

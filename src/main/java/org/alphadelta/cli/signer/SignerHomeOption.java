@@ -18,4 +18,11 @@ final class SignerHomeOption {
     HomeFiles.requireAccess(path);
     return SignerHome.of(path);
   }
+
+  /** Fails with exit code 2 unless the directory belongs to a signer. */
+  SignerHome existing() {
+    SignerHome home = home();
+    var unused = home.settings();
+    return home;
+  }
 }

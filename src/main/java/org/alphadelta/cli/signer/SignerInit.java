@@ -30,9 +30,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.ValidatorKeyFiles;
-import org.alphadelta.signer.serve.Approvals;
 import org.alphadelta.signer.serve.HeldKey;
-import org.alphadelta.signer.serve.Permission;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SignerSettings;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -169,13 +167,6 @@ public final class SignerInit extends ContextCommand {
       new AtomicFile(home.disk(), PublicKeyFile.of(layout.validatorKey()))
           .replace(Bytes.utf8(PublicKeyFile.text(settings.publicKeys())));
       deleteKeys(home.disk(), new ValidatorKeyFiles(layout.validatorKey()), settings);
-
-      Approvals approvals = new Approvals(home);
-      for (SigningFolder.Entry entry : signed) {
-        if (entry instanceof SigningFolder.State state) {
-          approvals.approve(Permission.chain(state.record().chain()), Optional.empty());
-        }
-      }
     }
   }
 

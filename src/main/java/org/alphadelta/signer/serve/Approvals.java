@@ -1,170 +1,170 @@
 package org.alphadelta.signer.serve;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.signer.SignerFrame;
-import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.store.disk.AtomicFile;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.ReadOnlyDisk;
-import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
  * The requests that await the operator, and the operator's approvals. The running signer and the
  * operator's commands share only these files, so nothing can be approved over the network.
  *
  * <ul>
- *   <li>{@code requests/ID} holds a refused request as the node sent it. Each reader parses it
- *       anew.
- *   <li>{@code approved/ID} counts by its existence. Its text is a record for the operator.
+ *   <li>{@code requests/ID} is what a node has asked for, in the signer's words.
+ *   <li>{@code approved/ID} is an approval that can still be withdrawn.
+ *   <li>{@code used/ID} is the same file after its first signature. The signer renames it before it
+ *       answers, and a withdrawal deletes it, so only one of the two succeeds.
+ *   <li>{@code certificates/ID} is an upgrade certificate that the operator has brought in a file.
  * </ul>
  */
 public final class Approvals {
-  private final SignerHome home;
-  private final SignerSettings settings;
-  private final SigningPolicy policy;
+  private final InstantSource clock;
+  private final SignerLog log;
+  private final HashedFiles<Permission> requests;
+  private final HashedFiles<ApprovalFile> unused;
+  private final HashedFiles<ApprovalFile> used;
+  private final HashedFiles<UpgradeCertificate> certificates;
+
+  /**
+   * An approval in force.
+   *
+   * @param expires empty for a signed Yes, which lasts until its proposal has closed
+   */
+  public record Approved(Permission permission, boolean isUsed, Optional<Instant> expires) {}
 
   public Approvals(SignerHome home) {
-    this.home = home;
-    this.settings = home.settings();
-    this.policy = new SigningPolicy(settings.network(), this::isApproved);
+    this.clock = home.clock();
+    this.log = new SignerLog(home);
+    this.requests = new HashedFiles<>(home, "requests", Permission.CODEC);
+    this.unused = new HashedFiles<>(home, "approved", ApprovalFile.CODEC);
+    this.used = new HashedFiles<>(home, "used", ApprovalFile.CODEC);
+    this.certificates = new HashedFiles<>(home, "certificates", UpgradeCertificate.CODEC);
   }
 
-  SigningPolicy policy() {
-    return policy;
-  }
-
-  /** Returns whether the signer was created for this network, or may upgrade to it. */
-  public boolean serves(NetworkId network) {
-    return policy.serves(network);
-  }
-
-  boolean isApproved(Hash id) {
-    return home.disk().exists(approval(id));
-  }
-
-  boolean isAwaiting(Hash id) {
-    return home.disk().exists(request(id));
+  HashedFiles<Permission> requests() {
+    return requests;
   }
 
   /** Returns the permissions that the nodes have asked for. */
   public List<Permission> awaiting() {
-    return requestIds().stream().flatMap(id -> awaiting(id).stream()).toList();
+    return requests.ids().stream().flatMap(id -> awaiting(id).stream()).toList();
   }
 
   /** Returns the permission with this id, if a node has asked for it. */
   public Optional<Permission> awaiting(Hash id) {
-    try {
-      return new ReadOnlyDisk()
-          .read(request(id), SignerFrame.MAX_BYTES)
-          .flatMap(bytes -> SignerMessage.Sign.CODEC.decode(bytes).toOptional())
-          .flatMap(policy::permission)
-          .filter(permission -> permission.id().equals(id));
-    } catch (DiskFailure failure) {
-      if (isAwaiting(id)) {
-        throw failure;
-      }
-      return Optional.empty(); // another process has just removed it
-    }
-  }
-
-  List<Hash> requestIds() {
-    return home.disk().list(home.root().resolve("requests")).stream()
-        .filter(name -> name.matches("[0-9a-f]{64}"))
-        .map(Hash::ofHex)
-        .toList();
-  }
-
-  void keep(Hash id, SignerMessage.Sign request) {
-    new AtomicFile(home.disk(), request(id)).replace(request.canonical());
+    return requests.read(id);
   }
 
   /** Forgets a request. A node may ask again. */
-  public void dismiss(Hash id) {
-    home.disk().delete(request(id));
+  public void dismiss(Permission request) {
+    log.decided(SignerLog.Event.DISMISSED, request);
+    requests.delete(request.id());
+  }
+
+  /** Returns the approvals in force. */
+  public List<Approved> approved() {
+    return ids().flatMap(id -> approved(id).stream()).toList();
+  }
+
+  /** Returns the approval with this id, unless it has expired or ended. */
+  public synchronized Optional<Approved> approved(Hash id) {
+    return read(used, id)
+        .filter(this::isInForce)
+        .or(() -> read(unused, id).filter(this::isInForce));
+  }
+
+  /** Approves a permission, and returns when the approval expires. */
+  public Instant approve(Permission permission, Duration lifetime) {
+    Instant expires = clock.instant().plus(lifetime);
+    log.decided(SignerLog.Event.APPROVED, permission);
+    unused.write(permission.id(), new ApprovalFile(permission, expires.toEpochMilli()));
+    requests.delete(permission.id());
+    return expires;
+  }
+
+  /** Leaves an approved certificate for the signer, in case its node does not have it. */
+  public void attach(UpgradeCertificate certificate) {
+    certificates.write(Permission.certificate(certificate).id(), certificate);
+  }
+
+  Optional<UpgradeCertificate> attached(Hash id) {
+    return certificates.read(id);
   }
 
   /**
-   * Checks that {@link #approve} would succeed. Fails with exit code 10 if the key may have signed
-   * on one of the permission's chains, and neither a signing state nor the operator says how far.
+   * Withdraws an approval. Fails with exit code 3 if there is none, or if the signer has used it.
    */
-  public void check(Permission permission, Optional<Long> aboveHeight) throws IOException {
-    boolean isImported = settings.keys().stream().anyMatch(HeldKey::isImported);
-    List<ChainId> lacking = withoutState(permission);
-    if (aboveHeight.isPresent() && lacking.isEmpty()) {
-      throw OperatorError.usage(
-          "--above-height applies only to a chain that has no signing state yet. Leave it out.");
+  public Permission withdraw(Hash id) {
+    Permission permission =
+        approved(id)
+            .orElseThrow(
+                () ->
+                    OperatorError.no(
+                        "No approval with this id is in force. 'adn signer log' shows whether it has expired or taken effect."))
+            .permission();
+    unused.delete(id);
+    if (approved(id).isPresent()) {
+      throw OperatorError.no(
+          permission.isYes()
+              ? "This Yes is signed and cannot be taken back. Its approval ends when the chain has passed the activation height."
+              : "The signer has already used this approval, and cannot take back a signature.");
     }
-    for (ChainId chain : lacking) {
-      boolean isLost = isApproved(Permission.chain(chain).id());
-      if (aboveHeight.isEmpty() && (isLost || (isImported && !permission.areFuture()))) {
-        throw new OperatorError(
-            ExitCode.SAFETY_STOP,
-            (isLost
-                    ? "The signing state of " + chain + " is lost."
-                    : "The key may have signed on " + chain + " before it came to this signer.")
-                + " Add --above-height N, where N is above the chain's height on a node that you trust, or 0 if the key has never signed there.");
+    certificates.delete(id);
+    log.decided(SignerLog.Event.WITHDRAWN, permission);
+    return permission;
+  }
+
+  /** Returns whether an approval is in force. If so, it can no longer be withdrawn. */
+  synchronized boolean use(Hash id) {
+    Optional<Approved> approval = approved(id);
+    if (approval.isPresent() && !approval.get().isUsed()) {
+      if (!unused.move(id, used)) {
+        return false;
       }
+      log.decided(SignerLog.Event.USED, approval.get().permission());
     }
+    return approval.isPresent();
   }
 
-  /**
-   * Approves a permission, and creates the signing states of its chains. After a crash, the request
-   * is still there and can be approved again.
-   *
-   * @param aboveHeight the new signing states refuse every height up to this one
-   */
-  public void approve(Permission permission, Optional<Long> aboveHeight) throws IOException {
-    check(permission, aboveHeight);
-    for (ChainId chain : withoutState(permission)) {
-      FileSignState state = state(chain);
-      state.create(SignRecord.fresh(chain, settings.identity()).covering(aboveHeight.orElse(0L)));
-      state.close();
-    }
-    Stream<Hash> chains = permission.chains().stream().map(chain -> Permission.chain(chain).id());
-    for (Hash id :
-        Stream.of(chains, permission.implied().stream(), Stream.of(permission.id()))
-            .flatMap(ids -> ids)
-            .toList()) {
-      new AtomicFile(home.disk(), approval(id)).replace(Bytes.utf8(permission.sentence() + "\n"));
-      dismiss(id);
-    }
+  /** Removes an approval that can allow nothing more. */
+  synchronized void end(Permission permission, SignerLog.Event why) {
+    log.decided(why, permission);
+    Stream.of(certificates, unused, used).forEach(files -> files.delete(permission.id()));
   }
 
-  private List<ChainId> withoutState(Permission permission) throws IOException {
-    List<ChainId> lacking = new ArrayList<>();
-    for (ChainId chain : permission.chains()) {
-      // Loading also fails if the file belongs to another chain with the same genesis hash.
-      FileSignState state =
-          new FileSignState(new ReadOnlyDisk(), home.layout(), chain, settings.identity());
-      if (state.load().isEmpty()) {
-        lacking.add(chain);
-      }
-      state.close();
-    }
-    return lacking;
+  /** Removes the files of expired approvals. They have allowed nothing since they expired. */
+  synchronized void removeExpired() {
+    ids()
+        .filter(id -> approved(id).isEmpty())
+        .flatMap(id -> read(unused, id).or(() -> read(used, id)).stream())
+        .filter(approval -> !isInForce(approval))
+        .forEach(approval -> end(approval.permission(), SignerLog.Event.EXPIRED));
   }
 
-  FileSignState state(ChainId chain) {
-    return new FileSignState(home.disk(), home.layout(), chain, settings.identity());
+  private Stream<Hash> ids() {
+    return Stream.concat(unused.ids().stream(), used.ids().stream()).distinct();
   }
 
-  private Path request(Hash id) {
-    return home.root().resolve("requests").resolve(id.hex());
+  private Optional<Approved> read(HashedFiles<ApprovalFile> files, Hash id) {
+    boolean isUsed = files.equals(used);
+    return files
+        .read(id)
+        .map(
+            file ->
+                new Approved(
+                    file.permission(),
+                    isUsed,
+                    isUsed && file.permission().isYes()
+                        ? Optional.empty()
+                        : Optional.of(Instant.ofEpochMilli(file.expiresMillis()))));
   }
 
-  private Path approval(Hash id) {
-    return home.root().resolve("approved").resolve(id.hex());
+  private boolean isInForce(Approved approval) {
+    return approval.expires().map(clock.instant()::isBefore).orElse(true);
   }
 }

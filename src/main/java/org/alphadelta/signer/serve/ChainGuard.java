@@ -178,6 +178,11 @@ public final class ChainGuard {
     return Optional.of(SignerRejections.stateBehind(record, seen.position()));
   }
 
+  /** Returns the block at which an upgrade has split the chain, if the signer has followed it. */
+  synchronized Optional<Header> split() {
+    return lastChange.map(CommitteeChange::header).filter(header -> header.upgrade().isPresent());
+  }
+
   /** Returns the number of committee changes that the signer has followed. */
   synchronized int epoch() {
     return lastChange.map(last -> last.header().nextEpoch()).orElse(0);

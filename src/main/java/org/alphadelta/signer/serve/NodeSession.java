@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
@@ -48,6 +48,7 @@ final class NodeSession {
 
   private final SignerConnection connection;
   private final SigningService service;
+  private final FileReceiver files;
   private final Consumer<Exception> onFailure;
   private final Runnable onFirstRequest;
   private final BlockingQueue<Job> introductions = new ArrayBlockingQueue<>(MAX_QUEUED);
@@ -68,6 +69,7 @@ final class NodeSession {
       Runnable onFirstRequest) {
     this.connection = connection;
     this.service = service;
+    this.files = new FileReceiver(service);
     this.onFailure = onFailure;
     this.onFirstRequest = onFirstRequest;
   }
@@ -134,9 +136,10 @@ final class NodeSession {
         case SignerMessage.Sign sign -> sign(id, sign);
         case SignerMessage.Ping ping -> send(id, service.pong());
         case SignerMessage.SignConsensus sign ->
-            enqueue(queue(sign.chain().kind()), id, () -> logged(service.sign(sign)));
+            enqueue(queue(sign.chain().kind()), id, () -> service.sign(sign));
         case SignerMessage.Recall recall ->
-            enqueue(queue(recall.genesis().kind()), id, () -> logged(service.recall(recall)));
+            enqueue(queue(recall.genesis().kind()), id, () -> service.recall(recall));
+        case FileMessage request -> enqueue(operations, id, () -> files.answer(request));
         case SignerMessage.Hello answer -> unexpected();
         case SignerMessage.Signed answer -> unexpected();
         case SignerMessage.State answer -> unexpected();
@@ -157,7 +160,7 @@ final class NodeSession {
 
   private void sign(long id, SignerMessage.Sign request) throws IOException {
     Ruling ruling = service.judge(request);
-    Work work = () -> logged(signed(request, ruling));
+    Work work = () -> signed(request, ruling);
     enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
   }
 
@@ -171,14 +174,6 @@ final class NodeSession {
     } catch (SignerRefused byToken) {
       return SignerMessage.Refused.of(byToken.rejection());
     }
-  }
-
-  private static SignerMessage logged(SignerMessage answer) {
-    if (answer instanceof SignerMessage.Refused refused
-        && !refused.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
-      LogCode.SIGNER_REQUEST_REFUSED.log("{}", refused.rejection().sentence());
-    }
-    return answer;
   }
 
   private void enqueue(BlockingQueue<Job> queue, long id, Work work) {
@@ -196,6 +191,9 @@ final class NodeSession {
   }
 
   private void send(long id, SignerMessage message) {
+    if (message instanceof SignerMessage.Refused refusal) {
+      service.refused(refusal);
+    }
     try {
       connection.write(new SignerFrame(id, message));
     } catch (IOException lost) {

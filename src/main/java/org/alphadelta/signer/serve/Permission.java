@@ -2,17 +2,21 @@ package org.alphadelta.signer.serve;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.signer.SignerFrame;
 
 /**
  * Something that the signer's operator can approve. Its text comes from the bytes to be signed,
@@ -20,59 +24,67 @@ import org.alphadelta.ledger.Payload;
  *
  * @param id a hash of everything that the approval allows
  * @param sentence says what is allowed
- * @param implied the ids of further permissions that the approval includes
- * @param chains the chains on which the approval allows consensus messages
- * @param areFuture whether those chains begin only after this approval, so that no key can have
- *     signed on them
+ * @param chains for a genesis or a certificate: the chains on which the signer may begin to sign
+ * @param upgrade for a Yes or a certificate: its proposal
  */
 public record Permission(
-    Hash id, String sentence, List<Hash> implied, List<ChainId> chains, boolean areFuture) {
-  public Permission {
-    implied = List.copyOf(implied);
-    chains = List.copyOf(chains);
-  }
-
-  /** Allows votes and block proposals on a chain. */
-  public static Permission chain(ChainId chain) {
-    return new Permission(
-        Sha256.tagged("adn/permission/chain", chain.canonical()),
-        "Sign blocks on " + chain + ", whose genesis hash is " + chain.genesis().hex() + ".",
-        List.of(),
-        List.of(chain),
-        false);
-  }
+    Hash id, String sentence, Optional<GenesisPairId> chains, Optional<ProposedUpgrade> upgrade)
+    implements Canonical {
+  static final Codec<Permission> CODEC =
+      Codec.of(
+          "signer permission",
+          SignerFrame.MAX_BYTES,
+          Field.of(1, "id", FieldType.HASH, Permission::id),
+          Field.of(2, "sentence", FieldType.TEXT, Permission::sentence),
+          Field.optional(3, "chains", GenesisPairId.CODEC, Permission::chains),
+          Field.optional(4, "upgrade", ProposedUpgrade.CODEC, Permission::upgrade),
+          Permission::new);
 
   /** Allows the attestation of a genesis, and votes and block proposals on its two chains. */
   public static Permission genesis(GenesisPairId pair) {
     return new Permission(
         Sha256.tagged("adn/permission/genesis", pair.canonical()),
         "Attest the genesis of " + describe(pair) + ", and sign blocks on its chains.",
-        List.of(),
-        chainsOf(pair),
-        false);
+        Optional.of(pair),
+        Optional.empty());
+  }
+
+  /** Allows the same as {@link #genesis}, for the chains that a verified certificate leads to. */
+  public static Permission certificate(UpgradeCertificate certificate) {
+    ChainId source = certificate.source().chain();
+    ProposedUpgrade upgrade =
+        new ProposedUpgrade(
+            source,
+            certificate.proposal(),
+            certificate.terms(),
+            Optional.of(certificate.committee()));
+    return new Permission(
+        Sha256.tagged("adn/permission/certificate", certificate.activation().hash().bytes()),
+        lenientFormat(
+            "Follow the certificate of proposal %s on %s (genesis %s): %s. This allows the genesis attestation and signing on the new chains.",
+            upgrade.proposal().hex(), source, source.genesis().hex(), describe(upgrade.terms())),
+        Optional.of(upgrade.target()),
+        Optional.of(upgrade));
   }
 
   /** Allows exactly these signing bytes. A chain executes a transaction's bytes at most once. */
   static Permission exactly(Bytes message, String sentence) {
     return new Permission(
-        Sha256.tagged("adn/permission/exactly", message), sentence, List.of(), List.of(), false);
+        Sha256.tagged("adn/permission/exactly", message),
+        sentence,
+        Optional.empty(),
+        Optional.empty());
   }
 
-  /** Allows a Yes on an upgrade with any sequence number, and all that follows from that Yes. */
-  static Permission upgrade(ChainId source, Hash proposal, ProposalTerms terms) {
-    GenesisPairId target = target(terms);
+  /** Allows a Yes and its readiness with any sequence number, and a certificate with that Yes. */
+  static Permission yes(ProposedUpgrade upgrade) {
     return new Permission(
-        upgradeId(source, proposal),
+        yesId(upgrade.source(), upgrade.proposal()),
         lenientFormat(
-            "Vote YES on %s on proposal %s: %s. This includes the readiness, the genesis attestation and signing on the new chains.",
-            source, proposal.hex(), describe(terms)),
-        List.of(
-            readiness(source, new Payload.AttestReadiness(proposal, target.alpha(), target.delta()))
-                .id(),
-            genesis(target).id(),
-            networkId(target.network())),
-        chainsOf(target),
-        true);
+            "Vote YES on %s on proposal %s: %s. A Yes vote cannot be changed. If the proposal is approved, this validator leaves its current chain at the activation height, and its signer serves the new chains.",
+            upgrade.source(), upgrade.proposal().hex(), describe(upgrade.terms())),
+        Optional.empty(),
+        Optional.of(upgrade));
   }
 
   static Permission readiness(ChainId source, Payload.AttestReadiness ready) {
@@ -81,24 +93,25 @@ public record Permission(
         lenientFormat(
             "Report readiness on %s for proposal %s, with Alpha %s and Delta %s.",
             source, ready.proposal().hex(), ready.alpha().hex(), ready.delta().hex()),
-        List.of(),
-        List.of(),
-        false);
+        Optional.empty(),
+        Optional.empty());
   }
 
-  static Hash upgradeId(ChainId source, Hash proposal) {
+  static Hash yesId(ChainId source, Hash proposal) {
     return Sha256.tagged("adn/permission/upgrade", source.canonical(), proposal.bytes());
   }
 
-  /** Returns the id that binds the signer to a further network. Only an upgrade implies it. */
-  static Hash networkId(NetworkId network) {
-    return Sha256.tagged("adn/permission/network", Bytes.utf8(network.label()));
+  boolean isYes() {
+    return upgrade.isPresent() && chains.isEmpty();
   }
 
   static String describe(ProposalTerms terms) {
     return lenientFormat(
-        "upgrade at height %s to %s, with %s validators",
-        terms.activationHeight(), describe(target(terms)), terms.successor().size());
+        "upgrade at height %s to %s, which has %s validators and %s",
+        terms.activationHeight(),
+        describe(UpgradeCertificates.successor(terms)),
+        terms.successor().size(),
+        terms.alphaHeader().inherits() ? "keeps the balances" : "DROPS ALL BALANCES");
   }
 
   private static String describe(GenesisPairId pair) {
@@ -107,15 +120,8 @@ public record Permission(
         pair.network(), pair.generation(), pair.alpha().hex(), pair.delta().hex());
   }
 
-  private static GenesisPairId target(ProposalTerms terms) {
-    return new GenesisPairId(
-        terms.targetNetwork(),
-        terms.targetGeneration(),
-        terms.alphaExpectedHash(),
-        terms.deltaExpectedHash());
-  }
-
-  private static List<ChainId> chainsOf(GenesisPairId pair) {
-    return Stream.of(ChainKind.values()).map(pair::chain).toList();
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
   }
 }

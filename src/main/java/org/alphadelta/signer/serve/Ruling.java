@@ -17,6 +17,6 @@ sealed interface Ruling {
   /** A transaction or application that the operator must approve. */
   record Attended(Permission permission) implements Ruling {}
 
-  /** A genesis attestation. The operator must approve it, and its slot must hold no other. */
-  record Attest(Permission permission, Attestation attestation) implements Ruling {}
+  /** A genesis attestation, which the {@link Attester} judges. */
+  record Attest(Attestation attestation) implements Ruling {}
 }

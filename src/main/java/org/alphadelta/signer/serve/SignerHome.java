@@ -1,25 +1,33 @@
 package org.alphadelta.signer.serve;
 
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.signer.ChainList;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.signing.SigningFolder;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * The directory of a remote signer. Its {@code lock} and {@code signing/} are like those of a
- * node's home, and {@link Approvals} describes {@code requests/} and {@code approved/}. Every write
- * is durable on return.
+ * node's home. {@link Approvals}, {@link GenesisCopies} and {@link SignerLog} describe the other
+ * folders. Every write is durable on return.
+ *
+ * @param clock dates the record, and decides when an approval expires
  */
-public record SignerHome(Disk disk, Path root) {
+public record SignerHome(Disk disk, Path root, InstantSource clock) {
   /** The passphrase of the keys that the signer has made or copied, relative to the directory. */
   public static final Path PASSPHRASE = Path.of("keys", "passphrase");
 
@@ -29,7 +37,7 @@ public record SignerHome(Disk disk, Path root) {
   private static final int MAX_SETTINGS_BYTES = 1024 * 1024;
 
   public static SignerHome of(Path root) {
-    return new SignerHome(new FileDisk(), root);
+    return new SignerHome(new FileDisk(), root, InstantSource.system());
   }
 
   public HomeLayout layout() {
@@ -60,6 +68,23 @@ public record SignerHome(Disk disk, Path root) {
 
   public void write(SignerSettings settings) {
     new AtomicFile(disk, settingsFile()).replace(Bytes.utf8(settings.text()));
+  }
+
+  /**
+   * Returns the chains that have a signing state. Throws {@code StoreDamage} if a signing file is
+   * damaged.
+   */
+  public ChainList chains() {
+    List<ChainId> chains = new ArrayList<>();
+    for (SigningFolder.Entry entry : new SigningFolder(layout()).entries()) {
+      if (entry instanceof SigningFolder.Damaged damaged) {
+        throw damaged.damage();
+      }
+      if (entry instanceof SigningFolder.State state) {
+        chains.add(state.record().chain());
+      }
+    }
+    return new ChainList(chains);
   }
 
   public KeyPair linkKey() throws KeyFileException {

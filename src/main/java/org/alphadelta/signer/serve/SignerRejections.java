@@ -10,6 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.signer.SignerMessage;
@@ -32,7 +33,9 @@ final class SignerRejections {
   static Rejection otherNetwork(NetworkId network) {
     return Rejection.of(
         "signer-other-network",
-        "The signer was not created for " + network + ", and no approved upgrade leads there.");
+        "The signer was not created for "
+            + network
+            + ", and has followed no upgrade there. If there was one, approve its certificate; see 'adn signer approvals'.");
   }
 
   static Rejection unexplained(Hash proposal) {
@@ -78,5 +81,67 @@ final class SignerRejections {
   static Rejection busy() {
     return Rejection.of(
         SignerMessage.Refused.BUSY, "The remote signer has too many requests. Try again later.");
+  }
+
+  static Rejection mayHaveSigned(GenesisPairId pair) {
+    return Rejection.of(
+        "signer-no-state",
+        "This validator may have signed on "
+            + pair
+            + ", and the signer does not know how far. Run 'adn signer recover' on the signer's host.");
+  }
+
+  static Rejection needsCertificate(GenesisPairId pair) {
+    return Rejection.of(
+        "signer-needs-certificate",
+        "The signer goes on to "
+            + pair
+            + " only with an approved upgrade certificate. On its host, see 'adn signer approvals', or run 'adn signer approve --certificate FILE'.");
+  }
+
+  static Rejection invalidCertificate(String why) {
+    return Rejection.of(
+        "signer-invalid-certificate",
+        "The upgrade certificate is invalid (" + why + "). Take it from another node.");
+  }
+
+  static Rejection unknownSource(ChainId source) {
+    return Rejection.of(
+        "signer-unknown-source",
+        "The certificate upgrades "
+            + source
+            + ", which the signer does not serve. Approve the certificates of earlier upgrades first.");
+  }
+
+  static Rejection otherHistory(ChainId source) {
+    return Rejection.of(
+        "signer-other-history",
+        "The upgrade certificate contradicts the blocks of "
+            + source
+            + " that the signer has verified. Do not trust its source.");
+  }
+
+  static Rejection needsGenesis(GenesisPairId pair) {
+    return Rejection.of(
+        "signer-needs-genesis",
+        "The signer has not received the genesis of "
+            + pair
+            + " yet. The node sends it by itself.");
+  }
+
+  static Rejection wrongGenesis(ChainId chain) {
+    return Rejection.of(
+        "signer-wrong-genesis",
+        "The signer has not asked for the genesis of "
+            + chain
+            + ", or its parameters do not match its header.");
+  }
+
+  static Rejection wrongAttestation(GenesisPairId pair) {
+    return Rejection.of(
+        "signer-wrong-attestation",
+        "The attestation's chunk hashes are not those of the genesis of "
+            + pair
+            + ". Do not trust this node.");
   }
 }

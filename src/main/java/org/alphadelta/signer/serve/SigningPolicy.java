@@ -3,6 +3,7 @@ package org.alphadelta.signer.serve;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -14,6 +15,7 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalRules;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
@@ -31,9 +33,13 @@ import org.alphadelta.wire.Transcript;
  * does not compile until it has a rule here.
  *
  * @param network the network for which the signer was created
- * @param approved says whether the operator has approved the permission with this id
+ * @param hasChainsOf says whether the signer serves chains of a network
+ * @param approved returns the permission with this id, if its approval is in force
  */
-record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
+record SigningPolicy(
+    NetworkId network,
+    Predicate<NetworkId> hasChainsOf,
+    Function<Hash, Optional<Permission>> approved) {
 
   private static final Ruling MALFORMED = new Ruling.Never(SignerRejections.malformed());
 
@@ -46,19 +52,8 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
         .orElse(MALFORMED);
   }
 
-  /** Returns the approval without which the request is refused, if there is one. */
-  Optional<Permission> permission(SignerMessage.Sign request) {
-    return switch (judge(request)) {
-      case Ruling.Attended attended -> Optional.of(attended.permission());
-      case Ruling.Attest attest -> Optional.of(attest.permission());
-      case Ruling.Never never -> Optional.empty();
-      case Ruling.Introduction introduction -> Optional.empty();
-      case Ruling.Unattended unattended -> Optional.empty();
-    };
-  }
-
-  boolean serves(NetworkId asked) {
-    return asked == network || approved.test(Permission.networkId(asked));
+  private boolean serves(NetworkId asked) {
+    return asked == network || hasChainsOf.test(asked);
   }
 
   private Optional<Ruling> judge(Purpose purpose, SigningBytes parts, SignerMessage.Sign request) {
@@ -82,7 +77,7 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
               .decode(content)
               .toOptional()
               .filter(said -> is(request, said.governor(), said.signingBytes()))
-              .map(said -> new Ruling.Attest(Permission.genesis(said.pair()), said));
+              .map(Ruling.Attest::new);
       case ENDPOINT ->
           Endpoint.CODEC
               .decode(content)
@@ -144,8 +139,7 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
           vote.ballot() == Ballot.YES
               ? yes(tx.chain(), vote.proposal(), shown)
               : once(tx, "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
-      case Payload.AttestReadiness ready ->
-          new Ruling.Attended(Permission.readiness(tx.chain(), ready));
+      case Payload.AttestReadiness ready -> readiness(tx.chain(), ready);
       case Payload.ProposeChange propose -> once(tx, "Propose to " + describe(propose.change()));
       case Payload.VoteOnChange vote ->
           once(
@@ -172,15 +166,29 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
 
   /** The proposal's id is a hash of its terms, so the node cannot show others than it votes for. */
   private Ruling yes(ChainId chain, Hash proposal, Optional<Transaction> shown) {
-    if (approved.test(Permission.upgradeId(chain, proposal))) {
-      return new Ruling.Unattended();
+    Optional<Permission> known = approved.apply(Permission.yesId(chain, proposal));
+    if (known.isPresent()) {
+      return new Ruling.Attended(known.get());
     }
     if (shown.isPresent()
         && shown.get().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
+        && ProposalRules.checkForm(terms, chain).isEmpty()
         && terms.id(chain, shown.get().sender(), shown.get().sequence()).equals(proposal)) {
-      return new Ruling.Attended(Permission.upgrade(chain, proposal, terms));
+      return new Ruling.Attended(
+          Permission.yes(new ProposedUpgrade(chain, proposal, terms, Optional.empty())));
     }
     return new Ruling.Never(SignerRejections.unexplained(proposal));
+  }
+
+  /** A readiness commits to nothing without the Yes, so it leaves that approval unused. */
+  private Ruling readiness(ChainId chain, Payload.AttestReadiness ready) {
+    return approved
+            .apply(Permission.yesId(chain, ready.proposal()))
+            .flatMap(Permission::upgrade)
+            .filter(upgrade -> upgrade.readiness().equals(ready))
+            .isPresent()
+        ? new Ruling.Unattended()
+        : new Ruling.Attended(Permission.readiness(chain, ready));
   }
 
   private static Optional<ValidatorChange> change(ChainId chain, Hash id, Transaction shown) {

@@ -1,28 +1,26 @@
 package org.alphadelta.signer.serve;
 
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.disk.HomeLock;
-import org.alphadelta.store.signing.AttestationSlot;
-import org.alphadelta.store.signing.FileSignState;
-import org.alphadelta.store.signing.FollowedCommittee;
-import org.alphadelta.store.signing.SigningFolder;
 
 /**
  * Answers the requests of all of a validator's nodes. It locks the signer's directory until it is
@@ -32,33 +30,42 @@ import org.alphadelta.store.signing.SigningFolder;
  * then stop.
  */
 public final class SigningService implements AutoCloseable {
-  private final SignerHome home;
+  /** The most requested upgrades whose genesis the signer stores for its operator. */
+  private static final int MAX_REVIEWS = 4;
+
   private final Approvals approvals;
   private final HomeLock lock;
+  private final RefusalLog refusals;
+  private final OpenRequests requests;
+  private final ServedChains chains;
+  private final ChainAdmission admission;
+  private final Attester attester;
+  private final GenesisCopies copies;
+  private final SigningPolicy policy;
   private final Map<PublicKey, Signer> signers = new ConcurrentHashMap<>();
   private volatile List<PublicKey> keys;
 
-  /** Has an entry only for an approved chain, so a node cannot make it grow. */
-  private final Map<ChainId, ChainGuard> guards = new ConcurrentHashMap<>();
-
-  /** The sentences of the kept requests, by id, oldest first. Guarded by itself. */
-  private final Map<Hash, String> awaiting = new LinkedHashMap<>();
-
-  private final Object attesting = new Object();
-
   /** Fails with exit code 10 if another process has the directory, or a signing file is damaged. */
-  public SigningService(SignerHome home) {
-    this.home = home;
-    this.approvals = new Approvals(home);
+  public SigningService(SignerHome home) throws IOException {
     this.keys = home.settings().publicKeys();
     this.lock = HomeLock.require(home.layout());
-    for (SigningFolder.Entry entry : new SigningFolder(home.layout()).entries()) {
-      if (entry instanceof SigningFolder.Damaged damaged) {
-        lock.close();
-        throw damaged.damage();
-      }
+    try {
+      this.chains = new ServedChains(home, key -> keys.contains(key));
+    } catch (IOException | RuntimeException damage) {
+      lock.close();
+      throw damage;
     }
-    approvals.awaiting().forEach(asked -> awaiting.put(asked.id(), asked.sentence()));
+    this.approvals = new Approvals(home);
+    this.refusals = new RefusalLog(home);
+    this.requests = new OpenRequests(approvals, refusals);
+    this.admission = new ChainAdmission(chains, approvals, requests, refusals, () -> keys);
+    this.attester = new Attester(home, admission);
+    this.copies = new GenesisCopies(home);
+    this.policy =
+        new SigningPolicy(
+            chains.network(),
+            network -> chains.list().has(network),
+            id -> approvals.approved(id).map(Approvals.Approved::permission));
   }
 
   /**
@@ -74,7 +81,7 @@ public final class SigningService implements AutoCloseable {
   }
 
   Ruling judge(SignerMessage.Sign request) {
-    return approvals.policy().judge(request);
+    return policy.judge(request);
   }
 
   /** Answers a request, given the result of {@link #judge}. This may block on the disk. */
@@ -89,13 +96,21 @@ public final class SigningService implements AutoCloseable {
           new SignerMessage.Signed(key.sign(request.message()));
       case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
 
-      case Ruling.Attended(Permission permission) ->
-          approvals.isApproved(permission.id())
-              ? new SignerMessage.Signed(key.sign(request.message()))
-              : ask(permission, request);
-      case Ruling.Attest(Permission permission, Attestation attestation) ->
-          attest(permission, attestation, request, key);
+      case Ruling.Attended(Permission permission) -> signIfApproved(permission, request, key);
+      case Ruling.Attest(Attestation attestation) -> attester.attest(attestation, key, keys);
     };
+  }
+
+  /** The key signs first, so that an absent token leaves the approval unused. */
+  private SignerMessage signIfApproved(
+      Permission permission, SignerMessage.Sign request, Signer key) {
+    if (approvals.approved(permission.id()).isPresent()) {
+      Signature signature = key.sign(request.message());
+      if (approvals.use(permission.id())) {
+        return new SignerMessage.Signed(signature);
+      }
+    }
+    return SignerMessage.Refused.of(requests.ask(permission));
   }
 
   SignerMessage sign(SignerMessage.SignConsensus asked) throws IOException {
@@ -104,7 +119,7 @@ public final class SigningService implements AutoCloseable {
     if (key == null) {
       return SignerMessage.Refused.of(SignerRejections.unknownKey(author));
     }
-    Optional<ChainGuard> guard = guard(asked.chain());
+    Optional<ChainGuard> guard = chains.guard(asked.chain());
     return guard.isPresent()
         ? guard.get().sign(asked, key)
         : SignerMessage.Refused.of(SignerRejections.noState(asked.chain()));
@@ -112,88 +127,81 @@ public final class SigningService implements AutoCloseable {
 
   SignerMessage recall(SignerMessage.Recall asked) throws IOException {
     ChainId chain = asked.genesis().chain();
-    Optional<ChainGuard> guard = guard(chain);
+    Optional<ChainGuard> guard = chains.guard(chain);
     return guard.isPresent()
         ? guard.get().recall(asked)
         : SignerMessage.Refused.of(SignerRejections.noState(chain));
   }
 
   SignerMessage.Pong pong() {
-    synchronized (awaiting) {
-      awaiting.keySet().removeIf(id -> !approvals.isAwaiting(id));
-      return new SignerMessage.Pong(
-          awaiting.values().stream().limit(SignerMessage.MAX_AWAITING).toList());
+    return new SignerMessage.Pong(
+        requests.all().stream()
+            .limit(SignerMessage.MAX_AWAITING)
+            .map(Permission::sentence)
+            .toList());
+  }
+
+  /** Acts on the operator's new approvals, and returns the files that a node should send. */
+  FileMessage.Inventory inventory() throws IOException {
+    admission.update();
+    refusals.flushIfDue();
+    List<ChainId> served = chains.list().chains();
+    return new FileMessage.Inventory(
+        served,
+        served.stream().filter(chain -> !copies.has(chain.genesis())).toList(),
+        headers(requests.all().stream()).filter(header -> !copies.has(header.hash())).toList());
+  }
+
+  /** Verifies a file from a node. Only one is decoded at a time, which limits the memory. */
+  Optional<Rejection> receive(boolean isCertificate, Bytes file) throws IOException {
+    synchronized (admission) {
+      Optional<Rejection> malformed = Optional.of(SignerRejections.malformed());
+      if (isCertificate) {
+        Optional<UpgradeCertificate> certificate =
+            UpgradeCertificate.CODEC.decode(file).toOptional();
+        return certificate.isPresent() ? admission.admit(certificate.get()) : malformed;
+      }
+      Optional<Genesis> genesis = Genesis.CODEC.decode(file).toOptional();
+      return genesis.isPresent() ? copies.keep(genesis.get(), wanted()) : malformed;
     }
   }
 
-  /** Returns the guard of a chain that is approved and has a signing state. */
-  Optional<ChainGuard> guard(ChainId chain) throws IOException {
-    ChainGuard known = guards.get(chain);
-    return known != null ? Optional.of(known) : open(chain);
+  private List<Hash> wanted() {
+    Stream<GenesisHeader> proposed =
+        Stream.concat(
+            headers(requests.all().stream()),
+            headers(approvals.approved().stream().map(Approvals.Approved::permission)));
+    return Stream.concat(
+            chains.list().chains().stream().map(ChainId::genesis),
+            proposed.map(GenesisHeader::hash))
+        .toList();
   }
 
-  private synchronized Optional<ChainGuard> open(ChainId chain) throws IOException {
-    if (!guards.containsKey(chain) && approvals.isApproved(Permission.chain(chain).id())) {
-      FileSignState state = approvals.state(chain);
-      if (state.exists()) {
-        FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);
-        guards.put(
-            chain, new ChainGuard(state, followed, key -> keys.contains(key), Ed25519.verifier()));
-      }
+  /** Returns the genesis headers of the last few upgrades among these permissions. */
+  private static Stream<GenesisHeader> headers(Stream<Permission> permissions) {
+    return permissions
+        .flatMap(permission -> permission.upgrade().stream())
+        .toList()
+        .reversed()
+        .stream()
+        .limit(MAX_REVIEWS)
+        .flatMap(
+            upgrade -> Stream.of(upgrade.terms().alphaHeader(), upgrade.terms().deltaHeader()));
+  }
+
+  /** Records a refusal. {@link OpenRequests} records those that name a request, with its text. */
+  void refused(SignerMessage.Refused refusal) {
+    if (!refusal.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
+      LogCode.SIGNER_REQUEST_REFUSED.log("{}", refusal.rejection().sentence());
+      refusals.add(refusal.rejection());
     }
-    return Optional.ofNullable(guards.get(chain));
-  }
-
-  /** A validator attests one genesis per network and generation, whichever key it uses. */
-  private SignerMessage attest(
-      Permission permission, Attestation wanted, SignerMessage.Sign request, Signer key) {
-    synchronized (attesting) {
-      for (PublicKey own : keys) {
-        Attestation same = new Attestation(wanted.pair(), wanted.alpha(), wanted.delta(), own);
-        Optional<SignedAttestation> earlier = slot(wanted.pair(), own).read();
-        if (earlier.isPresent() && !earlier.get().attestation().equals(same)) {
-          return SignerMessage.Refused.of(
-              SignerRejections.attestedAnother(earlier.get().attestation()));
-        }
-      }
-      AttestationSlot slot = slot(wanted.pair(), key.publicKey());
-      if (slot.read().isEmpty() && !approvals.isApproved(permission.id())) {
-        return ask(permission, request);
-      }
-      Signature signature = key.sign(request.message());
-      slot.record(new SignedAttestation(wanted, signature));
-      return new SignerMessage.Signed(signature);
-    }
-  }
-
-  private AttestationSlot slot(GenesisPairId pair, PublicKey key) {
-    return new AttestationSlot(home.disk(), home.layout(), pair.network(), pair.generation(), key);
-  }
-
-  /** Keeps a request for the operator. If too many are kept, the oldest is dropped. */
-  private SignerMessage ask(Permission permission, SignerMessage.Sign request) {
-    Hash id = permission.id();
-    synchronized (awaiting) {
-      if (!awaiting.containsKey(id) || !approvals.isAwaiting(id)) {
-        awaiting.remove(id);
-        if (awaiting.size() >= SignerMessage.MAX_AWAITING) {
-          Hash oldest = awaiting.keySet().iterator().next();
-          awaiting.remove(oldest);
-          approvals.dismiss(oldest);
-        }
-        approvals.keep(id, request);
-        awaiting.put(id, permission.sentence());
-        LogCode.SIGNER_APPROVAL_NEEDED.log(
-            "request {} awaits approval: {}", id.hex(), permission.sentence());
-      }
-    }
-    return SignerMessage.Refused.of(SignerRejections.needsApproval(permission));
   }
 
   /** Releases the directory. The dialers must have been closed. */
   @Override
   public void close() {
-    guards.values().forEach(ChainGuard::close);
+    refusals.flush();
+    chains.close();
     lock.close();
   }
 }

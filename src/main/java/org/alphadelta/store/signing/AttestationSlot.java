@@ -9,6 +9,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.RemoteAttester;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
@@ -81,6 +82,9 @@ public final class AttestationSlot {
       return earlier.get().attestation().equals(unsigned)
           ? new Recorded(earlier.get())
           : new Refused(earlier.get());
+    }
+    if (governor instanceof RemoteAttester remote) {
+      remote.show(pair);
     }
     try {
       return record(new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));

@@ -68,7 +68,8 @@ class HostileNodeTest {
     home = SignerHome.of(directory);
     create(false);
     service = open();
-    approvals.approve(Permission.chain(ALPHA), Optional.empty());
+    approvals.approve(Permission.genesis(PAIR.id()), SignerStage.LIFETIME);
+    service.inventory();
     service.recall(
         new SignerMessage.Recall(PAIR.alpha().header(), FOUNDERS, List.of(), Optional.empty()));
   }
@@ -83,10 +84,11 @@ class HostileNodeTest {
         new HeldKey(
             KEY.publicKey(), new HeldKey.InFile(Path.of("unused"), Optional.empty()), isImported);
     home.write(new SignerSettings(NetworkId.TESTNET, List.of(key)));
+    home.origin().declareNew();
     approvals = new Approvals(home);
   }
 
-  private SigningService open() {
+  private SigningService open() throws IOException {
     SigningService opened = new SigningService(home);
     opened.hold(KEY);
     return opened;
@@ -113,8 +115,8 @@ class HostileNodeTest {
       assertThat(outcome(vote(chain, 1, "a"), service.sign(prevote(chain, "a"))))
           .isEqualTo("signer-no-state");
     }
-    assertThat(approvals.requestIds()).isEmpty();
-    assertThat(new SigningFolder(home.layout()).entries()).hasSize(1);
+    assertThat(approvals.awaiting()).isEmpty();
+    assertThat(new SigningFolder(home.layout()).entries()).hasSize(2);
   }
 
   @Test
@@ -135,6 +137,9 @@ class HostileNodeTest {
                   outcome(vote(ALPHA, 1, "a"), one.read().message()),
                   outcome(vote(ALPHA, 1, "b"), two.read().message())))
           .containsOnlyOnce(SIGNED);
+      assertThat(new SignerLog(home).entries())
+          .extracting(SignerLog.Entry::event)
+          .containsOnlyOnce(SignerLog.Event.REFUSED);
       service.hold(NEXT);
       assertThat(one.read().message())
           .isEqualTo(

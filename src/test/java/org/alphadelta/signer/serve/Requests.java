@@ -13,12 +13,13 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.Manifest;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.wire.Samples;
 
 /** Requests that a node could send to its signer. */
 final class Requests {
@@ -28,7 +29,7 @@ final class Requests {
   static final ChainId DELTA = new ChainId(NetworkId.TESTNET, 0, ChainKind.DELTA, hash("delta"));
   static final GenesisPairId TARGET =
       new GenesisPairId(NetworkId.MAINNET, 0, hash("new alpha"), hash("new delta"));
-  static final ProposalTerms TERMS = terms();
+  static final ProposalTerms TERMS = TermsBuilder.from(ALPHA, Actors.TARGET).build();
   static final Transaction SUBMISSION =
       new Transaction(ALPHA, NEXT.publicKey(), 7, new Payload.SubmitProposal(TERMS));
   static final Hash PROPOSAL = TERMS.id(ALPHA, NEXT.publicKey(), 7);
@@ -37,26 +38,6 @@ final class Requests {
 
   static Hash hash(String text) {
     return Sha256.plain(Bytes.utf8(text));
-  }
-
-  private static ProposalTerms terms() {
-    ProposalTerms some = new Samples(1).of(ProposalTerms.class);
-    return new ProposalTerms(
-        NetworkId.TESTNET,
-        TARGET.network(),
-        TARGET.generation(),
-        500,
-        TARGET.alpha(),
-        some.alphaParams(),
-        TARGET.delta(),
-        some.deltaParams(),
-        1,
-        1,
-        0,
-        true,
-        some.alphaHeader(),
-        some.deltaHeader(),
-        some.successor());
   }
 
   static SignerMessage.Sign sign(Bytes message) {

@@ -48,7 +48,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SigningPolicyTest {
-  private final SigningPolicy policy = new SigningPolicy(NetworkId.TESTNET, id -> false);
+  private final SigningPolicy policy =
+      new SigningPolicy(NetworkId.TESTNET, network -> false, id -> Optional.empty());
 
   static Stream<Arguments> requests() {
     PublicKey own = KEY.publicKey();
@@ -180,10 +181,9 @@ class SigningPolicyTest {
     Function<Hash, String> shown =
         id -> {
           Bytes message = transaction(0, new Payload.VoteOnChange(id, Ballot.YES)).message();
-          return policy
-              .permission(new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context)))
-              .orElseThrow()
-              .sentence();
+          Ruling ruling =
+              policy.judge(new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context)));
+          return ((Ruling.Attended) ruling).permission().sentence();
         };
     assertThat(shown.apply(change.id(ALPHA, KEY.publicKey(), 3))).contains(NEXT.publicKey().hex());
     assertThat(shown.apply(hash("another"))).doesNotContain(NEXT.publicKey().hex());

@@ -1,12 +1,27 @@
 package org.alphadelta.signer.serve;
 
+import static org.alphadelta.signer.serve.SignerStage.ALPHA;
+import static org.alphadelta.signer.serve.SignerStage.ASKS;
+import static org.alphadelta.signer.serve.SignerStage.DONE;
+import static org.alphadelta.signer.serve.SignerStage.FIRST;
+import static org.alphadelta.signer.serve.SignerStage.RIVAL;
+import static org.alphadelta.signer.serve.SignerStage.SECOND;
+import static org.alphadelta.signer.serve.SignerStage.SOURCE;
+import static org.alphadelta.signer.serve.SignerStage.TARGET;
+import static org.alphadelta.signer.serve.SignerStage.attestation;
+import static org.alphadelta.signer.serve.SignerStage.readiness;
+import static org.alphadelta.signer.serve.SignerStage.request;
+import static org.alphadelta.signer.serve.SignerStage.transaction;
+import static org.alphadelta.signer.serve.SignerStage.yes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
@@ -14,23 +29,23 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Purpose;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.CanonicalWriter;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.SignerMessage.Sign;
 import org.alphadelta.wire.Hello;
@@ -44,41 +59,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays a hostile node against a signer that holds two keys of one validator. */
 class SigningServiceTest {
-  private static final List<KeyPair> KEYS = List.of(Actors.pair(1), Actors.pair(2));
-  private static final PublicKey FIRST = Actors.v(1);
-  private static final PublicKey SECOND = Actors.v(2);
-  private static final Committee COMMITTEE =
-      Committee.of(List.of(new Member(FIRST, Role.GOVERNOR)));
-  private static final GenesisPair SOURCE = Pairs.testnet(COMMITTEE, 1000);
-  private static final GenesisPair TARGET = successor(1000);
-  private static final GenesisPair RIVAL = successor(2000);
-  private static final ChainId ALPHA = SOURCE.id().chain(ChainKind.ALPHA);
   private static final Hash A = Sha256.plain(Bytes.utf8("a"));
   private static final Hash B = Sha256.plain(Bytes.utf8("b"));
-
-  private static final String SIGNED = "signed";
-  private static final String ASKS = SignerMessage.Refused.NEEDS_APPROVAL;
   private static final String MALFORMED = "signer-malformed";
-
   @TempDir private Path directory;
-  private SignerHome home;
-  private SigningService service;
+  private SignerStage signer;
 
   @BeforeEach
-  void aSignerForTheSourceChains() throws IOException {
-    home = SignerHome.of(directory);
-    HeldKey.Source unread = new HeldKey.InFile(Path.of("unread"), Optional.empty());
-    home.write(
-        new SignerSettings(
-            NetworkId.TESTNET,
-            KEYS.stream().map(key -> new HeldKey(key.publicKey(), unread, false)).toList()));
-    approve(Permission.genesis(SOURCE.id()));
-    service = open();
+  void start() throws IOException {
+    signer = SignerStage.onSource(directory.resolve("signer"));
   }
 
   @AfterEach
   void close() {
-    service.close();
+    signer.close();
   }
 
   static Stream<List<Payload>> aPayloadAndASimilarOne() {
@@ -97,57 +91,22 @@ class SigningServiceTest {
   @MethodSource("aPayloadAndASimilarOne")
   void anApprovalCoversOnlyItsTransaction(List<Payload> payloads) throws IOException {
     Sign wanted = transaction(0, payloads.getFirst());
-    assertThat(answer(wanted)).isEqualTo(ASKS);
-    approveTheOnlyRequest();
+    assertThat(signer.answer(wanted)).isEqualTo(ASKS);
+    signer.approveTheOnlyRequest();
 
-    assertThat(answer(wanted)).isEqualTo(SIGNED);
-    assertThat(answer(transaction(1, payloads.getFirst()))).isEqualTo(ASKS);
-    assertThat(answer(transaction(0, payloads.getLast()))).isEqualTo(ASKS);
-  }
-
-  @Test
-  void oneApprovedYesCoversItsUpgradeAndNoOther() throws IOException {
-    assertThat(answer(yes(0, TARGET, TARGET))).isEqualTo(ASKS);
-    approveTheOnlyRequest();
-
-    assertThat(answer(yes(0, RIVAL, RIVAL))).isEqualTo(ASKS);
-    assertThat(answer(readiness(RIVAL))).isEqualTo(ASKS);
-    assertThat(answer(attestation(RIVAL, FIRST))).isEqualTo(ASKS);
-    assertThat(service.guard(RIVAL.id().chain(ChainKind.DELTA))).isEmpty();
-
-    assertThat(answer(yes(0, TARGET, TARGET))).isEqualTo(SIGNED);
-    assertThat(answer(yes(1, TARGET, TARGET))).isEqualTo(SIGNED);
-    assertThat(answer(readiness(TARGET))).isEqualTo(SIGNED);
-    assertThat(answer(attestation(TARGET, FIRST))).isEqualTo(SIGNED);
-    assertThat(service.guard(TARGET.id().chain(ChainKind.DELTA))).isPresent();
-  }
-
-  @Test
-  void aNodeCannotShowOtherTermsThanItVotesFor() throws IOException {
-    assertThat(answer(yes(0, RIVAL, TARGET))).isEqualTo("signer-unexplained");
-    assertThat(new Approvals(home).awaiting()).isEmpty();
-  }
-
-  @Test
-  void aSecondGenesisIsNotAttestedEvenIfItIsApproved() throws IOException {
-    approve(Permission.genesis(TARGET.id()));
-    approve(Permission.genesis(RIVAL.id()));
-    assertThat(answer(attestation(TARGET, FIRST))).isEqualTo(SIGNED);
-    restart();
-
-    assertThat(answer(attestation(RIVAL, FIRST))).isEqualTo("signer-attested-another");
-    assertThat(answer(attestation(RIVAL, SECOND))).isEqualTo("signer-attested-another");
-    assertThat(answer(attestation(TARGET, FIRST))).isEqualTo(SIGNED);
+    assertThat(signer.answer(wanted)).isEqualTo(DONE);
+    assertThat(signer.answer(transaction(1, payloads.getFirst()))).isEqualTo(ASKS);
+    assertThat(signer.answer(transaction(0, payloads.getLast()))).isEqualTo(ASKS);
   }
 
   @Test
   void refusesWhatItCannotParse() throws IOException {
     Vote vote = new Vote(VoteType.PREVOTE, 5, 0, Optional.of(A), FIRST);
 
-    assertThat(answer(request(FIRST, Bytes.utf8("anything")))).isEqualTo(MALFORMED);
-    assertThat(answer(request(SECOND, vote.signingBytes(ALPHA)))).isEqualTo(MALFORMED);
+    assertThat(signer.answer(request(FIRST, Bytes.utf8("anything")))).isEqualTo(MALFORMED);
+    assertThat(signer.answer(request(SECOND, vote.signingBytes(ALPHA)))).isEqualTo(MALFORMED);
     for (Purpose purpose : Purpose.values()) {
-      assertThat(answer(request(FIRST, purpose.signingBytes(ALPHA, vote.canonical()))))
+      assertThat(signer.answer(request(FIRST, purpose.signingBytes(ALPHA, vote.canonical()))))
           .as("a prevote as %s", purpose)
           .isEqualTo(MALFORMED);
     }
@@ -157,8 +116,11 @@ class SigningServiceTest {
   void refusesAnotherNetworkWithoutAskingTheOperator() throws IOException {
     ChainId mainnet = new ChainId(NetworkId.MAINNET, 0, ChainKind.ALPHA, A);
 
-    assertThat(answer(vote(mainnet, FIRST, 1, A))).isEqualTo("signer-other-network");
-    assertThat(new Approvals(home).awaiting()).isEmpty();
+    assertThat(
+            signer.answer(
+                request(FIRST, Application.signingBytes(mainnet, FIRST, Optional.empty()))))
+        .isEqualTo("signer-other-network");
+    assertThat(signer.approvals.awaiting()).isEmpty();
   }
 
   @Test
@@ -182,82 +144,122 @@ class SigningServiceTest {
             .toBytes();
     Bytes proof = Purpose.HANDSHAKE.signingBytes(hello.wanted().chain(), transcript);
 
-    assertThat(answer(request(FIRST, proof))).isEqualTo(SIGNED);
+    assertThat(signer.answer(request(FIRST, proof))).isEqualTo(DONE);
   }
 
-  private SigningService open() {
-    SigningService opened = new SigningService(home);
-    KEYS.forEach(opened::hold);
-    return opened;
+  @Test
+  void anApprovedYesCoversItsResendingAndItsReadiness() throws IOException {
+    signer.vote(TARGET);
+    assertThat(signer.answer(yes(1, TARGET, TARGET))).isEqualTo(DONE);
+    assertThat(signer.answer(readiness(TARGET))).isEqualTo(DONE);
+    assertThat(signer.answer(yes(0, RIVAL, RIVAL))).isEqualTo(ASKS);
+    assertThat(signer.answer(readiness(RIVAL))).isEqualTo(ASKS);
   }
 
-  private void restart() {
-    service.close();
-    service = open();
+  @Test
+  void aNodeCannotShowOtherTermsThanItVotesFor() throws IOException {
+    ProposalTerms disguised =
+        Records.with(SignerStage.terms(RIVAL), "alphaHeader", TARGET.alpha().header());
+    assertThat(signer.answer(yes(0, RIVAL, TARGET))).isEqualTo("signer-unexplained");
+    assertThat(signer.answer(yes(0, disguised, disguised))).isEqualTo("signer-unexplained");
+    assertThat(signer.approvals.awaiting()).isEmpty();
   }
 
-  private void approve(Permission permission) throws IOException {
-    new Approvals(home).approve(permission, Optional.empty());
+  static Stream<Sign> attended() {
+    return Stream.of(yes(0, TARGET, TARGET), transaction(0, new Payload.TransferPublic(SECOND, 1)));
   }
 
-  private void approveTheOnlyRequest() throws IOException {
-    List<Permission> awaiting = new Approvals(home).awaiting();
-    assertThat(awaiting).hasSize(1);
-    approve(awaiting.getFirst());
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("attended")
+  void anApprovalExpiresAndCanBeWithdrawn(Sign request) throws IOException {
+    Hash id = signer.approve(request);
+    signer.pass(SignerStage.LIFETIME);
+    assertThat(signer.answer(request)).isEqualTo(ASKS);
+    signer.service.inventory();
+
+    signer.approvals.withdraw(signer.approve(request));
+    assertThat(signer.answer(request)).isEqualTo(ASKS);
+    assertThat(signer.events(id))
+        .containsExactly(
+            SignerLog.Event.APPROVED,
+            SignerLog.Event.EXPIRED,
+            SignerLog.Event.APPROVED,
+            SignerLog.Event.WITHDRAWN);
   }
 
-  /** Returns the code of the refusal, or {@link #SIGNED} after checking the signature. */
-  private String answer(Sign request) throws IOException {
-    SignerMessage answer = service.sign(request, service.judge(request));
-    if (answer instanceof SignerMessage.Refused refused) {
-      return refused.code();
+  @Test
+  void aWithdrawalDuringTheSignatureKeepsItFromTheNode() throws IOException {
+    Hash id = signer.approve(yes(0, TARGET, TARGET));
+    signer.service.hold(
+        new Signer() {
+          @Override
+          public PublicKey publicKey() {
+            return FIRST;
+          }
+
+          @Override
+          public Signature sign(Bytes message) {
+            signer.approvals.withdraw(id);
+            return Actors.pair(1).sign(message);
+          }
+        });
+    assertThat(signer.answer(yes(0, TARGET, TARGET))).isEqualTo(ASKS);
+  }
+
+  @Test
+  void attestsOnlyTheChunkHashesOfTheGenuineBytes() throws IOException {
+    GenesisPair forged =
+        new GenesisPair(
+            new Genesis(SOURCE.alpha().header(), RIVAL.alpha().parameters()), SOURCE.delta());
+    assertThat(signer.send(forged)).isEqualTo("signer-wrong-genesis");
+    assertThat(signer.answer(attestation(forged, FIRST))).isEqualTo("signer-needs-genesis");
+    assertThat(signer.send(SOURCE)).isEqualTo(DONE);
+
+    assertThat(signer.answer(attestation(forged, FIRST))).isEqualTo("signer-wrong-attestation");
+    assertThat(signer.answer(attestation(SOURCE, FIRST))).isEqualTo(DONE);
+  }
+
+  @Test
+  void aSecondGenesisIsNotAttestedEvenIfItIsApproved() throws IOException {
+    GenesisPair second = Pairs.testnet(3);
+    signer.approve(Permission.genesis(second.id()));
+    assertThat(List.of(signer.send(SOURCE), signer.send(second))).containsOnly(DONE);
+    assertThat(signer.answer(attestation(new GenesisPair(SOURCE.alpha(), second.delta()), FIRST)))
+        .isEqualTo("signer-needs-genesis");
+    assertThat(signer.answer(attestation(SOURCE, FIRST))).isEqualTo(DONE);
+    signer.restart();
+
+    assertThat(signer.answer(attestation(second, FIRST))).isEqualTo("signer-attested-another");
+    assertThat(signer.answer(attestation(second, SECOND))).isEqualTo("signer-attested-another");
+    assertThat(signer.answer(attestation(SOURCE, FIRST))).isEqualTo(DONE);
+  }
+
+  @Test
+  void aNodeCannotFillTheMemoryOrTheDisk() throws IOException {
+    Bytes zeros = Bytes.of(new byte[FileMessage.PIECE_BYTES]);
+    List<FileMessage.Piece> endless =
+        IntStream.rangeClosed(0, FileMessage.MAX_FILE_BYTES / zeros.length())
+            .mapToObj(index -> new FileMessage.Piece(true, index * zeros.length(), zeros, false))
+            .toList();
+    assertThat(signer.send(endless)).isEqualTo(MALFORMED);
+    assertThat(signer.send(RIVAL)).isEqualTo("signer-wrong-genesis");
+
+    for (int sequence = 0; sequence <= SignerMessage.MAX_AWAITING; sequence++) {
+      assertThat(signer.answer(transaction(sequence, new Payload.CastVote(A, Ballot.NO))))
+          .isEqualTo(ASKS);
     }
-    KeyPair key = request.key().equals(FIRST) ? KEYS.getFirst() : KEYS.getLast();
-    assertThat(answer).isEqualTo(new SignerMessage.Signed(key.sign(request.message())));
-    return SIGNED;
+    assertThat(signer.approvals.awaiting()).hasSize(SignerMessage.MAX_AWAITING);
   }
 
-  private static GenesisPair successor(long balance) {
-    return Pairs.pair(1, COMMITTEE, balance, Optional.of(SOURCE.id().alpha()));
-  }
-
-  private static Sign request(PublicKey key, Bytes message) {
-    return new Sign(key, message, Optional.empty());
-  }
-
-  private static Sign vote(ChainId chain, PublicKey key, long height, Hash block) {
-    return request(
-        key, new Vote(VoteType.PREVOTE, height, 0, Optional.of(block), key).signingBytes(chain));
-  }
-
-  private static Sign transaction(long sequence, Payload payload) {
-    return request(FIRST, new Transaction(ALPHA, FIRST, sequence, payload).signingBytes());
-  }
-
-  private static ProposalTerms terms(GenesisPair target) {
-    return Pairs.terms(SOURCE, target, 100);
-  }
-
-  private static Hash proposal(GenesisPair target) {
-    return terms(target).id(ALPHA, Actors.v(3), 0);
-  }
-
-  /** Votes for the upgrade to {@code target}, and presents the proposal of {@code shown}. */
-  private static Sign yes(long sequence, GenesisPair target, GenesisPair shown) {
-    Payload submit = new Payload.SubmitProposal(terms(shown));
-    return new Sign(
-        FIRST,
-        transaction(sequence, new Payload.CastVote(proposal(target), Ballot.YES)).message(),
-        Optional.of(new Transaction(ALPHA, Actors.v(3), 0, submit).canonical()));
-  }
-
-  /** Reports, for the proposal of {@link #TARGET}, that the node has built this genesis. */
-  private static Sign readiness(GenesisPair built) {
-    return transaction(
-        2, new Payload.AttestReadiness(proposal(TARGET), built.id().alpha(), built.id().delta()));
-  }
-
-  private static Sign attestation(GenesisPair pair, PublicKey key) {
-    return request(key, Attestation.of(pair, key).signingBytes());
+  @Test
+  void aRandomFileIsRefusedWithoutStoppingTheSigner() throws IOException {
+    for (int seed = 0; seed < 10; seed++) {
+      UpgradeCertificate random =
+          Records.with(
+              new Samples(seed).of(UpgradeCertificate.class), "source", SOURCE.alpha().header());
+      assertThat(signer.send(random)).isEqualTo("signer-invalid-certificate");
+      assertThat(signer.send(FileMessage.Piece.of(new Samples(seed).of(Genesis.class))))
+          .isEqualTo("signer-wrong-genesis");
+    }
   }
 }

@@ -1,0 +1,84 @@
+package org.alphadelta.cli.signer;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.signer.serve.SignerLog;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code adn signer log}: prints a remote signer's record of approvals and refusals. */
+@Command(
+    name = "log",
+    description =
+        "Show what a remote signer's operator has approved and what the signer has refused, oldest first.",
+    footer = "  adn signer log --home signer1")
+public final class SignerLogCommand extends ContextCommand {
+  @Mixin private final SignerHomeOption directory = new SignerHomeOption();
+
+  @Option(names = "--approvals", description = "Leave out the refusals.")
+  private boolean onlyApprovals;
+
+  /** An entry, which has the id of an approval or the code of a refusal. */
+  record Line(
+      String time,
+      String event,
+      Optional<String> id,
+      Optional<String> code,
+      @Numeric long count,
+      String text) {
+    static Line of(SignerLog.Entry entry) {
+      boolean isRefusal = entry.event() == SignerLog.Event.REFUSED;
+      Optional<String> subject = Optional.of(entry.subject());
+      return new Line(
+          SignerApprovals.time(entry.time()),
+          entry.event().name().toLowerCase(Locale.ROOT),
+          subject.filter(id -> !isRefusal),
+          subject.filter(code -> isRefusal),
+          entry.count(),
+          entry.text());
+    }
+
+    String row() {
+      return lenientFormat(
+          "%s  %s %s%s: %s",
+          time,
+          event,
+          id.or(() -> code).orElseThrow(),
+          count > 1 ? " (" + count + " more times)" : "",
+          text);
+    }
+  }
+
+  public SignerLogCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
+  protected int run() throws IOException {
+    record Report(List<Line> entries) {}
+    List<Line> lines =
+        new SignerLog(directory.existing())
+            .entries().stream()
+                .filter(entry -> !onlyApprovals || entry.event() != SignerLog.Event.REFUSED)
+                .map(Line::of)
+                .toList();
+    print(
+        lines.isEmpty() ? List.of("the record is empty") : lines.stream().map(Line::row).toList(),
+        new Report(lines));
+    return ExitCode.DONE;
+  }
+}

@@ -1,0 +1,123 @@
+package org.alphadelta.signer;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.UpgradeCertificate;
+
+/**
+ * The messages with which a node brings genesis blocks and upgrade certificates to its signer. The
+ * node polls with {@link Poll}, and sends what the {@link Inventory} lacks. The signer verifies
+ * every file.
+ */
+public sealed interface FileMessage extends SignerMessage {
+  /** The size limit of a file in bytes. Every valid certificate and genesis is smaller. */
+  int MAX_FILE_BYTES = 10 << 20;
+
+  /** The size of a piece in bytes. A vote waits behind at most one piece. */
+  int PIECE_BYTES = 64 * 1024;
+
+  /** The most entries in each list of an inventory. */
+  int MAX_CHAINS = 1024;
+
+  /** Asks for the {@link Inventory}. */
+  record Poll() implements FileMessage, Canonical {
+    public static final Codec<Poll> CODEC = Codec.of("signer poll", Codec.SMALL_BYTES, Poll::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /**
+   * Says which files the signer needs.
+   *
+   * @param served the chains for which it has a signing state
+   * @param lacking those of them whose genesis it wants
+   * @param proposed the headers of further genesis blocks, which it wants to show to its operator
+   */
+  record Inventory(List<ChainId> served, List<ChainId> lacking, List<GenesisHeader> proposed)
+      implements FileMessage, Canonical {
+    public static final Codec<Inventory> CODEC =
+        Codec.of(
+            "signer inventory",
+            SignerFrame.MAX_BYTES,
+            Field.list(1, "served", MAX_CHAINS, ChainId.CODEC, Inventory::served),
+            Field.list(2, "lacking", MAX_CHAINS, ChainId.CODEC, Inventory::lacking),
+            Field.list(3, "proposed", MAX_CHAINS, GenesisHeader.CODEC, Inventory::proposed),
+            Inventory::new);
+
+    public Inventory {
+      served = List.copyOf(served);
+      lacking = List.copyOf(lacking);
+      proposed = List.copyOf(proposed);
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /**
+   * The next part of a file. The answer is {@link Taken}. For the last piece, that means that the
+   * file has taken effect.
+   *
+   * @param isCertificate whether the file is an upgrade certificate, or else the genesis of one
+   *     chain
+   * @param offset in bytes; 0 begins a new file
+   */
+  record Piece(boolean isCertificate, int offset, Bytes content, boolean isLast)
+      implements FileMessage, Canonical {
+    public static final Codec<Piece> CODEC =
+        Codec.of(
+            "signer piece",
+            SignerFrame.MAX_BYTES,
+            Field.of(1, "is_certificate", FieldType.BOOL, Piece::isCertificate),
+            Field.of(2, "offset", FieldType.UINT32, Piece::offset),
+            Field.of(3, "content", FieldType.BYTES, Piece::content),
+            Field.of(4, "is_last", FieldType.BOOL, Piece::isLast),
+            Piece::new);
+
+    public static List<Piece> of(UpgradeCertificate certificate) {
+      return cut(true, certificate.canonical());
+    }
+
+    public static List<Piece> of(Genesis genesis) {
+      return cut(false, genesis.canonical());
+    }
+
+    private static List<Piece> cut(boolean isCertificate, Bytes file) {
+      List<Piece> pieces = new ArrayList<>();
+      for (int at = 0; at < file.length(); at += PIECE_BYTES) {
+        int end = Math.min(file.length(), at + PIECE_BYTES);
+        pieces.add(new Piece(isCertificate, at, file.slice(at, end), end == file.length()));
+      }
+      return pieces;
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** The signer has accepted a piece. */
+  record Taken() implements FileMessage, Canonical {
+    public static final Codec<Taken> CODEC =
+        Codec.of("signer taken", Codec.SMALL_BYTES, Taken::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+}

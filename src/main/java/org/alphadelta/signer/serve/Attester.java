@@ -1,0 +1,70 @@
+package org.alphadelta.signer.serve;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.store.signing.AttestationSlot;
+
+/**
+ * Signs genesis attestations. A validator attests one genesis per network and generation, whichever
+ * key it uses. Thread-safe.
+ */
+final class Attester {
+  private final SignerHome home;
+  private final ChainAdmission admission;
+  private final GenesisCopies copies;
+
+  Attester(SignerHome home, ChainAdmission admission) {
+    this.home = home;
+    this.admission = admission;
+    this.copies = new GenesisCopies(home);
+  }
+
+  /** Returns the refusal or the signature. {@code keys} are all keys of the validator. */
+  synchronized SignerMessage attest(Attestation wanted, Signer key, List<PublicKey> keys)
+      throws IOException {
+    for (PublicKey own : keys) {
+      Attestation same = new Attestation(wanted.pair(), wanted.alpha(), wanted.delta(), own);
+      Optional<SignedAttestation> earlier = slot(wanted.pair(), own).read();
+      if (earlier.isPresent() && !earlier.get().attestation().equals(same)) {
+        return SignerMessage.Refused.of(
+            SignerRejections.attestedAnother(earlier.get().attestation()));
+      }
+    }
+    AttestationSlot slot = slot(wanted.pair(), key.publicKey());
+    if (slot.read().isEmpty()) {
+      Optional<Rejection> refusal = admission.admit(wanted.pair()).or(() -> compare(wanted));
+      if (refusal.isPresent()) {
+        return SignerMessage.Refused.of(refusal.get());
+      }
+    }
+    Signature signature = key.sign(wanted.signingBytes());
+    slot.record(new SignedAttestation(wanted, signature));
+    return new SignerMessage.Signed(signature);
+  }
+
+  /** Wrong chunk hashes would use up the only attestation, and joiners would not count it. */
+  private Optional<Rejection> compare(Attestation wanted) {
+    Optional<GenesisPair> genesis = copies.pair(wanted.pair());
+    if (genesis.isEmpty()) {
+      copies.dropDamaged(wanted.pair());
+      return Optional.of(SignerRejections.needsGenesis(wanted.pair()));
+    }
+    return Attestation.of(genesis.get(), wanted.governor()).equals(wanted)
+        ? Optional.empty()
+        : Optional.of(SignerRejections.wrongAttestation(wanted.pair()));
+  }
+
+  private AttestationSlot slot(GenesisPairId pair, PublicKey key) {
+    return new AttestationSlot(home.disk(), home.layout(), pair.network(), pair.generation(), key);
+  }
+}

@@ -1,0 +1,250 @@
+package org.alphadelta.signer.serve;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Supplier;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.genesis.UpgradeVerdict;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.signer.ChainList;
+
+/**
+ * Decides when the signer begins to serve a chain pair, and ends the approvals that can allow
+ * nothing more. Thread-safe.
+ *
+ * <p>The first pair needs the approval of its genesis. Each later pair needs an upgrade
+ * certificate, in these steps. All can be repeated after a crash.
+ *
+ * <ol>
+ *   <li>The certificate is verified from its source genesis.
+ *   <li>The source Alpha's guard follows it. That compares it with the committee that the signer
+ *       knows, and gives a Yes voter its terminal mark.
+ *   <li>The operator must have approved this validator's Yes in the certificate, or the certificate
+ *       itself.
+ *   <li>The new chains get their signing states. Those also allow their network and the
+ *       attestation.
+ * </ol>
+ */
+public final class ChainAdmission {
+  private final ServedChains chains;
+  private final Approvals approvals;
+  private final OpenRequests requests;
+  private final RefusalLog refusals;
+  private final Supplier<List<PublicKey>> keys;
+
+  /** The hash of the last valid certificate. A node repeats it until the operator approves. */
+  private Optional<Hash> verified = Optional.empty();
+
+  ChainAdmission(
+      ServedChains chains,
+      Approvals approvals,
+      OpenRequests requests,
+      RefusalLog refusals,
+      Supplier<List<PublicKey>> keys) {
+    this.chains = chains;
+    this.approvals = approvals;
+    this.requests = requests;
+    this.refusals = refusals;
+    this.keys = keys;
+  }
+
+  /** Returns why the signer would not begin with this genesis, even with an approval. */
+  public static Optional<Rejection> check(GenesisPairId pair, NetworkId network, ChainList served) {
+    if (served.has(pair)) {
+      return Optional.empty();
+    }
+    if (served.beginsBefore(pair)) {
+      return Optional.of(SignerRejections.needsCertificate(pair));
+    }
+    return pair.network() == network || served.has(pair.network())
+        ? Optional.empty()
+        : Optional.of(SignerRejections.otherNetwork(pair.network()));
+  }
+
+  /**
+   * Returns why a certificate does not continue the signer's chains. It does not verify the
+   * certificate.
+   */
+  public static Optional<Rejection> check(
+      UpgradeCertificate certificate, NetworkId network, ChainList served) {
+    ChainId source = certificate.source().chain();
+    GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
+    if (served.chains().contains(source)) {
+      return Optional.empty();
+    }
+    if (served.beginsBefore(target)) {
+      return Optional.of(SignerRejections.unknownSource(source));
+    }
+    return source.network() == network ? Optional.empty() : check(target, network, served);
+  }
+
+  /** Verifies a certificate from the source genesis that it names itself. */
+  public static Optional<Rejection> verify(UpgradeCertificate certificate) {
+    SortedSet<PublicKey> governors = certificate.founders().keys(Role.GOVERNOR);
+    if (governors.isEmpty()) {
+      return Optional.of(SignerRejections.invalidCertificate("it names no governor"));
+    }
+    Pins founders =
+        new Pins(certificate.source().network(), certificate.source().generation(), governors);
+    return UpgradeCertificates.verify(certificate, founders, Ed25519.verifier())
+            instanceof UpgradeVerdict.Refused(Rejection why)
+        ? Optional.of(SignerRejections.invalidCertificate(why.sentence()))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns empty if the pair is served, or is served from now on because its genesis is approved.
+   */
+  synchronized Optional<Rejection> admit(GenesisPairId pair) throws IOException {
+    Optional<Rejection> refusal = check(pair, chains.network(), chains.list());
+    return refusal.isPresent() || chains.list().has(pair)
+        ? refusal
+        : start(pair, Permission.genesis(pair));
+  }
+
+  /** Returns empty if the certificate has taken effect, now or earlier. */
+  synchronized Optional<Rejection> admit(UpgradeCertificate certificate) throws IOException {
+    Optional<Rejection> refusal =
+        check(certificate, chains.network(), chains.list()).or(() -> verifyOnce(certificate));
+    Optional<ChainGuard> source = chains.guard(certificate.source().chain());
+    if (refusal.isEmpty() && source.isPresent()) {
+      refusal = follow(source.get(), certificate);
+    }
+    GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
+    if (refusal.isPresent() || chains.list().hasReached(target)) {
+      return refusal;
+    }
+    return start(
+        target,
+        approvedYes(certificate)
+            .filter(yes -> source.isPresent())
+            .orElseGet(() -> Permission.certificate(certificate)));
+  }
+
+  private Optional<Rejection> verifyOnce(UpgradeCertificate certificate) {
+    Optional<Hash> hash = Optional.of(Sha256.plain(certificate.canonical()));
+    Optional<Rejection> refusal = hash.equals(verified) ? Optional.empty() : verify(certificate);
+    if (refusal.isEmpty()) {
+      verified = hash;
+    }
+    return refusal;
+  }
+
+  /**
+   * Keys that have left can forge a certificate that is valid from the genesis, but the guard has
+   * followed their successors. A node may be showing the guard the same changes, so only the
+   * outcome counts.
+   */
+  private static Optional<Rejection> follow(ChainGuard guard, UpgradeCertificate certificate)
+      throws IOException {
+    var unused = guard.found(certificate.source(), certificate.founders());
+    for (CommitteeChange change : certificate.changes().stream().skip(guard.epoch()).toList()) {
+      unused = guard.follow(change);
+    }
+    unused =
+        guard.follow(
+            new CommitteeChange(
+                certificate.activation(), certificate.commit(), certificate.stayers()));
+    return guard.split().equals(Optional.of(certificate.activation()))
+        ? Optional.empty()
+        : Optional.of(SignerRejections.otherHistory(certificate.source().chain()));
+  }
+
+  /** A node may have withheld the signed Yes. The validator then stays on the source chains. */
+  private Optional<Permission> approvedYes(UpgradeCertificate certificate) {
+    boolean hasVoted =
+        certificate.yesVotes().stream()
+            .anyMatch(vote -> keys.get().contains(vote.transaction().sender()));
+    return approvals
+        .approved(Permission.yesId(certificate.source().chain(), certificate.proposal()))
+        .filter(yes -> hasVoted)
+        .map(Approvals.Approved::permission);
+  }
+
+  private Optional<Rejection> start(GenesisPairId pair, Permission permission) throws IOException {
+    if (!chains.canStart(pair)) {
+      return Optional.of(SignerRejections.mayHaveSigned(pair));
+    }
+    if (!approvals.use(permission.id())) {
+      return Optional.of(requests.ask(permission));
+    }
+    chains.start(pair);
+    approvals.end(permission, SignerLog.Event.FULFILLED);
+    return Optional.empty();
+  }
+
+  /** Acts on new approvals, and removes the approvals and requests that are over. */
+  synchronized void update() throws IOException {
+    approvals.removeExpired();
+    for (Approvals.Approved approval : approvals.approved()) {
+      Permission permission = approval.permission();
+      if (isFulfilled(permission)) {
+        approvals.end(permission, SignerLog.Event.FULFILLED);
+      } else if (isClosed(permission)) {
+        approvals.end(permission, SignerLog.Event.CLOSED);
+      } else {
+        actOn(permission).ifPresent(refusals::add);
+      }
+    }
+    for (Permission request : requests.all()) {
+      boolean isPassed =
+          request
+              .upgrade()
+              .filter(upgrade -> chains.list().hasReached(upgrade.target()))
+              .isPresent();
+      if (isFulfilled(request) || isClosed(request) || (isPassed && !request.isYes())) {
+        requests.drop(request);
+      }
+    }
+  }
+
+  private Optional<Rejection> actOn(Permission permission) throws IOException {
+    if (permission.chains().isPresent() && permission.upgrade().isEmpty()) {
+      return admit(permission.chains().get());
+    }
+    Optional<UpgradeCertificate> attached = approvals.attached(permission.id());
+    return attached.isPresent() ? admit(attached.get()) : Optional.empty();
+  }
+
+  private boolean isFulfilled(Permission permission) {
+    return permission
+        .chains()
+        .or(() -> permission.upgrade().map(ProposedUpgrade::target))
+        .filter(chains.list()::has)
+        .isPresent();
+  }
+
+  /**
+   * Returns whether a Yes can no longer take this validator anywhere. That is proven if the chain
+   * has split for another proposal. It is also proven if the guard has accepted a block above the
+   * activation height, which it never does for a validator that has left.
+   */
+  private boolean isClosed(Permission permission) {
+    if (!permission.isYes()) {
+      return false;
+    }
+    ProposedUpgrade upgrade = permission.upgrade().orElseThrow();
+    Optional<ChainGuard> guard = chains.guard(upgrade.source());
+    return guard
+            .flatMap(ChainGuard::split)
+            .flatMap(Header::upgrade)
+            .filter(approved -> !approved.equals(upgrade.proposal()))
+            .isPresent()
+        || guard.map(source -> source.record().memory().finalHeight()).orElse(0L)
+            > upgrade.terms().activationHeight();
+  }
+}

@@ -1,0 +1,51 @@
+package org.alphadelta.signer.serve;
+
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.signer.SignerFrame;
+
+/**
+ * An upgrade proposal whose id the signer has recomputed from its terms.
+ *
+ * @param source the Alpha chain that votes on it
+ * @param voters the committee that has approved it, if a certificate says so
+ */
+public record ProposedUpgrade(
+    ChainId source, Hash proposal, ProposalTerms terms, Optional<Committee> voters)
+    implements Canonical {
+  static final Codec<ProposedUpgrade> CODEC =
+      Codec.of(
+          "proposed upgrade",
+          SignerFrame.MAX_BYTES,
+          Field.of(1, "source", ChainId.CODEC, ProposedUpgrade::source),
+          Field.of(2, "proposal", FieldType.HASH, ProposedUpgrade::proposal),
+          Field.of(3, "terms", ProposalTerms.CODEC, ProposedUpgrade::terms),
+          Field.optional(4, "voters", Committee.CODEC, ProposedUpgrade::voters),
+          ProposedUpgrade::new);
+
+  public GenesisPairId target() {
+    return UpgradeCertificates.successor(terms);
+  }
+
+  /** Returns the only readiness report that fits the terms. */
+  Payload.AttestReadiness readiness() {
+    return new Payload.AttestReadiness(
+        proposal, terms.alphaExpectedHash(), terms.deltaExpectedHash());
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

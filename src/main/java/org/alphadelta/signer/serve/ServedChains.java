@@ -1,0 +1,102 @@
+package org.alphadelta.signer.serve;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.signer.ChainList;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.FollowedCommittee;
+import org.alphadelta.store.signing.SigningOrigin;
+
+/**
+ * The guards of the chains that have a signing state. Only {@link ChainAdmission} adds any.
+ * Thread-safe.
+ */
+public final class ServedChains implements AutoCloseable {
+  private final SignerHome home;
+  private final NetworkId network;
+  private final SigningOrigin origin;
+  private final Predicate<PublicKey> isOwn;
+  private final Map<ChainId, ChainGuard> guards = new ConcurrentHashMap<>();
+
+  /** Opens every signing state. The caller must hold the directory's lock. */
+  ServedChains(SignerHome home, Predicate<PublicKey> isOwn) throws IOException {
+    this.home = home;
+    this.network = home.settings().network();
+    this.origin = home.origin();
+    this.isOwn = isOwn;
+    for (ChainId chain : home.chains().chains()) {
+      open(chain);
+    }
+  }
+
+  /**
+   * Fails with exit code 10 if the validator may have signed on these chains, and the signer does
+   * not know how far.
+   */
+  public static void requireStartable(SignerHome home, GenesisPairId pair) {
+    if (!canStart(home.origin(), pair)) {
+      throw new OperatorError(ExitCode.SAFETY_STOP, SignerRejections.mayHaveSigned(pair).message());
+    }
+  }
+
+  private static boolean canStart(SigningOrigin origin, GenesisPairId pair) {
+    return origin.isKnown()
+        && Stream.of(ChainKind.values()).map(pair::chain).allMatch(origin::allows);
+  }
+
+  boolean canStart(GenesisPairId pair) {
+    return canStart(origin, pair);
+  }
+
+  /** Creates the missing signing states of a pair for which {@link #canStart} holds. */
+  void start(GenesisPairId pair) throws IOException {
+    for (ChainKind kind : ChainKind.values()) {
+      open(pair.chain(kind));
+    }
+  }
+
+  /**
+   * A state's file is named by the genesis hash alone, so no two chains may claim the same hash.
+   */
+  private synchronized void open(ChainId chain) throws IOException {
+    boolean isOpen =
+        guards.keySet().stream().map(ChainId::genesis).anyMatch(chain.genesis()::equals);
+    if (!isOpen && origin.isKnown() && origin.start(chain)) {
+      FileSignState state =
+          new FileSignState(home.disk(), home.layout(), chain, origin.validator());
+      FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);
+      guards.put(chain, new ChainGuard(state, followed, isOwn, Ed25519.verifier()));
+    }
+  }
+
+  Optional<ChainGuard> guard(ChainId chain) {
+    return Optional.ofNullable(guards.get(chain));
+  }
+
+  ChainList list() {
+    return new ChainList(List.copyOf(guards.keySet()));
+  }
+
+  /** Returns the network for which the signer was created. */
+  NetworkId network() {
+    return network;
+  }
+
+  @Override
+  public void close() {
+    guards.values().forEach(ChainGuard::close);
+  }
+}

@@ -1,0 +1,219 @@
+package org.alphadelta.signer.serve;
+
+import static org.alphadelta.signer.serve.SignerStage.ACTIVATION;
+import static org.alphadelta.signer.serve.SignerStage.ALPHA;
+import static org.alphadelta.signer.serve.SignerStage.ASKS;
+import static org.alphadelta.signer.serve.SignerStage.CERTIFICATE;
+import static org.alphadelta.signer.serve.SignerStage.DONE;
+import static org.alphadelta.signer.serve.SignerStage.FIRST;
+import static org.alphadelta.signer.serve.SignerStage.RIVAL;
+import static org.alphadelta.signer.serve.SignerStage.SOURCE;
+import static org.alphadelta.signer.serve.SignerStage.TARGET;
+import static org.alphadelta.signer.serve.SignerStage.attestation;
+import static org.alphadelta.signer.serve.SignerStage.certificate;
+import static org.alphadelta.signer.serve.SignerStage.yes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.signer.CertifiedHeader;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A hostile node tries to lead its signer to other chains than the operator has approved. */
+class ChainAdmissionTest {
+  private static final String NO_STATE = "signer-no-state";
+  @TempDir private Path directory;
+  private SignerStage signer;
+
+  @BeforeEach
+  void start() throws IOException {
+    signer = SignerStage.onSource(directory.resolve("signer"));
+  }
+
+  @AfterEach
+  void close() {
+    signer.close();
+  }
+
+  @Test
+  void aYesOnAWithdrawnProposalGetsNothingAttestedAndTheRealUpgradeCompletes() throws IOException {
+    Hash withdrawn = signer.vote(RIVAL);
+    assertThat(signer.send(RIVAL)).isEqualTo(DONE);
+    assertThat(signer.answer(attestation(RIVAL, FIRST))).isEqualTo("signer-needs-certificate");
+    assertThat(signer.prevote(RIVAL.alpha(), Optional.empty())).isEqualTo(NO_STATE);
+
+    Hash real = signer.vote(TARGET);
+    assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
+
+    assertUpgraded(signer);
+    assertThat(signer.mark()).contains((long) ACTIVATION);
+    assertThat(signer.prevote(SOURCE.delta(), Optional.empty())).isEqualTo(DONE);
+    assertThat(signer.events(withdrawn)).endsWith(SignerLog.Event.CLOSED);
+    assertThat(signer.events(real)).endsWith(SignerLog.Event.FULFILLED);
+  }
+
+  @Test
+  void aCertificateOfAnotherProposalNeedsTheOperator() throws IOException {
+    signer.vote(RIVAL);
+    assertThat(signer.send(CERTIFICATE)).isEqualTo(ASKS);
+    assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
+  }
+
+  @Test
+  void aValidatorThatVotedBeforeItHadASignerReachesMainnetByTheCertificate() throws IOException {
+    GenesisPair first = Pairs.first(NetworkId.MAINNET, SOURCE.committee());
+    GenesisPair mainnet =
+        GenesisGenerator.pair(
+            first.alpha().parameters(), first.delta().parameters(), Optional.of(ALPHA.genesis()));
+    UpgradeCertificate certificate = certificate(mainnet, 1, 2, 3, 4);
+
+    assertThat(signer.send(certificate)).isEqualTo(ASKS);
+    assertThat(signer.mark()).contains((long) ACTIVATION);
+    assertThat(signer.answer(attestation(mainnet, FIRST))).isEqualTo("signer-other-network");
+    signer.approveTheOnlyRequest();
+    signer.restart();
+
+    assertThat(signer.send(certificate)).isEqualTo(DONE);
+    assertThat(signer.send(mainnet)).isEqualTo(DONE);
+    assertThat(signer.answer(attestation(mainnet, FIRST))).isEqualTo(DONE);
+  }
+
+  @Test
+  void aNewMemberApprovesTheCertificate() throws IOException {
+    try (SignerStage fresh = new SignerStage(directory.resolve("new"))) {
+      assertThat(fresh.send(CERTIFICATE)).isEqualTo(ASKS);
+      fresh.approveTheOnlyRequest();
+      assertThat(fresh.send(CERTIFICATE)).isEqualTo(DONE);
+      assertUpgraded(fresh);
+    }
+  }
+
+  @Test
+  void aWithheldYesLeavesAStayerWithoutMarkOrNewChains() throws IOException {
+    signer.vote(TARGET);
+    UpgradeCertificate others = certificate(TARGET, 2, 3, 4);
+
+    assertThat(signer.send(others)).isEqualTo(ASKS);
+    assertThat(signer.mark()).isEmpty();
+    assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
+    assertThat(
+            signer.prevote(
+                SOURCE.alpha(),
+                Optional.of(new CertifiedHeader(others.activation(), others.commit()))))
+        .isEqualTo(DONE);
+  }
+
+  @Test
+  void aGenuineActivationBlockDoesNotCarryOtherTerms() throws IOException {
+    signer.vote(TARGET);
+    assertThat(signer.send(Records.with(CERTIFICATE, "terms", SignerStage.terms(RIVAL))))
+        .isEqualTo("signer-invalid-certificate");
+    assertThat(signer.mark()).isEmpty();
+  }
+
+  @Test
+  void keysThatHaveLeftCannotCertifyTheApprovedUpgrade() throws IOException {
+    signer.vote(TARGET);
+    Committee next = Actors.committee(1, 0);
+    CertifiedHeader change = block(10, next);
+    signer.mark(new CommitteeChange(change.header(), change.certificate(), next));
+
+    assertThat(signer.send(CERTIFICATE)).isEqualTo("signer-other-history");
+    assertThat(signer.mark()).isEmpty();
+  }
+
+  @Test
+  void aCertificateFromAnotherSourceIsNotEvenARequest() throws IOException {
+    GenesisPair own = Pairs.testnet(1);
+    assertThat(
+            signer.send(Pairs.certificate(own, Pairs.successor(own, 1, 1), ACTIVATION, List.of(1))))
+        .isEqualTo("signer-unknown-source");
+    assertThat(signer.approvals.awaiting()).isEmpty();
+  }
+
+  @Test
+  void aSignedYesOutlastsTimeAWithdrawalAndItsOwnSplit() throws IOException {
+    Hash yes = signer.vote(TARGET);
+    signer.pass(Duration.ofDays(400));
+    assertThatThrownBy(() -> signer.approvals.withdraw(yes)).isInstanceOf(OperatorError.class);
+    signer.mark(
+        new CommitteeChange(CERTIFICATE.activation(), CERTIFICATE.commit(), CERTIFICATE.stayers()));
+    signer.restart();
+    signer.service.inventory();
+
+    assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
+    assertUpgraded(signer);
+  }
+
+  @Test
+  void aSignedYesEndsOnlyWithACertifiedBlockAboveItsActivation() throws IOException {
+    Hash yes = signer.vote(TARGET);
+    CertifiedHeader above = block(ACTIVATION + 1, SOURCE.committee());
+    CommitCertificate alone = TestChains.commit(above.header(), Actors.pair(1));
+    assertThat(
+            signer.prevote(SOURCE.alpha(), Optional.of(new CertifiedHeader(above.header(), alone))))
+        .isEqualTo("signer-uncertified");
+    signer.service.inventory();
+    assertThat(signer.approvals.approved(yes)).isPresent();
+
+    assertThat(signer.prevote(SOURCE.alpha(), Optional.of(above))).isEqualTo(DONE);
+    signer.service.inventory();
+    assertThat(signer.events(yes)).endsWith(SignerLog.Event.CLOSED);
+    assertThat(signer.answer(yes(1, TARGET, TARGET))).isEqualTo(ASKS);
+  }
+
+  @Test
+  void noApprovalReplacesALostState() throws IOException {
+    signer.vote(TARGET);
+    assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
+    Files.delete(
+        signer.home.layout().signState(TARGET.id().chain(ChainKind.ALPHA), new ValidatorId(FIRST)));
+    signer.restart();
+    signer.approve(Permission.certificate(CERTIFICATE));
+
+    assertThat(signer.send(CERTIFICATE)).isEqualTo(NO_STATE);
+    assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
+  }
+
+  private static void assertUpgraded(SignerStage stage) throws IOException {
+    assertThat(stage.send(TARGET)).isEqualTo(DONE);
+    assertThat(stage.answer(attestation(TARGET, FIRST))).isEqualTo(DONE);
+    assertThat(stage.prevote(TARGET.delta(), Optional.empty())).isEqualTo(DONE);
+    stage.service.inventory();
+    assertThat(stage.approvals.approved()).isEmpty();
+    assertThat(stage.approvals.awaiting()).isEmpty();
+  }
+
+  /** Returns a source Alpha block without an upgrade, certified by the founders. */
+  private static CertifiedHeader block(long height, Committee next) {
+    Header plain = Records.with(CERTIFICATE.activation(), "upgrade", Optional.empty());
+    Header header =
+        Records.with(Records.with(plain, "height", height), "nextCommittee", next.hash());
+    return new CertifiedHeader(
+        header, TestChains.commit(ALPHA, height, 0, header.hash(), SOURCE.committee().keys()));
+  }
+}

@@ -1,0 +1,101 @@
+package org.alphadelta.signer.serve;
+
+import static org.alphadelta.signer.serve.SignerStage.ASKS;
+import static org.alphadelta.signer.serve.SignerStage.CERTIFICATE;
+import static org.alphadelta.signer.serve.SignerStage.FIRST;
+import static org.alphadelta.signer.serve.SignerStage.SECOND;
+import static org.alphadelta.signer.serve.SignerStage.SOURCE;
+import static org.alphadelta.signer.serve.SignerStage.TARGET;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.remote.SignerLink;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.wire.ListenAddress;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An honest node's link and its signer, over TLS. */
+@Tag("slow")
+class FileDeliveryTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private final Disk disk = new FileDisk();
+  @TempDir private Path directory;
+  private SignerStage signer;
+
+  @BeforeEach
+  void start() throws IOException {
+    signer = SignerStage.onSource(directory.resolve("signer"));
+  }
+
+  @AfterEach
+  void close() {
+    signer.close();
+  }
+
+  @Test
+  void aRebuiltNodeBringsTheCertificateAndTheGenesisThatItHasNotStoredYet() throws IOException {
+    HomeLayout home = new HomeLayout(directory.resolve("node"));
+    new ChainDirectory(disk, home, SOURCE.id()).ensure(SOURCE);
+    new CertificateStore(disk, home).keep(CERTIFICATE);
+    AttestationSlot slot = new AttestationSlot(disk, home, NetworkId.TESTNET, 1, FIRST);
+    CompletableFuture<Exception> failure = new CompletableFuture<>();
+    try (SignerLink link =
+        new SignerLink(home, List.of(FIRST, SECOND), NodeTls.of(Actors.pair(2)), Actors.v(3))) {
+      ListenAddress address =
+          new ListenAddress("127.0.0.1", link.open(new InetSocketAddress("127.0.0.1", 0)));
+      try (NodeDialer dialer =
+          new NodeDialer(
+              new NodeDialer.Node(Actors.v(2), address),
+              Actors.pair(3),
+              signer.service,
+              failure::complete)) {
+        dialer.start();
+        Signer key = link.keys().all().getFirst();
+        await(() -> new GenesisCopies(signer.home).pair(SOURCE.id()).isPresent());
+        assertThat(signer.approvals.awaiting()).as("while the node stays").isEmpty();
+
+        await(() -> !attests(slot, key) && !signer.approvals.awaiting().isEmpty());
+        signer.approveTheOnlyRequest();
+        await(() -> attests(slot, key));
+      }
+    }
+    assertThat(failure).isNotDone();
+    assertThat(new SignerLog(signer.home).entries())
+        .extracting(SignerLog.Entry::subject)
+        .contains(ASKS, "signer-needs-certificate");
+  }
+
+  private static boolean attests(AttestationSlot slot, Signer key) {
+    try {
+      return slot.attest(TARGET, key) instanceof AttestationSlot.Recorded;
+    } catch (SignerRefused | SignerUnavailable notYet) {
+      return false;
+    }
+  }
+
+  private static void await(BooleanSupplier condition) {
+    assertThat(Waiting.until(PATIENCE, condition)).isTrue();
+  }
+}

@@ -1,0 +1,62 @@
+package org.alphadelta.signer.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Rejection;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SignerLogTest {
+  @TempDir private Path directory;
+
+  private SignerLog log() {
+    return new SignerLog(SignerHome.of(directory));
+  }
+
+  @Test
+  void aFloodIsCountedAndHidesNoOtherRefusal() throws IOException {
+    RefusalLog refusals = new RefusalLog(log().home());
+    for (int height = 0; height < 500; height++) {
+      refusals.add(Rejection.of("flood", "height " + height));
+    }
+    refusals.add(Rejection.of("rare", "once"));
+    refusals.flush();
+
+    assertThat(log().entries())
+        .hasSize(RefusalLog.MAX_TEXTS + 3)
+        .anyMatch(entry -> entry.text().equals("once"));
+    assertThat(log().entries().stream().mapToLong(SignerLog.Entry::count).sum()).isEqualTo(501);
+  }
+
+  @Test
+  void refusalsTakeLimitedSpaceAndPushNoApprovalOut() throws IOException {
+    log().decided(SignerLog.Event.APPROVED, Permission.exactly(Bytes.EMPTY, "kept"));
+    for (String text : List.of("first", "second")) {
+      try (RandomAccessFile full =
+          new RandomAccessFile(directory.resolve("log/refusals").toFile(), "rw")) {
+        full.setLength(SignerLog.MAX_REFUSAL_BYTES);
+      }
+      log().refused("code", text, 1);
+    }
+    assertThat(directory.resolve("log").toFile().list()).hasSize(3);
+    Files.delete(directory.resolve("log/refusals.old"));
+    assertThat(log().entries())
+        .extracting(SignerLog.Entry::text)
+        .containsExactlyInAnyOrder("kept", "second");
+  }
+
+  @Test
+  void aQuotedTextCannotForgeALine() throws IOException {
+    log().refused("code", "x\n@1\tAPPROVED\t1\tid\tforged\u001b[2J", 1);
+    assertThat(log().entries())
+        .extracting(SignerLog.Entry::event)
+        .containsExactly(SignerLog.Event.REFUSED);
+    assertThat(log().entries().getFirst().text()).contains("forged?");
+  }
+}

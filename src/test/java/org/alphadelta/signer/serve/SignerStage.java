@@ -1,0 +1,240 @@
+package org.alphadelta.signer.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SignRequest;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.signer.CertifiedHeader;
+import org.alphadelta.signer.FileMessage;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.SignerMessage.Sign;
+import org.alphadelta.store.disk.FileDisk;
+
+/**
+ * A signer on a real disk with two keys of validator 1, and the requests that a hostile node can
+ * send it.
+ */
+final class SignerStage implements AutoCloseable {
+  static final String DONE = "done";
+  static final String ASKS = SignerMessage.Refused.NEEDS_APPROVAL;
+  static final Duration LIFETIME = Duration.ofHours(1);
+  static final int ACTIVATION = 30;
+  static final PublicKey FIRST = Actors.v(1);
+  static final PublicKey SECOND = Actors.v(6);
+  static final GenesisPair SOURCE = Pairs.testnet(4);
+  static final GenesisPair TARGET = Pairs.successor(SOURCE, 4, 1000);
+  static final GenesisPair RIVAL = Pairs.successor(SOURCE, 4, 2000);
+  static final ChainId ALPHA = SOURCE.id().chain(ChainKind.ALPHA);
+  static final UpgradeCertificate CERTIFICATE = certificate(TARGET, 1, 2, 3);
+
+  final SignerHome home;
+  final Approvals approvals;
+  SigningService service;
+  private final AtomicReference<Instant> now =
+      new AtomicReference<>(InstantSource.system().instant());
+
+  /** Creates a signer that serves no chain yet. */
+  SignerStage(Path directory) throws IOException {
+    home = new SignerHome(new FileDisk(), directory, now::get);
+    HeldKey.Source unread = new HeldKey.InFile(Path.of("unread"), Optional.empty());
+    home.write(
+        new SignerSettings(
+            NetworkId.TESTNET,
+            Stream.of(FIRST, SECOND).map(key -> new HeldKey(key, unread, false)).toList()));
+    home.origin().declareNew();
+    approvals = new Approvals(home);
+    service = open(home);
+  }
+
+  static SignerStage onSource(Path directory) throws IOException {
+    SignerStage stage = new SignerStage(directory);
+    stage.approve(Permission.genesis(SOURCE.id()));
+    return stage;
+  }
+
+  private static SigningService open(SignerHome home) throws IOException {
+    SigningService opened = new SigningService(home);
+    Stream.of(FIRST, SECOND).forEach(key -> opened.hold(Actors.pair(key)));
+    return opened;
+  }
+
+  void restart() throws IOException {
+    service.close();
+    service = open(home);
+  }
+
+  void pass(Duration time) {
+    now.updateAndGet(before -> before.plus(time));
+  }
+
+  Hash approve(Permission permission) throws IOException {
+    approvals.approve(permission, LIFETIME);
+    service.inventory();
+    return permission.id();
+  }
+
+  Hash approve(Sign request) throws IOException {
+    assertThat(answer(request)).isEqualTo(ASKS);
+    return approveTheOnlyRequest();
+  }
+
+  Hash approveTheOnlyRequest() throws IOException {
+    assertThat(approvals.awaiting()).hasSize(1);
+    return approve(approvals.awaiting().getFirst());
+  }
+
+  /** Approves and signs a Yes, and returns the approval's id. */
+  Hash vote(GenesisPair target) throws IOException {
+    Hash id = approve(yes(0, target, target));
+    assertThat(answer(yes(0, target, target))).isEqualTo(DONE);
+    return id;
+  }
+
+  /** Returns the code of the refusal, or {@link #DONE} after checking the signature. */
+  String answer(Sign request) throws IOException {
+    SignerMessage answer = service.sign(request, service.judge(request));
+    if (answer instanceof SignerMessage.Signed(Signature signature)) {
+      assertThat(signature).isEqualTo(Actors.pair(request.key()).sign(request.message()));
+    }
+    return code(answer);
+  }
+
+  String send(UpgradeCertificate certificate) throws IOException {
+    return send(FileMessage.Piece.of(certificate));
+  }
+
+  String send(GenesisPair pair) throws IOException {
+    return send(
+        Stream.of(pair.alpha(), pair.delta())
+            .flatMap(one -> FileMessage.Piece.of(one).stream())
+            .toList());
+  }
+
+  String send(List<FileMessage.Piece> pieces) throws IOException {
+    FileReceiver receiver = new FileReceiver(service);
+    for (FileMessage.Piece piece : pieces) {
+      if (receiver.answer(piece) instanceof SignerMessage.Refused refused) {
+        return refused.code();
+      }
+    }
+    return DONE;
+  }
+
+  /** Shows changes of the source Alpha's committee, and returns its terminal mark. */
+  Optional<Long> mark(CommitteeChange... changes) throws IOException {
+    SignerMessage answer =
+        service.recall(
+            new SignerMessage.Recall(
+                SOURCE.alpha().header(), SOURCE.committee(), List.of(changes), Optional.empty()));
+    assertThat(code(answer)).isEqualTo(DONE);
+    return ((SignerMessage.State) answer).record().lastHeight();
+  }
+
+  /** Asks for a prevote at height 1, or after a parent. */
+  String prevote(Genesis chain, Optional<CertifiedHeader> parent) throws IOException {
+    service.recall(
+        new SignerMessage.Recall(
+            chain.header(), chain.parameters().committee(), List.of(), Optional.empty()));
+    Vote vote =
+        new Vote(
+            VoteType.PREVOTE,
+            parent.map(block -> block.header().height()).orElse(0L) + 1,
+            0,
+            Optional.empty(),
+            FIRST);
+    return code(
+        service.sign(
+            new SignerMessage.SignConsensus(
+                chain.header().chain(),
+                SignRequest.of(vote, Optional.empty(), List.of()),
+                parent)));
+  }
+
+  List<SignerLog.Event> events(Hash id) throws IOException {
+    return new SignerLog(home)
+        .entries().stream()
+            .filter(entry -> entry.subject().equals(id.hex()))
+            .map(SignerLog.Entry::event)
+            .toList();
+  }
+
+  @Override
+  public void close() {
+    service.close();
+  }
+
+  private static String code(SignerMessage answer) {
+    return answer instanceof SignerMessage.Refused refused ? refused.code() : DONE;
+  }
+
+  static UpgradeCertificate certificate(GenesisPair target, Integer... voters) {
+    return Pairs.certificate(SOURCE, target, ACTIVATION, List.of(voters));
+  }
+
+  static Sign request(PublicKey key, Bytes message) {
+    return new Sign(key, message, Optional.empty());
+  }
+
+  static Sign transaction(long sequence, Payload payload) {
+    return request(FIRST, new Transaction(ALPHA, FIRST, sequence, payload).signingBytes());
+  }
+
+  static ProposalTerms terms(GenesisPair target) {
+    return Records.with(Pairs.terms(SOURCE, target, ACTIVATION), "readinessRequired", false);
+  }
+
+  /** Votes for the upgrade to {@code target}, and presents the proposal of {@code shown}. */
+  static Sign yes(long sequence, GenesisPair target, GenesisPair shown) {
+    return yes(sequence, terms(target), terms(shown));
+  }
+
+  static Sign yes(long sequence, ProposalTerms voted, ProposalTerms shown) {
+    return new Sign(
+        FIRST,
+        transaction(sequence, new Payload.CastVote(voted.id(ALPHA, FIRST, 0), Ballot.YES))
+            .message(),
+        Optional.of(
+            new Transaction(ALPHA, FIRST, 0, new Payload.SubmitProposal(shown)).canonical()));
+  }
+
+  /** Reports, for the proposal of {@link #TARGET}, that the node has built this genesis. */
+  static Sign readiness(GenesisPair built) {
+    return transaction(
+        2,
+        new Payload.AttestReadiness(
+            CERTIFICATE.proposal(), built.id().alpha(), built.id().delta()));
+  }
+
+  static Sign attestation(GenesisPair pair, PublicKey key) {
+    return request(key, Attestation.of(pair, key).signingBytes());
+  }
+}
