@@ -10,6 +10,7 @@ import org.alphadelta.cli.genesis.PairSummary;
 import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.cli.proposal.ProposalReview;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -38,6 +39,7 @@ final class UpgradeReview {
     if (!served.contains(upgrade.source())) {
       lines.add(
           "warning: this signer does not know the source chain, so anybody could have made this up. Compare the genesis hashes with a source that you trust.");
+      lines.addAll(members(upgrade));
       return lines;
     }
     GenesisCopies copies = new GenesisCopies(home);
@@ -60,12 +62,27 @@ final class UpgradeReview {
                   PairSummary.running(new SourcePair(source.get(), voters), LISTED),
                   after)
               .table());
+    } else {
+      lines.addAll(members(upgrade));
     }
     lines.add(
         source.isPresent() && target.isPresent()
             ? "note: A signer has no balances. For the unknown totals, run 'adn proposal show' on a node that you trust."
             : "warning: the node has not sent both the old and the new genesis, so changes are missing here. Try again in a few seconds, or run 'adn proposal show' on a node that you trust.");
     return lines;
+  }
+
+  /** The terms name the new committee, so a node cannot hide it by withholding a genesis. */
+  private static List<String> members(ProposedUpgrade upgrade) {
+    return upgrade.terms().successor().members().stream()
+        .map(
+            member ->
+                "member of the new chains: "
+                    + new Address(upgrade.target().network(), member.key())
+                    + " ("
+                    + member.role().label()
+                    + ")")
+        .toList();
   }
 
   private static Optional<Committee> voters(SignerHome home, ProposedUpgrade upgrade) {
