@@ -98,7 +98,7 @@ final class KeyLoader {
    * Writes a key into the signer's directory, encrypted with the directory's passphrase. A
    * destroyed key gets an entry without a file.
    */
-  HeldKey store(Signer key, boolean isImported) throws KeyFileException {
+  HeldKey store(Signer key) throws KeyFileException {
     Path file = Path.of("keys", "validator-" + key.publicKey().brief() + ".key");
     if (key instanceof KeyPair pair) {
       KeyFile.write(
@@ -108,7 +108,7 @@ final class KeyLoader {
           shell.random());
     }
     return new HeldKey(
-        key.publicKey(), new HeldKey.InFile(file, Optional.of(SignerHome.PASSPHRASE)), isImported);
+        key.publicKey(), new HeldKey.InFile(file, Optional.of(SignerHome.PASSPHRASE)));
   }
 
   static String describe(HeldKey.Source source) {

@@ -32,7 +32,7 @@ final class KeyOptions {
       return Optional.empty();
     }
     try {
-      return Optional.of(new HeldKey(loader.load(source.get()).publicKey(), source.get(), true));
+      return Optional.of(new HeldKey(loader.load(source.get()).publicKey(), source.get()));
     } catch (OperatorError unusable) {
       // A token that was never seen is a wrong option. Only one in signer.conf is worth a retry.
       throw OperatorError.usage(String.valueOf(unusable.getMessage()));

@@ -43,7 +43,7 @@ public final class SignerAddKey extends ContextCommand {
     KeyLoader loader = new KeyLoader(home, shell());
     Optional<HeldKey> given = keyOptions.existing(loader);
     HeldKey key =
-        given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()), false);
+        given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()));
     if (settings.publicKeys().contains(key.publicKey())) {
       throw OperatorError.usage(
           "The signer already holds the key " + key.publicKey().hex() + ". Choose another key.");

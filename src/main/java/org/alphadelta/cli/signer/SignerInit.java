@@ -97,7 +97,7 @@ public final class SignerInit extends ContextCommand {
     } else {
       create(home);
       HeldKey key =
-          given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()), false);
+          given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()));
       if (given.isEmpty() || isNewKey) {
         new SigningOrigin(home.disk(), home.layout(), new ValidatorId(key.publicKey()))
             .declareNew();
@@ -152,7 +152,7 @@ public final class SignerInit extends ContextCommand {
       List<HeldKey> keys = new ArrayList<>();
       for (Signer pair : pairs) {
         boolean isGiven = given.filter(key -> key.publicKey().equals(pair.publicKey())).isPresent();
-        keys.add(isGiven ? given.orElseThrow() : loader.store(pair, true));
+        keys.add(isGiven ? given.orElseThrow() : loader.store(pair));
       }
       copyState(layout, signed, home);
       SigningOrigin moved = origin.copyTo(home.layout());

@@ -5,12 +5,8 @@ import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.TokenUri;
 
-/**
- * One of the validator's keys, and the place of its private key.
- *
- * @param isImported whether the key existed before this signer, and so may have signed elsewhere
- */
-public record HeldKey(PublicKey publicKey, HeldKey.Source source, boolean isImported) {
+/** One of the validator's keys, and the place of its private key. */
+public record HeldKey(PublicKey publicKey, HeldKey.Source source) {
   /** The place of a private key. A relative path starts at the signer's directory. */
   public sealed interface Source {}
 

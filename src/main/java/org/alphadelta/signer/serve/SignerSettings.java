@@ -62,8 +62,7 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
         key.hasPath("file")
             ? new HeldKey.InFile(Path.of(key.getString("file")), path(key, "passphrase-file"))
             : new HeldKey.InToken(TokenUri.parse(key.getString("uri"), Path.of("")));
-    return new HeldKey(
-        PublicKey.ofHex(key.getString("public-key")), source, key.getBoolean("imported"));
+    return new HeldKey(PublicKey.ofHex(key.getString("public-key")), source);
   }
 
   private static Optional<Path> path(Config key, String name) {
@@ -85,11 +84,7 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
                   + passphraseFile.map(path -> line("passphrase-file", path)).orElse("");
           case HeldKey.InToken(TokenUri uri) -> line("uri", uri.text());
         };
-    return line("public-key", key.publicKey().hex())
-        + source
-        + "    imported = "
-        + key.isImported()
-        + "\n";
+    return line("public-key", key.publicKey().hex()) + source;
   }
 
   private static String line(String name, Object value) {

@@ -48,8 +48,7 @@ class SignerRecoverTest {
   @BeforeEach
   void restore() {
     signer = SignerHome.of(directory.resolve("signer"));
-    var key =
-        new HeldKey(Actors.v(3), new HeldKey.InFile(Path.of("unread"), Optional.empty()), false);
+    var key = new HeldKey(Actors.v(3), new HeldKey.InFile(Path.of("unread"), Optional.empty()));
     signer.write(new SignerSettings(NetworkId.DEVNET, List.of(key)));
   }
 

@@ -66,7 +66,7 @@ class HostileNodeTest {
   @BeforeEach
   void start() throws IOException {
     home = SignerHome.of(directory);
-    create(false);
+    create();
     service = open();
     approvals.approve(Permission.genesis(PAIR.id()), SignerStage.LIFETIME);
     service.inventory();
@@ -79,10 +79,9 @@ class HostileNodeTest {
     service.close();
   }
 
-  private void create(boolean isImported) {
+  private void create() {
     HeldKey key =
-        new HeldKey(
-            KEY.publicKey(), new HeldKey.InFile(Path.of("unused"), Optional.empty()), isImported);
+        new HeldKey(KEY.publicKey(), new HeldKey.InFile(Path.of("unused"), Optional.empty()));
     home.write(new SignerSettings(NetworkId.TESTNET, List.of(key)));
     home.origin().declareNew();
     approvals = new Approvals(home);

@@ -69,7 +69,7 @@ final class SignerStage implements AutoCloseable {
     home.write(
         new SignerSettings(
             NetworkId.TESTNET,
-            Stream.of(FIRST, SECOND).map(key -> new HeldKey(key, unread, false)).toList()));
+            Stream.of(FIRST, SECOND).map(key -> new HeldKey(key, unread)).toList()));
     home.origin().declareNew();
     approvals = new Approvals(home);
     service = open(home);
