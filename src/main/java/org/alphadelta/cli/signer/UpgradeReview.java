@@ -17,7 +17,7 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.signer.serve.GenesisCopies;
-import org.alphadelta.signer.serve.ProposedUpgrade;
+import org.alphadelta.signer.serve.ShownUpgrade;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.signing.FollowedCommittee;
@@ -32,7 +32,7 @@ final class UpgradeReview {
 
   private UpgradeReview() {}
 
-  static List<String> lines(SignerHome home, ProposedUpgrade upgrade) {
+  static List<String> lines(SignerHome home, ShownUpgrade upgrade) {
     TermsJson terms = TermsJson.of(upgrade.terms());
     List<String> lines = new ArrayList<>(ProposalReview.warning(terms).stream().toList());
     List<ChainId> served = home.chains().chains();
@@ -73,7 +73,7 @@ final class UpgradeReview {
   }
 
   /** The terms name the new committee, so a node cannot hide it by withholding a genesis. */
-  private static List<String> members(ProposedUpgrade upgrade) {
+  private static List<String> members(ShownUpgrade upgrade) {
     return upgrade.terms().successor().members().stream()
         .map(
             member ->
@@ -85,7 +85,7 @@ final class UpgradeReview {
         .toList();
   }
 
-  private static Optional<Committee> voters(SignerHome home, ProposedUpgrade upgrade) {
+  private static Optional<Committee> voters(SignerHome home, ShownUpgrade upgrade) {
     return upgrade
         .voters()
         .or(

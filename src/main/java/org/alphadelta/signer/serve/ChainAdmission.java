@@ -223,7 +223,7 @@ public final class ChainAdmission {
   private boolean isFulfilled(Permission permission) {
     return permission
         .chains()
-        .or(() -> permission.upgrade().map(ProposedUpgrade::target))
+        .or(() -> permission.upgrade().map(ShownUpgrade::target))
         .filter(chains.list()::has)
         .isPresent();
   }
@@ -237,7 +237,7 @@ public final class ChainAdmission {
     if (!permission.isYes()) {
       return false;
     }
-    ProposedUpgrade upgrade = permission.upgrade().orElseThrow();
+    ShownUpgrade upgrade = permission.upgrade().orElseThrow();
     Optional<ChainGuard> guard = chains.guard(upgrade.source());
     return guard
             .flatMap(ChainGuard::split)

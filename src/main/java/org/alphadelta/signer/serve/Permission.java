@@ -28,7 +28,7 @@ import org.alphadelta.signer.SignerFrame;
  * @param upgrade for a Yes or a certificate: its proposal
  */
 public record Permission(
-    Hash id, String sentence, Optional<GenesisPairId> chains, Optional<ProposedUpgrade> upgrade)
+    Hash id, String sentence, Optional<GenesisPairId> chains, Optional<ShownUpgrade> upgrade)
     implements Canonical {
   static final Codec<Permission> CODEC =
       Codec.of(
@@ -37,7 +37,7 @@ public record Permission(
           Field.of(1, "id", FieldType.HASH, Permission::id),
           Field.of(2, "sentence", FieldType.TEXT, Permission::sentence),
           Field.optional(3, "chains", GenesisPairId.CODEC, Permission::chains),
-          Field.optional(4, "upgrade", ProposedUpgrade.CODEC, Permission::upgrade),
+          Field.optional(4, "upgrade", ShownUpgrade.CODEC, Permission::upgrade),
           Permission::new);
 
   /** Allows the attestation of a genesis, and votes and block proposals on its two chains. */
@@ -52,8 +52,8 @@ public record Permission(
   /** Allows the same as {@link #genesis}, for the chains that a verified certificate leads to. */
   public static Permission certificate(UpgradeCertificate certificate) {
     ChainId source = certificate.source().chain();
-    ProposedUpgrade upgrade =
-        new ProposedUpgrade(
+    ShownUpgrade upgrade =
+        new ShownUpgrade(
             source,
             certificate.proposal(),
             certificate.terms(),
@@ -77,7 +77,7 @@ public record Permission(
   }
 
   /** Allows a Yes and its readiness with any sequence number, and a certificate with that Yes. */
-  static Permission yes(ProposedUpgrade upgrade) {
+  static Permission yes(ShownUpgrade upgrade) {
     return new Permission(
         yesId(upgrade.source(), upgrade.proposal()),
         lenientFormat(

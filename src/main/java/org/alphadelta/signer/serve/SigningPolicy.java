@@ -175,7 +175,7 @@ record SigningPolicy(
         && ProposalRules.checkForm(terms, chain).isEmpty()
         && terms.id(chain, shown.get().sender(), shown.get().sequence()).equals(proposal)) {
       return new Ruling.Attended(
-          Permission.yes(new ProposedUpgrade(chain, proposal, terms, Optional.empty())));
+          Permission.yes(new ShownUpgrade(chain, proposal, terms, Optional.empty())));
     }
     return new Ruling.Never(SignerRejections.unexplained(proposal));
   }

@@ -21,18 +21,18 @@ import org.alphadelta.signer.SignerFrame;
  * @param source the Alpha chain that votes on it
  * @param voters the committee that has approved it, if a certificate says so
  */
-public record ProposedUpgrade(
+public record ShownUpgrade(
     ChainId source, Hash proposal, ProposalTerms terms, Optional<Committee> voters)
     implements Canonical {
-  static final Codec<ProposedUpgrade> CODEC =
+  static final Codec<ShownUpgrade> CODEC =
       Codec.of(
-          "proposed upgrade",
+          "shown upgrade",
           SignerFrame.MAX_BYTES,
-          Field.of(1, "source", ChainId.CODEC, ProposedUpgrade::source),
-          Field.of(2, "proposal", FieldType.HASH, ProposedUpgrade::proposal),
-          Field.of(3, "terms", ProposalTerms.CODEC, ProposedUpgrade::terms),
-          Field.optional(4, "voters", Committee.CODEC, ProposedUpgrade::voters),
-          ProposedUpgrade::new);
+          Field.of(1, "source", ChainId.CODEC, ShownUpgrade::source),
+          Field.of(2, "proposal", FieldType.HASH, ShownUpgrade::proposal),
+          Field.of(3, "terms", ProposalTerms.CODEC, ShownUpgrade::terms),
+          Field.optional(4, "voters", Committee.CODEC, ShownUpgrade::voters),
+          ShownUpgrade::new);
 
   public GenesisPairId target() {
     return UpgradeCertificates.successor(terms);
