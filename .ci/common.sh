@@ -86,7 +86,7 @@ install_kubo() {
   fi
 }
 
-# Installs NSS and p11-kit, the PKCS#11 modules that TokenSignerIT tries beside SoftHSM.
+# Installs NSS, which TokenSignerIT tries beside SoftHSM, and p11-kit, which makes its key.
 install_nss() {
   local folder=$PWD/target/nss
   if [ -x "$folder/bin/certutil" ] ||

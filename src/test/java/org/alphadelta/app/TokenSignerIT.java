@@ -118,18 +118,14 @@ class TokenSignerIT {
   }
 
   @Test
-  void reconnectsToAP11KitServerThatWasKilled() throws Exception {
-    String uri = host.remoteUri("second");
-    serve(moveIntoToken());
-    sole.awaitBlocks(2);
+  void findsOneOfTwoTokensBehindP11KitsProxy() throws Exception {
+    host.softHsm("first", Actors.pair(1));
     host.softHsm("second", Actors.pair(2));
-    processes.add(host.serveRemotely("second"));
-    rotateTo(uri);
-
-    kill(processes.removeLast());
-    awaitRefusal("second");
-    processes.add(host.serveRemotely("second"));
-    sole.awaitBlocks(2);
+    String uri = host.proxiedUri("second");
+    run("init", "--network", "devnet", "--key", uri.replace("token=second;", ""))
+        .isRefused(ExitCode.USAGE, "Several tokens");
+    assertThat(run("init", "--network", "devnet", "--key", uri).exitsWith(0).out())
+        .contains(Actors.v(2).hex());
   }
 
   /** See {@code findings/nss-rejects-the-eddsa-buffer-that-it-asks-for.sh}. */
@@ -181,9 +177,7 @@ class TokenSignerIT {
   }
 
   private static void kill(Process process) {
-    List<ProcessHandle> children = process.descendants().toList();
     process.destroyForcibly().onExit().join();
-    children.forEach(ProcessHandle::destroyForcibly);
   }
 
   private Cli.Outcome run(String... words) throws Exception {

@@ -14,7 +14,6 @@ import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.SignerSetup;
-import org.awaitility.Awaitility;
 import org.xipki.pkcs11.wrapper.AttributeVector;
 import org.xipki.pkcs11.wrapper.PKCS11Constants;
 import org.xipki.pkcs11.wrapper.PKCS11Module;
@@ -40,7 +39,6 @@ public final class TokenHost {
         Files.writeString(
             directory.resolve("softhsm2.conf"), "directories.tokendir = " + tokens() + "\n");
     environment.put("SOFTHSM2_CONF", config.toString());
-    environment.put("P11_KIT_SERVER_ADDRESS", "unix:path=" + directory.resolve("socket"));
     environment.put("NSS_LIB_PARAMS", "configdir='sql:" + directory + "'");
   }
 
@@ -102,30 +100,15 @@ public final class TokenHost {
   }
 
   /**
-   * Starts p11-kit's server for a SoftHSM token, which is then behind a socket like a network HSM.
+   * Returns the URI of a SoftHSM key behind the system's p11-kit proxy. Skips the test without it.
    */
-  public Process serveRemotely(String token) throws IOException {
-    Path socket = directory.resolve("socket");
-    Files.deleteIfExists(socket);
-    Process server =
-        process(
-                List.of(
-                    prefix() + "/bin/p11-kit",
-                    "server",
-                    "--foreground",
-                    "--name=" + socket,
-                    "--provider=" + SignerSetup.softHsm().orElseThrow(),
-                    "pkcs11:token=" + token))
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("server.log").toFile())
-            .start();
-    Awaitility.await().until(() -> Files.exists(socket));
-    return server;
-  }
-
-  /** Returns the URI of the key behind {@link #serveRemotely}. */
-  public String remoteUri(String token) {
-    return uri("token=" + token + ";id=%01", Path.of(prefix(), "lib/pkcs11/p11-kit-client.so"));
+  public String proxiedUri(String token) throws IOException {
+    Path proxy =
+        SignerSetup.softHsm().orElseThrow().toRealPath().resolveSibling("../libp11-kit.so.0");
+    assumeTrue(
+        Files.exists(proxy) && Files.exists(Path.of("/usr/share/p11-kit/modules/softhsm2.module")),
+        "SoftHSM is not registered with p11-kit");
+    return uri("token=" + token + ";id=%01", proxy);
   }
 
   public String uri(String path, Path module) {
