@@ -39,7 +39,7 @@ class IdentityIT {
 
       upgrade(sole);
       sole.stop();
-      type(sole, "journal verify");
+      SoleValidator.command("journal", "verify", "--home", sole.home().toString());
       sole.start();
 
       sole.until(
