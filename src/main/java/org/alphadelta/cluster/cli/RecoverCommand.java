@@ -128,7 +128,9 @@ final class RecoverCommand extends DatabaseCommand {
     lines.add(
         found.isComplete()
             ? "No report is missing. The running machines now resume signing by themselves."
-            : "To resume signing, start the missing machines, or run 'adn signer recover --node URL'.");
+            : database.hasRemoteSigner()
+                ? "The remote signer has every signature. Signing resumes as soon as one machine runs."
+                : "To resume signing, start the missing machines, or run 'adn signer recover --node URL'.");
 
     print(
         lines,
