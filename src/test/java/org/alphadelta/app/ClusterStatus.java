@@ -7,10 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Predicate;
 import org.alphadelta.app.Adn.Outcome;
-import org.alphadelta.harness.SystemCommand;
 
 /** Watches a running cluster with {@code adn cluster status}. */
 final class ClusterStatus {
