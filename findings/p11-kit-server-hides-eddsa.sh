@@ -5,8 +5,8 @@
 # p11-kit-client.so lists ECDSA as before, and no EdDSA.
 #
 # Output seen:
-#   direct: CKM_ECDSA CKM_EDDSA
-#   through the server: CKM_ECDSA
+#   direct: ecdsa eddsa
+#   through the server: ecdsa
 set -euo pipefail
 work=$(mktemp -d)
 server=
@@ -23,8 +23,8 @@ softhsm/usr/bin/softhsm2-util --module "$module" --init-token --free --label tes
 kit/bin/p11-kit server --foreground --name "$work/socket" --provider "$module" pkcs11:token=test >setup.log &
 server=$!
 timeout 30 sh -c 'until [ -S socket ]; do sleep 0.1; done'
-list() { kit/bin/p11-kit list-mechanisms --provider "$1" pkcs11:token=test | grep -owE 'CKM_E[CD]DSA' | sort | xargs; }
+list() { kit/bin/p11-kit list-mechanisms --provider "$1" pkcs11:token=test | cut -d: -f1 | grep -x 'e[cd]dsa' | sort | xargs; }
 seen="direct: $(list "$module")
 through the server: $(list "$work/kit/lib/pkcs11/p11-kit-client.so")"
 echo "$seen"
-[ "$seen" = $'direct: CKM_ECDSA CKM_EDDSA\nthrough the server: CKM_ECDSA' ]
+[ "$seen" = $'direct: ecdsa eddsa\nthrough the server: ecdsa' ]
