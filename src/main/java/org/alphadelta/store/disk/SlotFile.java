@@ -15,14 +15,20 @@ import org.alphadelta.core.Bytes;
  *
  * <p>A slot holds a CRC-32C (4 bytes), a sequence number starting at 1 (8), the length (4), the
  * content, and the CRC again (4). Numbers are big endian. A slot that was completely written and
- * changed later, for example by a flipped bit, is reported as {@link StoreDamage}.
+ * changed later, for example by a flipped bit, is reported as {@link StoreDamage}. A slot of {@link
+ * #LARGE_SLOT_BYTES} spreads these bytes over {@link StampedSectors}.
  */
 public final class SlotFile implements AutoCloseable {
   private static final int CHECKSUM = Integer.BYTES;
   private static final int HEADER = CHECKSUM + Long.BYTES + Integer.BYTES;
 
-  /** The bytes of a slot that its value cannot use. */
-  public static final int FRAME = HEADER + CHECKSUM;
+  private static final int FRAME = HEADER + CHECKSUM;
+
+  /** The largest value that is written to a single sector. */
+  public static final int ONE_SECTOR_BYTES = StampedSectors.SECTOR - FRAME;
+
+  /** The slot size for values of up to 184 KiB, whose sectors may reach the disk in any order. */
+  public static final int LARGE_SLOT_BYTES = 192 * 1024;
 
   private final Path path;
   private final DiskFile file;
@@ -56,7 +62,10 @@ public final class SlotFile implements AutoCloseable {
   /** Creates or replaces the whole file with a first value, atomically and durably. */
   public static void overwrite(Disk disk, Path path, int slotBytes, Bytes first) {
     Slot slot = new Slot(1, first);
-    byte[] whole = new byte[2 * slotBytes];
+    byte[] whole =
+        slotBytes == LARGE_SLOT_BYTES
+            ? StampedSectors.spread(0, Bytes.of(new byte[2 * room(slotBytes)])).toArray()
+            : new byte[2 * slotBytes];
     byte[] written = form(slot, slotBytes).toArray();
     System.arraycopy(written, 0, whole, place(slot, slotBytes), written.length);
     new AtomicFile(disk, path).replace(Bytes.of(whole));
@@ -141,18 +150,26 @@ public final class SlotFile implements AutoCloseable {
     return newest;
   }
 
-  private static Optional<Slot> read(Path path, Bytes slot, int at) {
+  private static Optional<Slot> read(Path path, Bytes stored, int at) {
+    boolean stamped = stored.length() == LARGE_SLOT_BYTES;
+    if (stamped && StampedSectors.isTorn(stored)) {
+      return Optional.empty();
+    }
+    Bytes slot = stamped ? StampedSectors.gather(stored) : stored;
     ByteBuffer header = header(slot);
     int checksum = header.getInt();
     long sequence = header.getLong();
     int length = header.getInt();
     if (fits(slot, length) && Checksum.of(covered(slot, length)) == checksum) {
       Slot found = new Slot(sequence, slot.slice(HEADER, HEADER + length));
-      if (place(found, slot.length()) != at) {
+      if (place(found, stored.length()) != at) {
         throw new StoreDamage(
             path, at, "write number " + sequence + " is stored in the wrong slot");
       }
       return Optional.of(found);
+    }
+    if (stamped) {
+      return Optional.empty();
     }
     // The flipped bit may be in the length field, so try each possible length.
     for (int bit = -1; bit < Integer.SIZE; bit++) {
@@ -174,6 +191,12 @@ public final class SlotFile implements AutoCloseable {
    * checksum shows that it was written completely.
    */
   private static void requireNoNewer(Path path, Bytes slot, Slot newest, int at) {
+    if (slot.length() == LARGE_SLOT_BYTES) {
+      if (StampedSectors.mayHoldLater(slot, newest.sequence())) {
+        throw new StoreDamage(path, at, "the slot that may hold the newest write is corrupted");
+      }
+      return;
+    }
     ByteBuffer header = header(slot);
     long sequence = header.getLong(CHECKSUM);
     int length = header.getInt(CHECKSUM + Long.BYTES);
@@ -213,14 +236,22 @@ public final class SlotFile implements AutoCloseable {
 
   private static Bytes form(Slot slot, int slotBytes) {
     int length = slot.content().length();
-    if (length > slotBytes - FRAME) {
+    if (length > room(slotBytes) - FRAME) {
       throw new IllegalStateException(
-          "a slot can hold at most " + (slotBytes - FRAME) + " bytes, but the value has " + length);
+          "a slot can hold at most "
+              + (room(slotBytes) - FRAME)
+              + " bytes, but the value has "
+              + length);
     }
     ByteBuffer form = ByteBuffer.allocate(FRAME + length);
     form.putInt(0).putLong(slot.sequence()).putInt(length).put(slot.content().toArray());
     int checksum = Checksum.of(covered(Bytes.of(form.array()), length));
     form.putInt(0, checksum).putInt(HEADER + length, checksum);
-    return Bytes.of(form.array());
+    Bytes plain = Bytes.of(form.array());
+    return slotBytes == LARGE_SLOT_BYTES ? StampedSectors.spread(slot.sequence(), plain) : plain;
+  }
+
+  private static int room(int slotBytes) {
+    return slotBytes == LARGE_SLOT_BYTES ? StampedSectors.room(slotBytes) : slotBytes;
   }
 }

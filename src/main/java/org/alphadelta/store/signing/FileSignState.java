@@ -28,8 +28,8 @@ import org.alphadelta.store.disk.StoreDamage;
 public final class FileSignState implements SignState {
   private static final int SLOT_BYTES = 4096;
 
-  /** The slot size to which the file of a remote signer grows once its record needs it. */
-  private static final int LARGE_SLOT_BYTES = (SignRecord.MAX_BYTES / SLOT_BYTES + 2) * SLOT_BYTES;
+  /** The slot size to which the file of a remote signer grows once its record spans sectors. */
+  private static final int LARGE_SLOT_BYTES = SlotFile.LARGE_SLOT_BYTES;
 
   private final Disk disk;
   private final Path path;
@@ -122,7 +122,7 @@ public final class FileSignState implements SignState {
   }
 
   private static int slotBytes(Bytes content) {
-    return content.length() + SlotFile.FRAME <= SLOT_BYTES ? SLOT_BYTES : LARGE_SLOT_BYTES;
+    return content.length() <= SlotFile.ONE_SECTOR_BYTES ? SLOT_BYTES : LARGE_SLOT_BYTES;
   }
 
   private static int slotBytes(DiskFile file) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -17,6 +18,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -28,10 +30,12 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.disk.Faults;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.SlotFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileSignStateTest {
+  private static final int SECTOR = 512;
   private static final ChainId CHAIN =
       new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, hash("genesis"));
   private static final ValidatorId KEY = new ValidatorId(new PublicKey(hash("key").bytes()));
@@ -225,5 +229,73 @@ class FileSignStateTest {
 
   private static FileSignState state(FaultyDisk disk) {
     return new FileSignState(disk, Faults.HOME, CHAIN, KEY);
+  }
+
+  /** Stores two records of several sectors, and returns the disk as it was between them. */
+  private FaultyDisk storeLargeRecords() throws IOException {
+    state(disk).create();
+    state(disk).store(large(8));
+    state(disk).store(large(9));
+    FaultyDisk before = disk.copy();
+    state(disk).store(large(12));
+    return before;
+  }
+
+  private static SignRecord large(int messages) {
+    HeightMemory memory = HeightMemory.EMPTY;
+    for (SignRecord record : signed(messages)) {
+      memory = memory.with(record.last().orElseThrow());
+    }
+    return signed(messages).getLast().with(memory);
+  }
+
+  private Bytes sector(FaultyDisk of, int at) {
+    return of.open(state(disk).path()).read(at, SECTOR);
+  }
+
+  private List<Integer> sectorsChangedSince(FaultyDisk before) {
+    long size = disk.open(state(disk).path()).size();
+    List<Integer> changed =
+        IntStream.iterate(0, at -> at < size, at -> at + SECTOR)
+            .filter(at -> !sector(disk, at).equals(sector(before, at)))
+            .boxed()
+            .toList();
+    assertThat(changed).hasSizeGreaterThan(3);
+    return changed;
+  }
+
+  @Test
+  void keepsTheRecordBeforeIfAPowerLossTakesAnySectorsOfAWrite() throws IOException {
+    FaultyDisk before = storeLargeRecords();
+    List<Integer> sectors = sectorsChangedSince(before);
+    for (int lost = 0; lost < 1 << sectors.size(); lost++) {
+      FaultyDisk torn = disk.copy();
+      for (int i = 0; i < sectors.size(); i++) {
+        if ((lost & (1 << i)) != 0) {
+          torn.open(state(disk).path()).write(sectors.get(i), sector(before, sectors.get(i)));
+        }
+      }
+      assertThat(state(torn).load()).contains(large(lost == 0 ? 12 : 9));
+    }
+  }
+
+  @Test
+  void neverFallsBackWhenSectorsOfALargeRecordAreDamaged() throws IOException {
+    Path path = state(disk).path();
+    for (int at : sectorsChangedSince(storeLargeRecords())) {
+      List<FaultyDisk> damaged = List.of(disk.copy(), disk.copy(), disk.copy());
+      damaged.get(0).flip(path, at + 1, 0);
+      damaged.get(1).open(path).write(at, Bytes.of(new byte[SECTOR]));
+      damaged.get(2).open(path).write(at, Bytes.of(new byte[8 * SECTOR]));
+      damaged.forEach(one -> assertThatThrownBy(state(one)::load).isInstanceOf(IOException.class));
+    }
+  }
+
+  @Test
+  void aLargeSlotHoldsTheLargestRecord() {
+    Bytes largest = Bytes.of(new byte[SignRecord.MAX_BYTES]);
+    SlotFile.overwrite(disk, state(disk).path(), SlotFile.LARGE_SLOT_BYTES, largest);
+    assertThat(FileSignState.open(disk, state(disk).path()).map(SlotFile::current))
+        .contains(largest);
   }
 }
