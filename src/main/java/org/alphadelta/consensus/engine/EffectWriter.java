@@ -30,9 +30,11 @@ final class EffectWriter {
   private final EngineConfig config;
   private final ConsensusLog log;
   private final Optional<SigningOwner> signer;
+  private final boolean signsRemotely;
   private final List<Effect> effects = new ArrayList<>();
   private boolean unsynced;
   private boolean unsyncedOwn;
+  private boolean unsyncedBody;
 
   /**
    * True if one of the collected effects sends a message to peers. The write-ahead log must then be
@@ -40,9 +42,10 @@ final class EffectWriter {
    */
   private boolean leaving;
 
-  EffectWriter(EngineConfig config, ConsensusLog log, Optional<SigningOwner> signer) {
+  EffectWriter(EngineConfig config, Engine.Storage storage, Optional<SigningOwner> signer) {
     this.config = config;
-    this.log = log;
+    this.log = storage.log();
+    this.signsRemotely = storage.signer().isPresent();
     this.signer = signer;
   }
 
@@ -191,11 +194,23 @@ final class EffectWriter {
     if (height.driver.setup.self().isEmpty()) {
       return;
     }
+    if (o.value().isPresent() && unsyncedBody && keepsPrevotedBlocks(height)) {
+      sync();
+    }
     settleBeforeSigning(locks(o)); // consensus rule 19
     Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), height.self());
     Optional<PolkaCertificate> polka =
         o.value().flatMap(value -> height.driver.newestPolka(o.round(), value));
     sign(height, SignRequest.of(vote, polka, justify(height, o.round())));
+  }
+
+  /**
+   * Another validator may lock on a prevoted block and then lose its disk. A committee that needs
+   * every vote would stall for good without the block. With a remote signer, the early sync costs
+   * nothing, because it replaces the one before the precommit (consensus rule 23).
+   */
+  private boolean keepsPrevotedBlocks(HeightState height) {
+    return signsRemotely || height.committee.tolerates() == 0;
   }
 
   /**
@@ -215,6 +230,9 @@ final class EffectWriter {
    *     this validator's own messages is not
    */
   private void settleBeforeSigning(boolean everything) throws IOException {
+    if (signsRemotely && !unsyncedBody) {
+      return; // the signer stores the messages and the polka
+    }
     if (everything ? unsynced : unsyncedOwn) {
       sync();
     }
@@ -257,12 +275,14 @@ final class EffectWriter {
   void append(LogEntry entry) throws IOException {
     log.append(entry);
     unsynced = true;
+    unsyncedBody |= entry instanceof LogEntry.BodyReceived || entry instanceof LogEntry.Built;
   }
 
   private void sync() throws IOException {
     log.sync();
     unsynced = false;
     unsyncedOwn = false;
+    unsyncedBody = false;
   }
 
   void emit(Effect effect) {

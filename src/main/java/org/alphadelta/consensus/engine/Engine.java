@@ -82,7 +82,7 @@ public final class Engine {
     this.signer =
         keys.map(
             held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
-    this.writer = new EffectWriter(config, storage.log(), signer);
+    this.writer = new EffectWriter(config, storage, signer);
     this.replay = new Replay(storage.log(), signer, writer);
     this.validator = new MessageValidator(writer, config, verifier, names, signer);
     this.departed = new DepartedKeys(config.chain(), verifier);
@@ -100,6 +100,7 @@ public final class Engine {
     try {
       take(input);
       collect();
+      current.ifPresent(this::decideRecalled);
       askForMissing();
       return writer.end();
     } catch (SafetyViolation e) {
@@ -152,6 +153,21 @@ public final class Engine {
         news = signer.get().collect()) {
       replay.restore(current.get(), news.get());
       actAfterPause(current.get());
+    }
+  }
+
+  /**
+   * A recalled commit certificate needs only its block, which the ledger then validates. Counted
+   * one by one, its precommits could lose to an equivocator's other vote.
+   */
+  private void decideRecalled(HeightState height) {
+    if (!height.isClosed()
+        && height
+            .recalledCommit
+            .filter(commit -> height.bodies.containsKey(commit.value()))
+            .isPresent()) {
+      height.decision = height.recalledCommit;
+      writer.announce(height);
     }
   }
 

@@ -120,6 +120,9 @@ final class HeightState {
   private Optional<SortedSet<String>> answering = Optional.empty();
   Optional<CommitCertificate> decision = Optional.empty();
 
+  /** The certificate of this height, if the remote signer has verified one. */
+  Optional<CommitCertificate> recalledCommit = Optional.empty();
+
   HeightState(long height, Committee committee, Driver driver) {
     this.number = height;
     this.committee = committee;
@@ -130,6 +133,12 @@ final class HeightState {
   /** Returns the key with which this validator signs the height. It must be a member. */
   PublicKey self() {
     return driver.setup.self().orElseThrow();
+  }
+
+  /** Returns whether the body of this block is worth storing. */
+  boolean wants(Hash value) {
+    return driver.wants(value)
+        || recalledCommit.filter(commit -> commit.value().equals(value)).isPresent();
   }
 
   boolean is(Phase candidate) {

@@ -195,7 +195,7 @@ final class MessageValidator {
 
   private void onBody(HeightState height, PeerIdentity peer, Hash value, Bytes body)
       throws IOException, SafetyViolation {
-    if (height.bodies.containsKey(value) || !height.driver.wants(value)) {
+    if (height.bodies.containsKey(value) || !height.wants(value)) {
       return;
     }
     if (!names.names(value, body)) {

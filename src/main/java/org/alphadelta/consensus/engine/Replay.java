@@ -1,6 +1,7 @@
 package org.alphadelta.consensus.engine;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -95,6 +96,10 @@ final class Replay {
    * for a decided height is still sent, like that of a distant validator (consensus rule 31).
    */
   void restore(HeightState height, HeightMemory memory) throws IOException, SafetyViolation {
+    if (memory.commit().isPresent()) {
+      height.recalledCommit = memory.commit();
+      height.missing.put(memory.commit().get().value(), List.copyOf(height.committee.keys()));
+    }
     Optional<PolkaCertificate> lock =
         memory.lock().filter(polka -> !height.driver.knowsPolka(polka.round(), polka.value()));
     if (lock.isPresent()) {
@@ -102,7 +107,7 @@ final class Replay {
     }
     boolean skipsRounds = false;
     for (OwnMessage own : memory.messages()) {
-      if (height.own.contains(own)) {
+      if (height.own.contains(own) || lacksPolka(height, own)) {
         continue;
       }
       if (own.position().height() == height.number && !height.isClosed()) {
@@ -113,7 +118,7 @@ final class Replay {
       }
     }
     writer.pump(height);
-    for (SignedVote vote : memory.votes()) {
+    for (SignedVote vote : memory.roundVotes()) {
       if (!height.driver.holds(vote)) {
         apply(height, new LogEntry.VoteReceived(vote));
       }
@@ -121,6 +126,16 @@ final class Replay {
     if (skipsRounds && height.is(HeightState.Phase.ACTING)) {
       apply(height, new LogEntry.Acting(true)); // starts the timers of the restored round
     }
+  }
+
+  /** A re-proposal must carry its polka, and the signer keeps only that of the lock. */
+  private static boolean lacksPolka(HeightState height, OwnMessage own) {
+    return own instanceof OwnMessage.OfProposal again
+        && again
+            .proposal()
+            .validRound()
+            .filter(round -> !height.driver.knowsPolka(round, again.proposal().value()))
+            .isPresent();
   }
 
   private void apply(HeightState height, LogEntry entry) throws IOException, SafetyViolation {

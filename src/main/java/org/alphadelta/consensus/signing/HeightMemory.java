@@ -3,7 +3,6 @@ package org.alphadelta.consensus.signing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
@@ -105,15 +104,15 @@ public record HeightMemory(
         .filter(polka -> vote.value().filter(block -> !block.equals(polka.value())).isPresent());
   }
 
-  /** Returns the votes of the commit certificate, and those that justified the round. */
-  public List<SignedVote> votes() {
-    Stream<SignedVote> precommits =
-        commit.stream()
-            .flatMap(
-                all ->
-                    all.signatures().stream()
-                        .map(one -> new SignedVote(all.vote(one.validator()), one.signature())));
-    return Stream.concat(precommits, roundVotes.stream()).toList();
+  /**
+   * Returns whether a message is a proposal that was chosen without knowledge of the lock (paper
+   * line 16).
+   */
+  boolean outdates(OwnMessage message) {
+    return message instanceof OwnMessage.OfProposal own
+        && lock.filter(polka -> polka.height() == own.proposal().height())
+            .filter(polka -> polka.round() > own.proposal().validRound().orElse(-1))
+            .isPresent();
   }
 
   @Override

@@ -192,6 +192,9 @@ final class RemoteSigning implements SigningOwner {
       if (mustRecall || recall.isPresent() || open.size() == MAX_OPEN) {
         return;
       }
+      if (recalled.outdates(wanted.message())) {
+        continue;
+      }
       SignRequest request = underLock(wanted);
       open.addLast(new Open(request, channel.sign(request)));
       asked = request.position();

@@ -1,5 +1,6 @@
 package org.alphadelta.consensus.engine;
 
+import org.alphadelta.consensus.message.BlockProposal;
 import static org.alphadelta.consensus.engine.EngineStage.A;
 import static org.alphadelta.consensus.engine.EngineStage.BODY_A;
 import static org.alphadelta.consensus.engine.EngineStage.BODY_B;
@@ -190,8 +191,7 @@ class RemoteSigningTest {
             effect -> effect instanceof Effect.Schedule timer && timer.timeout().round() == 1);
   }
 
-  @Test
-  void aRebuiltNodeDecidesTheHeightThatOnlyItHadDecided() {
+  private void signerHasCommitOfA() {
     List<SignedVote> precommits =
         IntStream.of(0, 1, 3).mapToObj(voter -> stage.vote(PRECOMMIT, 1, 0, VALUE, voter)).toList();
     state =
@@ -200,8 +200,44 @@ class RemoteSigningTest {
             .with(
                 HeightMemory.EMPTY.after(
                     CommitCertificate.of(1, 0, A, Driver.signatures(precommits))));
-    assertThat(proposedWhile(Mood.PROMPT).effects())
+  }
+
+  @Test
+  void aRebuiltNodeDecidesTheHeightThatOnlyItHadDecided() {
+    signerHasCommitOfA();
+    assertThat(
+            startedWhile(Mood.PROMPT)
+                .hears(0, new ConsensusMessage.ValueResponse(1, A, BODY_A))
+                .effects())
         .anyMatch(effect -> effect instanceof Effect.Decided);
+  }
+
+  @Test
+  void aRecalledCommitCountsAlthoughOneOfItsSignersHasAlsoVotedNil() {
+    signerHasCommitOfA();
+    proposedWhile(Mood.AWAY).hearsVotes(PRECOMMIT, 0, NIL, 0);
+    answered();
+    assertThat(stage.current().view().orElseThrow().decided()).isTrue();
+  }
+
+  @Test
+  void aRebuiltNodeProposesNoNewBlockAgainstItsLock() {
+    lockOnA();
+    rebuiltWhile(Mood.AWAY)
+        .hearsVotes(PREVOTE, 3, NIL, 0, 1)
+        .on(new EngineInput.ValueBuilt(1, 3, EngineStage.B, BODY_B));
+    answered();
+    assertThat(asked).allMatch(request -> request.vote().isPresent());
+  }
+
+  @Test
+  void aRebuiltNodeResendsNoProposalWithoutItsPolka() {
+    BlockProposal again = new BlockProposal(1, 3, A, Optional.of(0), own(PREVOTE).validator());
+    new Elsewhere().sign(SignRequest.of(again, List.of()));
+    startedWhile(Mood.AWAY);
+    answered();
+    assertThat(stage.broadcasts())
+        .noneMatch(sent -> sent instanceof ConsensusMessage.ProposalMessage);
   }
 
   @Test
