@@ -95,7 +95,40 @@ final class SigningOwnerDefences {
           row(
               "OWNER_LATE_VOTE",
               "consensus.engine.RemoteSigningTest#votesAtEveryHeightAlthoughTheSignerIsHeightsAway",
-              edit("consensus.engine.Replay", "writer.broadcast(height, own);", "")));
+              edit("consensus.engine.Replay", "writer.broadcast(height, own);", "")),
+          row(
+              "SIGNER_KEEPS_MORE_THAN_ITS_LAST_MESSAGE",
+              "chaos.sim.RebuiltNodeTest#keepsALockThatOnlyItsSignerRemembers",
+              edit(
+                  "signer.serve.ChainGuard",
+                  "memory.with(signed)",
+                  "HeightMemory.EMPTY.with(signed)")),
+          row(
+              "RECALLED_COMMIT_DECIDES",
+              "chaos.sim.RebuiltNodeTest#twoValidatorsGoOnAfterACommitCertificateThatNoPeerSaw",
+              edit("consensus.engine.Replay", "memory.commit().isPresent()", "false")),
+          row(
+              "PREVOTED_BLOCK_IS_DURABLE",
+              "chaos.sim.RebuiltNodeTest#theLockedBlockSurvivesAtAPrevoter",
+              edit("consensus.engine.EffectWriter", "&& keepsPrevotedBlocks(height)", "&& false")),
+          row(
+              "NO_PROPOSAL_AGAINST_RECALLED_LOCK",
+              "consensus.engine.RemoteSigningTest#aRebuiltNodeProposesNoNewBlockAgainstItsLock",
+              edit(
+                  "consensus.signing.RemoteSigning",
+                  "recalled.outdates(wanted.message())",
+                  "false")),
+          row(
+              "RECALLED_PROPOSAL_NEEDS_POLKA",
+              "consensus.engine.RemoteSigningTest#aRebuiltNodeResendsNoProposalWithoutItsPolka",
+              edit("consensus.engine.Replay", "|| lacksPolka(height, own)", "")),
+          row(
+              "DAMAGED_SECTOR_NEVER_FALLS_BACK",
+              "store.signing.FileSignStateTest#neverFallsBackWhenSectorsOfALargeRecordAreDamaged",
+              edit(
+                  "store.disk.SlotFile",
+                  "StampedSectors.mayHoldLater(slot, newest.sequence())",
+                  "false")));
 
   private SigningOwnerDefences() {}
 }

@@ -87,6 +87,8 @@ class HistoryFileTest {
             new Event.NodeStopped("v1", Event.StopCause.POWER_LOSS, ""),
             new Event.ChainOpened("v1", ALPHA, 1, Optional.of(new OwnMessage.OfVote(vote))),
             new Event.DiskDamaged("v1"),
+            new Event.NodeRebuilt("v1"),
+            new Event.SignerSigned("v1", ALPHA, new OwnMessage.OfVote(vote)),
             new Event.ChainLeft("v1", ALPHA, 3),
             new Event.GenesisAccepted("j", HandMadeRun.SOURCE.id()),
             new Event.ProposalDecided("v1", B, true),

@@ -9,7 +9,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("full")
 class ShippedScenariosIT {
   static List<String> shipped() {
-    return ScenarioSource.SHIPPED;
+
+    return ScenarioSource.SHIPPED.stream()
+        .filter(name -> !ShippedScenariosTest.SIMULATED_ONLY.contains(name))
+        .toList();
   }
 
   @ParameterizedTest

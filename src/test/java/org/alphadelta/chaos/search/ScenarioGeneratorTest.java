@@ -24,6 +24,9 @@ class ScenarioGeneratorTest {
   private static final List<Scenario> UPGRADES =
       scenarios(new ScenarioGenerator.Shape(1, true, true, Duration.ZERO));
 
+  private static final List<Scenario> SIGNERS =
+      scenarios(new ScenarioGenerator.Shape(4, false, false, Duration.ZERO, false, true));
+
   private static List<Scenario> scenarios(ScenarioGenerator.Shape shape) {
     return LongStream.range(0, 90).mapToObj(seed -> GENERATOR.scenario(seed, shape)).toList();
   }
@@ -34,7 +37,8 @@ class ScenarioGeneratorTest {
         .extracting(s -> s.network().members().size())
         .contains(1, 2, 3, 4, 5, 6, 7, 10, 13);
     Set<String> used =
-        Stream.concat(PLAIN.stream(), UPGRADES.stream())
+        Stream.of(PLAIN, UPGRADES, SIGNERS)
+            .flatMap(List::stream)
             .flatMap(s -> s.rules().stream())
             .map(Rule::does)
             .collect(Collectors.toSet());
@@ -71,7 +75,13 @@ class ScenarioGeneratorTest {
   @Test
   void aGeneratedScenarioIsAnOrdinaryFile() {
     for (Scenario scenario :
-        List.of(PLAIN.get(1), PLAIN.get(3), UPGRADES.get(2), GENERATOR.brief(new Dice(1)))) {
+        List.of(
+            PLAIN.get(1),
+            PLAIN.get(3),
+            UPGRADES.get(2),
+            SIGNERS.get(2),
+            SIGNERS.get(3),
+            GENERATOR.brief(new Dice(1)))) {
       assertThat(FakeRunner.read(ScenarioWriter.write(scenario)))
           .isEqualTo(Draft.of(scenario, d -> d.name = "test"));
     }

@@ -45,7 +45,12 @@ class SimulatorTest {
   @TempDir private Path directory;
 
   private static Run withFault(String fault) {
-    return Run.of(ALPHA_ONLY + "end.height = 6, calm.height = 5, faults = [{ " + fault + " }]");
+    return withFault("", fault);
+  }
+
+  private static Run withFault(String settings, String fault) {
+    return Run.of(
+        ALPHA_ONLY + settings + "end.height = 6, calm.height = 5, faults = [{ " + fault + " }]");
   }
 
   private String written(Run run) throws IOException {
@@ -85,7 +90,11 @@ class SimulatorTest {
   @ParameterizedTest
   @EnumSource(HostFault.class)
   void eachHostFaultFiresAndIsSurvived(HostFault fault) {
-    Run run = withFault("node = v2, at.height = 2, for = 500ms, does = " + fault.label()).valid();
+    Run run =
+        withFault(
+                fault.needsSigner() ? "network.remote-signers = v2, " : "",
+                "node = v2, at.height = 2, for = 500ms, does = " + fault.label())
+            .valid();
     assertThat(run.events(Event.RuleFired.class)).isNotEmpty();
   }
 

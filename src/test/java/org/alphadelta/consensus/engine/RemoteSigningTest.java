@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.engine;
 
-import org.alphadelta.consensus.message.BlockProposal;
 import static org.alphadelta.consensus.engine.EngineStage.A;
 import static org.alphadelta.consensus.engine.EngineStage.BODY_A;
 import static org.alphadelta.consensus.engine.EngineStage.BODY_B;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;

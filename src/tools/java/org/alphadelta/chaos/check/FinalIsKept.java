@@ -3,8 +3,10 @@ package org.alphadelta.chaos.check;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.Position;
@@ -22,6 +24,9 @@ final class FinalIsKept extends NamedProperty {
   private final Map<Copy, Position> signedAtStop = new HashMap<>();
   private final Map<Long, Event.ClientRequested> requests = new HashMap<>();
 
+  /** The chains that have not been opened since their node lost files. */
+  private final Set<Copy> rebuilt = new HashSet<>();
+
   /** The answers whose block has not been reported yet. */
   private final List<Promise> promises = new ArrayList<>();
 
@@ -35,6 +40,8 @@ final class FinalIsKept extends NamedProperty {
   public void onEvent(Event event, RunFacts run, Findings findings) {
     switch (event) {
       case Event.BlockStored e when run.isHonest(e.node()) -> stored(e, run, findings);
+      case Event.NodeRebuilt e ->
+          run.chains().forEach(chain -> rebuilt.add(new Copy(e.node(), chain.name())));
       case Event.SnapshotInstalled e -> heights.put(new Copy(e.node(), e.chain()), e.height());
       case Event.NodeStopped e when run.isHonest(e.node()) -> stopped(e.node(), run);
       case Event.ChainOpened e when run.isHonest(e.node()) -> opened(e, run, findings);
@@ -86,7 +93,7 @@ final class FinalIsKept extends NamedProperty {
     Copy copy = new Copy(node, opened.chain());
     long had = (run.isSimulated() ? heights : heightsAtStop).getOrDefault(copy, 0L);
     heights.put(copy, opened.height());
-    if (run.isDamaged(node)) {
+    if (rebuilt.remove(copy) || run.isDamaged(node)) {
       return;
     }
     findings.checked();

@@ -53,6 +53,8 @@ final class HonestConduct extends NamedProperty {
           history.decidedAlone();
         }
       }
+      case Event.ChainOpened e when run.scenario().network().hasSigner(e.node()) ->
+          of(e.chain(), run).history(key(e.node(), run)).signsRemotely();
       case Event.ChainOpened e when run.isHonest(e.node()) -> {
         ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
         history.starts(e.height(), e.lastSigned());

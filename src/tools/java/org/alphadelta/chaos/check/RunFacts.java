@@ -227,6 +227,8 @@ public final class RunFacts {
           chain(e.chain()).nodeIsAt(e.node(), e.height());
       case Event.EvidenceRecorded e when has(e.chain()) ->
           see(e.chain(), Signatures.in(e.evidence()), Optional.empty(), news);
+      case Event.SignerSigned e when has(e.chain()) ->
+          see(e.chain(), List.of(e.message()), Optional.of(e.node()), news);
       case Event.RuleFired e -> fired.merge(e.rule(), 1L, Long::sum);
       case Event.NodeStarted e -> started(e.node());
       case Event.NodeStopped e -> stopped(e);

@@ -32,6 +32,7 @@ final class ValidatorHistory {
   private Position signState = Position.NONE;
   private Position newestBefore = Position.NONE;
   private boolean exchanged;
+  private boolean remote;
 
   /** A lock, which a validator takes by precommitting a value. */
   record Lock(int round, Hash value) {
@@ -68,6 +69,14 @@ final class ValidatorHistory {
    */
   void mayRememberMore() {
     signState = signState.compareTo(newestBefore) < 0 ? newestBefore : signState;
+  }
+
+  /**
+   * Records that a remote signer signs. The history then has every signature in order, so a restart
+   * excuses nothing. But the node may have moved on by the time of a signature.
+   */
+  void signsRemotely() {
+    remote = true;
   }
 
   boolean hasSigned(Position at) {
@@ -149,14 +158,14 @@ final class ValidatorHistory {
     }
     SortedSet<PublicKey> observed = new TreeSet<>();
     answers.stream().filter(a -> a.height() == at.height()).forEach(a -> observed.add(a.from()));
-    if (!exchanged && claim.committee().size() > 1 && !claim.oneHonest(observed)) {
+    if (!remote && !exchanged && claim.committee().size() > 1 && !claim.oneHonest(observed)) {
       wrong.accept(
           "it has responses from only " + observed.size() + " members since its start"); // rule 25
     }
     if (at.height() == startedAt) {
       return;
     }
-    if (at.height() <= stored) {
+    if (!remote && at.height() <= stored) {
       wrong.accept("it has already stored height " + stored); // rule 12
     }
     if (!signed.isEmpty() && signed.lastKey().compareTo(at) > 0) {

@@ -64,6 +64,13 @@ final class Explanation {
     if (!network.clustered().isEmpty()) {
       add("These validators run on several machines: ", network.clustered());
     }
+    if (!network.signers().nodes().isEmpty()) {
+      add(
+          "These validators have a remote signer ",
+          network.signers().distance(),
+          " away: ",
+          network.signers().nodes());
+    }
     add("The block interval is ", network.blockInterval(), ", and the seed is ", scenario.seed());
     network
         .deltaGate()

@@ -91,6 +91,12 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
   private boolean cluster;
 
   @Option(
+      names = "--signers",
+      description =
+          "Give honest validators remote signers, which crash and lose answers. One of these validators also loses its node's disk.")
+  private boolean signers;
+
+  @Option(
       names = "--min-block-interval-ms",
       paramLabel = "MS",
       description =
@@ -125,7 +131,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
     Campaign campaign =
         new Campaign(
             new ScenarioGenerator.Shape(
-                heights, split, cluster, Duration.ofMillis(minBlockInterval), changes));
+                heights, split, cluster, Duration.ofMillis(minBlockInterval), changes, signers));
     long start = System.nanoTime();
     Campaign.Totals totals = run(campaign);
     double seconds = (System.nanoTime() - start) / 1e9;
@@ -169,6 +175,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
               + (split ? " --split" : " --heights " + heights)
               + (changes ? " --changes" : "")
               + (cluster ? " --cluster" : "")
+              + (signers ? " --signers" : "")
               + (minBlockInterval > 0 ? " --min-block-interval-ms " + minBlockInterval : ""));
     }
     err.flush();

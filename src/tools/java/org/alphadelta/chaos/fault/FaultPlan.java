@@ -24,6 +24,9 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Labeled;
 
 /**
@@ -112,6 +115,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
           .filter(position -> roster.isSigner(sent) && !isNilPrecommit(sent))
           .ifPresent(
               position -> schedule.signed(sent.from(), sent.chain().orElseThrow(), position));
+    } else if (event instanceof Event.SignerSigned signed && !isNilPrecommit(signed.message())) {
+      schedule.signed(signed.node(), signed.chain(), signed.message().position());
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
       heightsOn(stored.chain()).put(stored.node(), stored.block().certificate().height());
       reached(stored.chain(), stored.block().certificate().height() + 1);
@@ -133,6 +138,12 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return sent.kind() == MessageKind.PRECOMMIT
         && sent.consensus().orElseThrow() instanceof ConsensusMessage.VoteMessage m
         && m.vote().vote().value().isEmpty();
+  }
+
+  private static boolean isNilPrecommit(OwnMessage own) {
+    return own instanceof OwnMessage.OfVote(SignedVote signed)
+        && signed.vote().type() == VoteType.PRECOMMIT
+        && signed.vote().value().isEmpty();
   }
 
   private void opened(Event.ChainOpened opened) {

@@ -71,7 +71,19 @@ public enum HostFault implements Labeled {
       "No stale machine vouches for the database, and nothing is signed twice."),
   STANDBY_POWER_LOSS(
       "Runs the validator on several machines, and cuts the power of one that is not signing.",
-      "The signing machine is not disturbed, and the standby catches up.");
+      "The signing machine is not disturbed, and the standby catches up."),
+  LOST_DISK(
+      "Kills a node that has a remote signer, and starts it with an empty disk when the fault ends.",
+      "The node recalls its lock and its messages from the signer, and votes again."),
+  SIGNER_KILL(
+      "Kills the node's remote signer, and starts it again when the fault ends.",
+      "The node follows the chain, and then votes again."),
+  SIGNER_POWER_LOSS(
+      "Kills the node's remote signer and discards what it has not synced to disk.",
+      "The signer has released no signature that it forgets."),
+  SIGNER_CUT(
+      "Loses the answers of the node's remote signer, and closes their connection when the fault ends.",
+      "The node recalls the signatures that it has missed, and sends them.");
 
   @SuppressWarnings("ImmutableEnumChecker") // A record of unmodifiable collections.
   private final CatalogEntry entry;
@@ -83,7 +95,9 @@ public enum HostFault implements Labeled {
     parameters.addAll(List.of(own));
     // A real power loss cannot be injected into a process: the kernel keeps what was written.
     Set<Mode> modes =
-        name().equals("POWER_LOSS") || needsCluster() ? Set.of(Mode.SIM) : CatalogEntry.BOTH;
+        name().equals("POWER_LOSS") || needsCluster() || needsSigner()
+            ? Set.of(Mode.SIM)
+            : CatalogEntry.BOTH;
     entry =
         new CatalogEntry(
             label(),
@@ -98,6 +112,11 @@ public enum HostFault implements Labeled {
   /** Returns whether the fault strikes a part that only a clustered validator has. */
   public boolean needsCluster() {
     return name().startsWith("DATABASE_") || name().startsWith("STANDBY_");
+  }
+
+  /** Returns whether the fault is only for a validator with a remote signer. */
+  public boolean needsSigner() {
+    return name().startsWith("SIGNER_") || name().equals("LOST_DISK");
   }
 
   public CatalogEntry entry() {

@@ -74,6 +74,15 @@ public sealed interface Event {
    */
   record DiskDamaged(String node) implements Event {}
 
+  /**
+   * A node with a remote signer has lost files. It may lack blocks, but must keep every other
+   * promise.
+   */
+  record NodeRebuilt(String node) implements Event {}
+
+  /** A node's remote signer has released or stored a signature, which may never reach the node. */
+  record SignerSigned(String node, ChainName chain, OwnMessage message) implements Event {}
+
   /** A validator has left a source chain, and must sign nothing above {@code lastHeight}. */
   record ChainLeft(String node, ChainName chain, long lastHeight) implements Event {}
 

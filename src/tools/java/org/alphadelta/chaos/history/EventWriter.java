@@ -54,6 +54,11 @@ final class EventWriter {
         named(line, "chain-opened", e.node()).put("chain", e.chain()).put("height", e.height());
         e.lastSigned().ifPresent(last -> messages.write(last, line.putObject("last_signed")));
       }
+      case Event.NodeRebuilt e -> named(line, "node-rebuilt", e.node());
+      case Event.SignerSigned e -> {
+        named(line, "signer-signed", e.node()).put("chain", e.chain());
+        messages.write(e.message(), line.putObject("signed"));
+      }
       case Event.DiskDamaged e -> named(line, "disk-damaged", e.node());
       case Event.ChainLeft e ->
           named(line, "chain-left", e.node())

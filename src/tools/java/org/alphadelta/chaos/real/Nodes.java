@@ -120,7 +120,11 @@ final class Nodes implements Machines {
           DATABASE_ROLLBACK,
           DATABASE_WRITE_ERROR,
           DATABASE_RESTORE,
-          STANDBY_POWER_LOSS ->
+          STANDBY_POWER_LOSS,
+          LOST_DISK,
+          SIGNER_KILL,
+          SIGNER_POWER_LOSS,
+          SIGNER_CUT ->
           throw new IllegalStateException(fault.label() + " runs only in the simulator");
       case KILL -> {
         node.holdDown(rule.id());

@@ -49,6 +49,10 @@ public final class RealRun {
   /** Returns one sentence for each part of the scenario that real processes cannot run. */
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
+    if (!scenario.network().signers().nodes().isEmpty()) {
+      refusals.add(
+          "'network.remote-signers' runs only in the simulator. Remove it, or use --on sim.");
+    }
     if (!scenario.network().clustered().isEmpty()) {
       refusals.add(
           "'network.clustered' runs only in the simulator. 'adn chaos cluster' tests a clustered"

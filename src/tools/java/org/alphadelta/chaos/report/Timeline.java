@@ -135,6 +135,8 @@ final class Timeline implements Consumer<Entry> {
               e.node(),
               "finds proposal " + e.proposal().brief() + (e.approved() ? " approved" : " rejected"),
               "");
+      case Event.NodeRebuilt e ->
+          notes.add(new Note(now, e.node(), "loses files, and keeps its signer"));
       case Event.DiskDamaged e ->
           notes.add(new Note(now, e.node(), "has its disk damaged or rolled back"));
       default -> {} // The other events are for the checker or the message log.

@@ -31,6 +31,7 @@ public record ScenarioSource(String name, String text) {
           "blackout",
           "failing-disks",
           "restored-backup",
+          "rebuilt-node",
           "wrong-clocks",
           "twins",
           "lock-games",

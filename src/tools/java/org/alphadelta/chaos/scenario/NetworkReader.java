@@ -15,6 +15,8 @@ final class NetworkReader {
           "governors",
           "validators",
           "clustered",
+          "remote-signers",
+          "signer-distance",
           "block-interval",
           "min-block-interval",
           "delta-starts-at");
@@ -50,7 +52,13 @@ final class NetworkReader {
         network.get("clustered").someOf("validator", nodes),
         interval,
         network.get("min-block-interval").duration(Duration.ZERO, interval).orElse(interval),
-        gate.is("never") ? OptionalLong.empty() : OptionalLong.of(gate(gate)));
+        gate.is("never") ? OptionalLong.empty() : OptionalLong.of(gate(gate)),
+        new Scenario.Signers(
+            network.get("remote-signers").someOf("validator", nodes),
+            network
+                .get("signer-distance")
+                .duration(Duration.ofMillis(1), Duration.ofSeconds(1))
+                .orElse(Scenario.Signers.NONE.distance())));
   }
 
   /** Reads the names for a network that is already running. The actors count as its governors. */

@@ -47,7 +47,26 @@ public record Scenario(
       List<String> clustered,
       Duration blockInterval,
       Duration minBlockInterval,
-      OptionalLong deltaGate) {
+      OptionalLong deltaGate,
+      Signers signers) {
+    /** Creates a network without remote signers. */
+    public Network(
+        List<String> governors,
+        List<String> validators,
+        List<String> clustered,
+        Duration blockInterval,
+        Duration minBlockInterval,
+        OptionalLong deltaGate) {
+      this(
+          governors,
+          validators,
+          clustered,
+          blockInterval,
+          minBlockInterval,
+          deltaGate,
+          Signers.NONE);
+    }
+
     public Network {
       governors = List.copyOf(governors);
       validators = List.copyOf(validators);
@@ -61,7 +80,28 @@ public record Scenario(
 
     public Network withCommittee(List<String> otherGovernors, List<String> otherValidators) {
       return new Network(
-          otherGovernors, otherValidators, clustered, blockInterval, minBlockInterval, deltaGate);
+          otherGovernors,
+          otherValidators,
+          clustered,
+          blockInterval,
+          minBlockInterval,
+          deltaGate,
+          signers);
+    }
+
+    public Network with(List<String> otherClustered, Signers otherSigners) {
+      return new Network(
+          governors,
+          validators,
+          otherClustered,
+          blockInterval,
+          minBlockInterval,
+          deltaGate,
+          otherSigners);
+    }
+
+    public boolean hasSigner(String node) {
+      return signers.nodes().contains(node);
     }
 
     /** Returns the network with the committee that these changes lead to, in this order. */
@@ -77,6 +117,19 @@ public record Scenario(
     public Network withNewcomers(List<Change> changes) {
       Stream<String> newcomers = changes.stream().flatMap(change -> change.newcomer().stream());
       return withCommittee(governors, Stream.concat(validators.stream(), newcomers).toList());
+    }
+  }
+
+  /**
+   * The validators whose signing state is at a remote signer.
+   *
+   * @param distance the time that a message takes from a node to its signer, or back
+   */
+  public record Signers(List<String> nodes, Duration distance) {
+    public static final Signers NONE = new Signers(List.of(), Duration.ofMillis(1));
+
+    public Signers {
+      nodes = List.copyOf(nodes);
     }
   }
 

@@ -112,6 +112,12 @@ public final class ScenarioWriter {
         .unless(Defaults.names(0, Defaults.GOVERNORS), "governors", governors, all -> nodes(0, all))
         .unlessEmpty("validators", network.validators(), all -> nodes(governors.size(), all))
         .unlessEmpty("clustered", network.clustered(), ScenarioWriter::words)
+        .unlessEmpty("remote-signers", network.signers().nodes(), ScenarioWriter::words)
+        .unless(
+            Scenario.Signers.NONE.distance(),
+            "signer-distance",
+            network.signers().distance(),
+            ScenarioWriter::text)
         .unless(
             Defaults.BLOCK_INTERVAL,
             "block-interval",

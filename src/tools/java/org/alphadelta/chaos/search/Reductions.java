@@ -111,16 +111,7 @@ final class Reductions {
     for (Scenario.Joiner joiner : scenario.joiners()) {
       changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
     }
-    changes.add(
-        d ->
-            d.network =
-                new Scenario.Network(
-                    n.governors(),
-                    n.validators(),
-                    List.of(),
-                    n.blockInterval(),
-                    n.minBlockInterval(),
-                    n.deltaGate()));
+    changes.add(d -> d.network = n.with(List.of(), n.signers()));
     changes.add(
         d ->
             d.network =
@@ -130,7 +121,8 @@ final class Reductions {
                     n.clustered(),
                     n.blockInterval(),
                     n.minBlockInterval(),
-                    OptionalLong.empty()));
+                    OptionalLong.empty(),
+                    n.signers()));
     if (!failure.reachedCalm()) {
       changes.add(d -> d.calm = Optional.empty());
     }
@@ -181,7 +173,8 @@ final class Reductions {
             except(n.clustered(), node),
             n.blockInterval(),
             n.minBlockInterval(),
-            n.deltaGate());
+            n.deltaGate(),
+            new Scenario.Signers(except(n.signers().nodes(), node), n.signers().distance()));
     d.upgrade =
         d.upgrade.map(
             u ->

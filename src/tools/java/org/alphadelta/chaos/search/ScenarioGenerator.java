@@ -38,6 +38,9 @@ public final class ScenarioGenerator {
   /** The sizes for short runs. Four is the cheapest, and the others have other quorums. */
   private static final List<Integer> SMALL_SIZES = List.of(4, 4, 4, 5, 6, 7);
 
+  /** The sizes with remote signers. Committees of two and three need every vote. */
+  private static final List<Integer> SIGNER_SIZES = List.of(2, 3, 4, 4, 7);
+
   /** One in this many seeds has only one to three validators, all of them honest. */
   private static final int TINY_EVERY = 10;
 
@@ -64,15 +67,21 @@ public final class ScenarioGenerator {
    * @param heights the heights to decide. With an upgrade or changes, the seed chooses them.
    * @param clustered whether each honest validator runs on several machines
    * @param changes whether the committee changes. Some seeds then add an upgrade by themselves.
+   * @param signers whether honest validators have remote signers, and lose their disks
    */
   public record Shape(
-      int heights, boolean upgrade, boolean clustered, Duration minBlockInterval, boolean changes) {
+      int heights,
+      boolean upgrade,
+      boolean clustered,
+      Duration minBlockInterval,
+      boolean changes,
+      boolean signers) {
     public Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval) {
-      this(heights, upgrade, clustered, minBlockInterval, false);
+      this(heights, upgrade, clustered, minBlockInterval, false, false);
     }
 
     public static Shape changing() {
-      return new Shape(1, false, false, Duration.ZERO, true);
+      return new Shape(1, false, false, Duration.ZERO, true, false);
     }
 
     public static Shape plain(int heights) {
@@ -94,13 +103,28 @@ public final class ScenarioGenerator {
   /** Returns the scenario of one seed of a campaign. */
   public Scenario scenario(long seed, Shape shape) {
     Dice dice = new Dice(seed);
+    if (shape.signers()) {
+      return withSigners(seed, shape, dice);
+    }
     if (shape.changes()) {
-      return changing(seed, shape, dice);
+      return changing(
+          seed, dice.oneIn(TINY_EVERY) ? dice.between(1, 3) : dice.among(SMALL_SIZES), shape, dice);
     }
     int size =
         Math.floorMod(seed, TINY_EVERY) == 0
             ? 1 + Math.floorMod(seed / TINY_EVERY, 3)
             : SIZES.get(Math.floorMod(seed, SIZES.size()));
+    return fixed(seed, size, shape, dice);
+  }
+
+  private Scenario withSigners(long seed, Shape shape, Dice dice) {
+    int size = SIGNER_SIZES.get(Math.floorMod(seed, SIGNER_SIZES.size()));
+    return Rebuilds.addTo(
+        shape.changes() ? changing(seed, size, shape, dice) : fixed(seed, size, shape, dice), dice);
+  }
+
+  /** Attacks a committee that changes at most by an upgrade. */
+  private Scenario fixed(long seed, int size, Shape shape, Dice dice) {
     Scenario quiet = quiet("seed-" + seed, seed, size, shape);
     if (!shape.upgrade()
         && !shape.clustered()
@@ -114,8 +138,7 @@ public final class ScenarioGenerator {
   }
 
   /** Changes a small committee under attack, with storms throughout and crashes at each change. */
-  private Scenario changing(long seed, Shape shape, Dice dice) {
-    int size = dice.oneIn(TINY_EVERY) ? dice.between(1, 3) : dice.among(SMALL_SIZES);
+  private Scenario changing(long seed, int size, Shape shape, Dice dice) {
     Scenario scenario = Changes.addTo(quiet("seed-" + seed, seed, size, shape), dice);
     if (shape.upgrade() || dice.oneIn(3)) {
       scenario = Changes.withUpgrade(scenario, dice);
@@ -266,17 +289,7 @@ public final class ScenarioGenerator {
 
   private static Scenario clustered(Scenario scenario) {
     Scenario.Network n = scenario.network();
-    return Draft.of(
-        scenario,
-        d ->
-            d.network =
-                new Scenario.Network(
-                    n.governors(),
-                    n.validators(),
-                    honest(scenario),
-                    n.blockInterval(),
-                    n.minBlockInterval(),
-                    n.deltaGate()));
+    return Draft.of(scenario, d -> d.network = n.with(honest(scenario), n.signers()));
   }
 
   /** Replaces the rules, the calm period and the expectations of a scenario with random ones. */

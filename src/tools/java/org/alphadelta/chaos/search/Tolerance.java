@@ -27,12 +27,23 @@ final class Tolerance {
 
   /** Returns whether fewer than a third are faulty in every committee, also after an upgrade. */
   static boolean holds(Scenario scenario) {
-    Set<String> faulty = faulty(scenario.rules());
+    Set<String> faulty =
+        faulty(scenario.rules().stream().filter(rule -> !isRebuild(rule, scenario)).toList());
+    return groups(scenario)
+        .allMatch(group -> group.stream().filter(faulty::contains).count() <= of(group.size()));
+  }
+
+  private static boolean isRebuild(Rule rule, Scenario scenario) {
+    return rule.does().equals(HostFault.RESTORED_DISK.label())
+        && rule.node().filter(scenario.network()::hasSigner).isPresent();
+  }
+
+  /** Returns every committee that the scenario may come to have. */
+  static Stream<List<String>> groups(Scenario scenario) {
     List<String> members = scenario.network().after(scenario.changes()).members();
     List<String> leaving = scenario.upgrade().map(Scenario.Upgrade::yes).orElse(List.of());
     List<String> staying = members.stream().filter(node -> !leaving.contains(node)).toList();
-    return Stream.concat(committees(scenario), Stream.of(members, leaving, staying))
-        .allMatch(group -> group.stream().filter(faulty::contains).count() <= of(group.size()));
+    return Stream.concat(committees(scenario), Stream.of(members, leaving, staying));
   }
 
   /** Returns the committee before each change, and after it even if it overtakes its rivals. */

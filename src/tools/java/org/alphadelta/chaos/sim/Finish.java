@@ -62,6 +62,9 @@ final class Finish {
               ? end.heightAfterUpgrade()
               : 0;
       return (node.isJoiner() || node.upgrade().hasLeft(ChainName.DELTA))
+          && (last == 0
+              || node.chain(ChainName.NEW_DELTA).isPresent()
+              || node.remoteSigner().isEmpty())
           && node.height(ChainName.NEW_ALPHA) >= last
           && node.height(ChainName.NEW_DELTA) >= last;
     }

@@ -25,8 +25,14 @@ final class NodeHome {
 
   NodeHome(Draws draws) {
     this.draws = draws;
-    disk.mkdirs(LAYOUT.signing());
-    replace(disk);
+    erase();
+  }
+
+  /** Replaces the disk with that of a new machine. */
+  void erase() {
+    FaultyDisk empty = new FaultyDisk();
+    empty.mkdirs(LAYOUT.signing());
+    replace(empty);
   }
 
   /** Returns the current disk. Do not keep the result, because a crash replaces it. */

@@ -9,7 +9,6 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.consensus.engine.Effect;
-import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineInput;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -63,9 +62,9 @@ final class SimChain {
     Optional<OwnMessage> lastSigned = signState.load().flatMap(SignRecord::last);
     this.voter =
         node.isMember(name.pair())
-            ? Optional.of(
-                new SimVoter(world, node, this, new Engine.Storage(home.log(), signState)))
+            ? Optional.of(new SimVoter(world, node, this, home.log(), signState))
             : Optional.empty();
+    home.stored(head().height());
     world.record(new Event.ChainOpened(node.name(), name, head().height(), lastSigned));
     // After a restart, a proposer does not wait: the others' timers are already running.
     advancedAtMillis = world.time.now() - (head().height() > 0 ? world.emptyBlockMillis(name) : 0);
@@ -93,9 +92,11 @@ final class SimChain {
     }
     if (head().height() < home.height()
         && node.cluster().filter(SimCluster::hasRolledBack).isPresent()) {
-      world.record(new Event.DiskDamaged(node.name()));
+      world.record(
+          node.remoteSigner().isPresent()
+              ? new Event.NodeRebuilt(node.name())
+              : new Event.DiskDamaged(node.name()));
     }
-    home.stored(head().height());
   }
 
   private void restore(CertifiedBlock block) {
@@ -192,6 +193,7 @@ final class SimChain {
   void tick() {
     sync.tick();
     pool.tick();
+    voter.ifPresent(SimVoter::showDeparture);
     voter.ifPresent(SimVoter::judgeWaiting);
   }
 

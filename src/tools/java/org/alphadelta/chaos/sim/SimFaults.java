@@ -71,7 +71,15 @@ final class SimFaults implements Machines {
       this.rule = rule;
       this.draws = draws;
       this.node = world.node(rule.node().orElseThrow());
-      this.home = node.home();
+      this.home = machine();
+    }
+
+    private boolean endsSigner() {
+      return fault == HostFault.SIGNER_KILL || fault == HostFault.SIGNER_POWER_LOSS;
+    }
+
+    private NodeHome machine() {
+      return endsSigner() ? node.remoteSigner().orElseThrow().home() : node.home();
     }
 
     /** Strikes as soon as the node runs. */
@@ -79,8 +87,8 @@ final class SimFaults implements Machines {
       if (over) {
         return;
       }
-      home = node.home();
-      if (node.process().runs()) {
+      home = machine();
+      if (node.process().runs() || endsSigner()) {
         strike();
       } else if (node.cluster().isEmpty()
           && (fault == HostFault.KILL || fault == HostFault.POWER_LOSS)) {
@@ -93,8 +101,8 @@ final class SimFaults implements Machines {
 
     private void strike() {
       switch (fault) {
-        case KILL -> crash(Event.StopCause.KILLED);
-        case POWER_LOSS -> crash(Event.StopCause.POWER_LOSS);
+        case KILL, SIGNER_KILL -> crash(Event.StopCause.KILLED);
+        case POWER_LOSS, SIGNER_POWER_LOSS -> crash(Event.StopCause.POWER_LOSS);
         case PAUSE -> pause();
         case RESTART_STORM -> storm();
         case CLOCK_JUMP -> jump(rule.arguments().duration("by").orElse(JUMP_BY).toMillis());
@@ -106,6 +114,11 @@ final class SimFaults implements Machines {
         case TORN_WRITE -> tear();
         case FLIPPED_BIT -> node.process().interrupt(this::flip);
         case RESTORED_DISK -> backUp();
+        case LOST_DISK -> node.process().interrupt(this::erase);
+        case SIGNER_CUT -> {
+          fired("loses the signer's answers");
+          undo = node.remoteSigner().orElseThrow().cut(rule.id());
+        }
         case DATABASE_RESTART -> inCluster(SimCluster::restartDatabase);
         case DATABASE_ROLLBACK -> inCluster(SimCluster::rollBack);
         case DATABASE_WRITE_ERROR ->
@@ -178,7 +191,11 @@ final class SimFaults implements Machines {
     private void kill(Event.StopCause cause) {
       home.hold(rule.id());
       fired(cause == Event.StopCause.KILLED ? "kills the process" : "cuts the power");
-      node.process().interrupt(() -> node.die(cause, rule.does()));
+      if (endsSigner()) {
+        world.time.after(0, () -> node.remoteSigner().orElseThrow().die(cause));
+      } else {
+        node.process().interrupt(() -> node.die(cause, rule.does()));
+      }
     }
 
     private void crashAt(
@@ -308,7 +325,17 @@ final class SimFaults implements Machines {
       node.die(Event.StopCause.KILLED, rule.does());
       home.replace(backup);
       fired("restores the disk from its copy");
-      node.damage();
+      node.rolledBack();
+    }
+
+    private void erase() {
+      if (!over) {
+        home.hold(rule.id());
+      }
+      node.die(Event.StopCause.KILLED, rule.does());
+      home.erase();
+      fired("erases the disk");
+      node.rolledBack();
     }
   }
 }

@@ -143,8 +143,9 @@ final class SimMachine {
    * and can start the validator.
    */
   Optional<Taken> answer(SeatWatch.Call call, Draws draws) throws IOException {
+    boolean hasSigner = node.remoteSigner().isPresent();
     Optional<Map<ChainId, Long>> last =
-        call instanceof SeatWatch.Doubted doubted
+        call instanceof SeatWatch.Doubted doubted && !hasSigner
             ? askMembers(doubted, draws)
             : Optional.of(Map.of());
     if (last.isEmpty()) {
@@ -159,6 +160,8 @@ final class SimMachine {
           shared.copyHere();
           signs = shared.hasBlocks(this::storedBeside, true);
         }
+        case SeatWatch.Remind remind when hasSigner -> shared.resumeWithSigner();
+        case SeatWatch.Doubted doubted when hasSigner -> shared.resumeWithSigner();
         case SeatWatch.Remind remind -> shared.remind();
         case SeatWatch.Doubted doubted -> shared.forbid(new ValidatorId(node.key()), last.get());
       }

@@ -40,6 +40,7 @@ final class SimNode {
   private final WallClock clock;
   private final SimUpgrade upgrade;
   private final Optional<SimCluster> cluster;
+  private final Optional<SimSigner> remoteSigner;
   private final Map<ChainName, ChainHome> homes = new EnumMap<>(ChainName.class);
   private final Map<ChainName, SimChain> open = new EnumMap<>(ChainName.class);
   private final Map<PairName, SortedMap<String, Links.End>> connections =
@@ -62,6 +63,10 @@ final class SimNode {
         homes.put(chain, new ChainHome(this, chain, world.genesis.origin(chain).chain()));
       }
     }
+    this.remoteSigner =
+        world.scenario.network().hasSigner(identity.name())
+            ? Optional.of(new SimSigner(world, this))
+            : Optional.empty();
     this.cluster =
         SimCluster.isClustered(world.scenario, identity.name())
             ? Optional.of(new SimCluster(world, this))
@@ -138,6 +143,10 @@ final class SimNode {
 
   SimUpgrade upgrade() {
     return upgrade;
+  }
+
+  Optional<SimSigner> remoteSigner() {
+    return remoteSigner;
   }
 
   Optional<SimCluster> cluster() {
@@ -230,6 +239,18 @@ final class SimNode {
   void damage() {
     damaged = true;
     world.record(new Event.DiskDamaged(name()));
+  }
+
+  /**
+   * Records that the node has an older disk or an empty one. With a remote signer, that is no
+   * damage.
+   */
+  void rolledBack() {
+    if (remoteSigner.isPresent()) {
+      world.record(new Event.NodeRebuilt(name()));
+    } else {
+      damage();
+    }
   }
 
   /** Ends a process whose code cannot continue. It has crashed unless a fault explains that. */

@@ -103,6 +103,14 @@ final class SimProcess {
     }
   }
 
+  /**
+   * Returns an action that schedules this code, and that does nothing once the process has exited.
+   */
+  Runnable waker(Body body) {
+    int mine = incarnation;
+    return () -> time.after(0, () -> execute(mine, body));
+  }
+
   /** Runs an action that ends the process, at its next {@link #checkpoint} if it is busy. */
   void interrupt(Runnable action) {
     interrupts.add(action);

@@ -16,6 +16,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TransactionLocation;
 
 /**
@@ -27,11 +28,13 @@ public class SimStore implements BlockStore {
   private final SortedMap<Hash, Committee> committees = new TreeMap<>();
   private final List<CommitteeChange> changes = new ArrayList<>();
   private final TreeSet<Long> changeHeights = new TreeSet<>();
+  private Optional<SplitProof> split = Optional.empty();
 
   @Override
   public ChainOrigin initialize(ChainOrigin origin) {
     blocks.clear();
     changes.clear();
+    split = Optional.empty();
     changeHeights.clear();
     committees.put(origin.founders().hash(), origin.founders());
     return origin;
@@ -44,6 +47,7 @@ public class SimStore implements BlockStore {
           "expected height " + (height() + 1) + ", found " + block.block().height());
     }
     blocks.add(block);
+    split = split.or(() -> SplitProof.of(block, next, state));
     CommitteeChange.of(block, next).ifPresent(changes::add);
     if (!block.block().header().committee().equals(block.block().header().nextCommittee())) {
       changeHeights.add(height());
@@ -88,6 +92,11 @@ public class SimStore implements BlockStore {
   public ChainState state() {
     throw new IllegalStateException(
         "the simulated store keeps no state; replay its blocks instead");
+  }
+
+  @Override
+  public Optional<SplitProof> split() {
+    return split;
   }
 
   @Override

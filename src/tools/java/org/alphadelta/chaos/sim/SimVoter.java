@@ -4,9 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.Effect;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
@@ -16,9 +18,14 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeout;
+import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.signer.ChainChannel;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -28,28 +35,46 @@ import org.alphadelta.wire.PeerMessage;
 final class SimVoter {
   private static final int MOST_BUILD_MILLIS = 20;
   private static final int MOST_VALIDATION_MILLIS = 10;
+  private static final int SIGNER_POLL_MILLIS = 25;
+
+  private record OpenStore(BlockStore store) implements ChainChannel.Blocks {
+    @Override
+    public <T> Optional<T> read(ChainId chain, Function<BlockStore, Optional<T>> reading) {
+      return reading.apply(store);
+    }
+  }
 
   private final World world;
   private final SimNode node;
   private final SimChain chain;
   private final PairName pair;
   private final Engine engine;
+  private final Optional<SignerChannels> link;
+  private final Optional<ChainChannel> signer;
 
   /** The running timers, each with the time at which it is due. */
   private final Map<Timeout, Long> timers = new LinkedHashMap<>();
 
   private Optional<Effect.BuildBlock> gathering = Optional.empty();
+  private boolean pollsSigner;
 
-  SimVoter(World world, SimNode node, SimChain chain, Engine.Storage storage) {
+  SimVoter(World world, SimNode node, SimChain chain, ConsensusLog log, SignState signState) {
     this.world = world;
     this.node = node;
     this.chain = chain;
     this.pair = chain.name().pair();
+    this.link = node.remoteSigner().map(remote -> remote.link(chain.name()));
+    this.signer =
+        link.map(
+            channels ->
+                channels.open(chain.head().origin(), new OpenStore(chain.ledger().store())));
+    Runnable answered = node.process().waker(() -> handle(new EngineInput.AskSigner()));
+    signer.ifPresent(channel -> channel.onAnswer(answered));
     this.engine =
         world.engines.create(
             new EngineConfig(
                 chain.head().chain(), world.timeouts(chain.name()), Proposers.ROTATING),
-            storage,
+            new Engine.Storage(log, signState, signer.map(channel -> channel)),
             world.cache,
             world.cache::names,
             Optional.of(node.keys()));
@@ -76,11 +101,30 @@ final class SimVoter {
   /** Passes an input to the engine, and carries out its effects when its writes have returned. */
   void handle(EngineInput input) {
     List<Effect> effects = effectsOf(input);
+    pollSigner();
     if (node.process().isStalled()) {
       node.process().afterStall(() -> perform(effects));
     } else {
       perform(effects);
     }
+  }
+
+  private void pollSigner() {
+    if (engine.awaitsSigner() && !pollsSigner) {
+      pollsSigner = true;
+      node.process()
+          .later(
+              SIGNER_POLL_MILLIS,
+              () -> {
+                pollsSigner = false;
+                handle(new EngineInput.AskSigner());
+              });
+    }
+  }
+
+  /** Tells a remote signer that the validator has left the chain, unless it knows. */
+  void showDeparture() {
+    var unused = link.map(SignerChannels::showDepartures);
   }
 
   private List<Effect> effectsOf(EngineInput input) {
@@ -119,6 +163,7 @@ final class SimVoter {
                           new BlockExecutor.Candidate(e.height(), e.value(), e.body(), e.fresh())));
       case Effect.Decided e -> {
         timers.clear();
+        signer.ifPresent(channel -> channel.decided(e.certificate()));
         chain.decided(e);
       }
       case Effect.Marked e -> chain.marked(e.height());

@@ -129,6 +129,10 @@ public final class Simulator {
       refusals.add("the simulator cannot change a committee that has a clustered validator");
     }
     for (String name : scenario.byzantine()) {
+      if (scenario.network().hasSigner(name)) {
+        refusals.add(
+            name + " is Byzantine and signs by itself; remove it from network.remote-signers");
+      }
       if (SimCluster.isClustered(scenario, name)) {
         refusals.add(name + " is Byzantine, so it cannot be a clustered validator");
       }
@@ -157,6 +161,10 @@ public final class Simulator {
     }
     Optional<HostFault> fault = Labeled.of(HostFault.class, rule.does());
     String node = rule.node().orElse("");
+    if (fault.filter(HostFault::needsSigner).isPresent() && !scenario.network().hasSigner(node)) {
+      return Optional.of(
+          "this fault needs a remote signer; add " + node + " to network.remote-signers");
+    }
     if (fault.filter(HostFault::needsCluster).isPresent()
         && !scenario.network().members().contains(node)) {
       return Optional.of("only a validator has a database and standby machines");

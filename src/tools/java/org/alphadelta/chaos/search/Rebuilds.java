@@ -1,0 +1,148 @@
+package org.alphadelta.chaos.search;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.history.MessageKind;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Limits;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.consensus.message.SigningStep;
+
+/**
+ * Gives the validators of a generated scenario remote signers, and draws the faults that go with
+ * them.
+ */
+final class Rebuilds {
+  private static final List<Integer> DISTANCES_MILLIS = List.of(1, 1, 5, 20, 60, 150);
+  private static final List<HostFault> SIGNER_FAULTS =
+      List.of(HostFault.SIGNER_KILL, HostFault.SIGNER_POWER_LOSS, HostFault.SIGNER_CUT);
+  private static final List<SigningStep> STEPS =
+      List.of(SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT);
+  private static final int MOST_INCIDENTS = 6;
+
+  private final Scenario scenario;
+  private final Dice dice;
+  private final List<Rule> rules = new ArrayList<>();
+
+  private Rebuilds(Scenario scenario, Dice dice) {
+    this.scenario = scenario;
+    this.dice = dice;
+  }
+
+  /**
+   * Adds signers and their faults. A signer keeps no blocks, so only one validator loses its disk,
+   * and never the sole member of a committee.
+   */
+  static Scenario addTo(Scenario stormy, Dice dice) {
+    Scenario sound =
+        stormy.withRules(stormy.rules().stream().filter(rule -> !Tolerance.forgets(rule)).toList());
+    Scenario.Network network = sound.network();
+    List<String> honest =
+        ScenarioGenerator.honest(sound).stream().filter(network.members()::contains).toList();
+    List<String> signing = dice.oneIn(2) ? honest : dice.part(honest);
+    String victim = dice.among(signing);
+    Rebuilds faults = new Rebuilds(sound, dice);
+    for (int i = dice.between(2, MOST_INCIDENTS); i > 0; i--) {
+      faults.addIncident(victim, dice.among(signing), honest);
+    }
+    Scenario.Signers signers =
+        new Scenario.Signers(signing, Duration.ofMillis(dice.among(DISTANCES_MILLIS)));
+    return Draft.of(
+        sound,
+        d -> {
+          d.network = network.with(network.clustered(), signers);
+          d.rules = RuleDraft.join(d.rules, faults.rules).stream().limit(Limits.RULES).toList();
+        });
+  }
+
+  /**
+   * Adds faults that meet at one height. Lost precommits keep that height open for the rebuilt
+   * node.
+   */
+  private void addIncident(String victim, String withSigner, List<String> honest) {
+    ChainName chain = chain();
+    long height = height(chain);
+    Window window = new Window(Optional.of(chain), Span.ALL, Span.ALL);
+    Trigger moment = moment(height, victim);
+    add(
+        new RuleDraft(dice.among(SIGNER_FAULTS)).on(withSigner).in(window),
+        moment(height, withSigner));
+    if (Tolerance.groups(scenario).noneMatch(List.of(victim)::equals)) {
+      boolean restores = dice.oneIn(3) && !scenario.network().clustered().contains(victim);
+      add(
+          new RuleDraft(restores ? HostFault.RESTORED_DISK : HostFault.LOST_DISK)
+              .on(victim)
+              .in(window),
+          moment);
+    }
+    if (dice.oneIn(3)) {
+      add(new RuleDraft(HostFault.POWER_LOSS).on(dice.among(honest)).in(window), moment);
+    }
+    if (!dice.oneIn(4)) {
+      long open = Math.max(1, height - dice.between(0, 1));
+      add(
+          new RuleDraft(NetworkFault.DROP)
+              .with("kind", List.of(MessageKind.PRECOMMIT.label()))
+              .with("from", dice.oneIn(2) ? List.of(victim) : honest)
+              .in(window),
+          Trigger.atHeight(open));
+    }
+  }
+
+  private void add(RuleDraft rule, Trigger at) {
+    rules.add(rule.at(at).lasting(dice.millis(50, 2_000)).build());
+  }
+
+  private ChainName chain() {
+    if (scenario.network().deltaGate().isEmpty() || !dice.oneIn(3)) {
+      return ChainName.ALPHA;
+    }
+    return scenario.upgrade().isPresent()
+        ? dice.among(List.of(ChainName.values()))
+        : ChainName.DELTA;
+  }
+
+  private long height(ChainName chain) {
+    if (chain != ChainName.ALPHA) {
+      return dice.between(1, ScenarioGenerator.HEIGHTS_AFTER_UPGRADE);
+    }
+    return scenario
+        .upgrade()
+        .filter(any -> dice.oneIn(2))
+        .map(upgrade -> upgrade.activationHeight() + dice.between(-1, 1))
+        .orElseGet(() -> (long) dice.between(1, (int) scenario.end().height()));
+  }
+
+  /**
+   * Draws the start of a height or a signature there. Half of the moments move to a change of the
+   * committee.
+   */
+  private Trigger moment(long height, String node) {
+    Optional<SigningStep> signs = Optional.of(dice.among(STEPS)).filter(any -> !dice.oneIn(4));
+    Optional<Trigger.AtChange> change =
+        height > ScenarioGenerator.HEIGHTS_AFTER_UPGRADE
+                && !scenario.changes().isEmpty()
+                && dice.oneIn(2)
+            ? Optional.of(
+                new Trigger.AtChange(
+                    dice.between(1, scenario.changes().size()), dice.between(-1, 0)))
+            : Optional.empty();
+    return new Trigger(
+        change.isPresent() ? OptionalLong.empty() : OptionalLong.of(height),
+        OptionalInt.empty(),
+        signs,
+        Optional.empty(),
+        signs.map(any -> node),
+        change);
+  }
+}

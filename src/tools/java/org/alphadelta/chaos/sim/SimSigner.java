@@ -1,0 +1,198 @@
+package org.alphadelta.chaos.sim;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.serve.ChainGuard;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.FollowedCommittee;
+
+/**
+ * A validator's remote signer: the real {@link ChainGuard} of each chain, on a machine of its own.
+ * It serves every chain of the scenario without an approval.
+ */
+final class SimSigner {
+  private final World world;
+  private final SimNode node;
+  private final NodeHome home;
+  private final Map<ChainName, ChainGuard> guards = new EnumMap<>(ChainName.class);
+  private final Set<String> cuts = new HashSet<>();
+  private final List<Connection> connections = new ArrayList<>();
+  private final Map<PublicKey, Signer> keys = new HashMap<>();
+
+  SimSigner(World world, SimNode node) {
+    this.world = world;
+    this.node = node;
+    this.home = new NodeHome(world.draws.of(node.name()).of("signer"));
+    Roster.keysOf(node.name(), world.scenario)
+        .forEach(key -> keys.put(key.publicKey(), world.cache.signer(key)));
+  }
+
+  NodeHome home() {
+    return home;
+  }
+
+  /**
+   * Returns a link for one chain of one process. Its requests can arrive after that process has
+   * ended.
+   */
+  SignerChannels link(ChainName chain) {
+    return new SignerChannels(
+        new Link(chain)::session, () -> TimeUnit.MILLISECONDS.toNanos(world.time.now()));
+  }
+
+  /** Ends the signer's process. It starts again as soon as no fault holds its machine down. */
+  void die(Event.StopCause cause) {
+    guards.clear();
+    home.crash(cause == Event.StopCause.POWER_LOSS);
+    disconnect();
+  }
+
+  /** Loses all answers until the returned action closes the connections. */
+  Runnable cut(String rule) {
+    cuts.add(rule);
+    return () -> {
+      cuts.remove(rule);
+      disconnect();
+    };
+  }
+
+  private void disconnect() {
+    connections.forEach(Connection::close);
+    connections.clear();
+  }
+
+  private ChainGuard guard(ChainName name) throws IOException {
+    ChainGuard guard = guards.get(name);
+    if (guard == null) {
+      ChainId chain = world.genesis.origin(name).chain();
+      FileSignState state =
+          new FileSignState(home.disk(), NodeHome.LAYOUT, chain, new ValidatorId(node.key()));
+      state.ensure();
+      guard =
+          new ChainGuard(
+              state,
+              new FollowedCommittee(home.disk(), NodeHome.LAYOUT, chain),
+              node::holds,
+              world.cache);
+      guards.put(name, guard);
+      guard
+          .record()
+          .last()
+          .ifPresent(last -> world.record(new Event.SignerSigned(node.name(), name, last)));
+    }
+    return guard;
+  }
+
+  private SignerMessage answer(ChainName chain, SignerMessage request) throws IOException {
+    if (!(request instanceof SignerMessage.SignConsensus asked)) {
+      return guard(chain).recall((SignerMessage.Recall) request);
+    }
+    Signer key = Objects.requireNonNull(keys.get(asked.request().message().author()));
+    SignerMessage answer = guard(chain).sign(asked, key);
+    if (answer instanceof SignerMessage.Signed signed) {
+      world.record(
+          new Event.SignerSigned(node.name(), chain, asked.request().signed(signed.signature())));
+    }
+    if (System.getProperty("dbg") != null && answer instanceof SignerMessage.Refused r)
+      System.out.println(
+          world.time.now()
+              + " REFUSED "
+              + node.name()
+              + " "
+              + chain
+              + " "
+              + asked.request().position()
+              + r.code()); // DBG
+    return answer;
+  }
+
+  private final class Link {
+    private final ChainName chain;
+    private Optional<Connection> current = Optional.empty();
+
+    Link(ChainName chain) {
+      this.chain = chain;
+    }
+
+    Optional<Connection> session() {
+      current = current.filter(connection -> connection.open);
+      if (current.isEmpty() && !home.isHeld()) {
+        current = Optional.of(new Connection(chain));
+        connections.add(current.get());
+      }
+      return current;
+    }
+  }
+
+  private final class Connection implements SignerChannels.Session {
+    private final ChainName chain;
+    private final Deque<CompletableFuture<SignerMessage>> awaited = new ArrayDeque<>();
+    private boolean open = true;
+
+    Connection(ChainName chain) {
+      this.chain = chain;
+    }
+
+    @Override
+    public CompletableFuture<SignerMessage> ask(SignerMessage request) {
+      CompletableFuture<SignerMessage> answer = new CompletableFuture<>();
+      awaited.add(answer);
+      transmit(() -> serve(request));
+      return answer;
+    }
+
+    private void serve(SignerMessage request) {
+      try {
+        SignerMessage answer = answer(chain, request);
+        transmit(
+            () -> {
+              if (cuts.isEmpty()) {
+                awaited.remove().complete(answer);
+              }
+            });
+      } catch (FaultyDisk.Crash crash) {
+        die(home.takeCause().orElseThrow());
+      } catch (IOException | RuntimeException bug) {
+        node.die(Event.StopCause.CRASHED, "its signer has stopped: " + bug);
+        die(Event.StopCause.CRASHED);
+      }
+    }
+
+    private void transmit(Runnable arrival) {
+      world.time.after(
+          world.scenario.network().signers().distance().toMillis(),
+          () -> {
+            if (open) {
+              arrival.run();
+            }
+          });
+    }
+
+    void close() {
+      open = false;
+      awaited.forEach(
+          answer -> answer.completeExceptionally(new IOException("the connection has closed")));
+    }
+  }
+}
