@@ -62,8 +62,7 @@ import org.jspecify.annotations.Nullable;
  * shared database. The other machines follow the chains without signing.
  *
  * <p>Whenever this machine takes or loses the seat, it stops its node and starts a new one in the
- * same process. A non-signing node is also restarted after a database rollback, to collect fresh
- * heights from its peers. A signal or a fatal error ends the process.
+ * same process. A signal or a fatal error ends the process.
  */
 final class ClusteredNode {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -221,8 +220,7 @@ final class ClusteredNode {
 
   /**
    * Runs a node that follows the chains without signing, until this machine takes the seat (the
-   * right to sign). The node also ends after a database rollback, so that its replacement can
-   * collect fresh heights from peers. Returns the reason if the whole process must exit.
+   * right to sign). Returns the reason if the whole process must exit.
    */
   private Optional<Node.Stop> follow(AtomicReference<SeatCandidate.@Nullable Taken> taken)
       throws IOException {
@@ -232,7 +230,7 @@ final class ClusteredNode {
     }
     List<String> recovered = StartCheck.run(disk, own, context.codecs());
     MemberHeights heights = machines.nextHeights();
-    long began = MonotonicClock.system().millis();
+
     ValidatorPort holder = route.follows();
     NodeIncarnation incarnation =
         new NodeIncarnation(
@@ -253,8 +251,8 @@ final class ClusteredNode {
     return incarnation.run(
         recovered,
         () -> {
-          taken.set(candidate.take(heights, began));
-          incarnation.over("restarting to take the seat or to get fresh heights from peers");
+          taken.set(candidate.take());
+          incarnation.over("restarting to take the seat ");
         });
   }
 

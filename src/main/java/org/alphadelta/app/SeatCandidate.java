@@ -1,31 +1,22 @@
 package org.alphadelta.app;
 
+import org.alphadelta.core.MonotonicClock;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.PostgresStore;
 import org.alphadelta.cluster.SeatLost;
-import org.alphadelta.cluster.SeatPoll;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs on a standby machine of a clustered validator, and takes the seat (the exclusive right to
@@ -42,14 +33,6 @@ final class SeatCandidate {
   private static final int MAX_CATCH_UP_POLLS = 30;
 
   /**
-   * A rollback of the shared database can lose the record of what the validator last signed. This
-   * is how long this machine waits for another of the validator's machines to restore that record.
-   * After that, it uses the heights that its peers report to decide where signing can safely
-   * resume.
-   */
-  private static final Duration OTHER_MACHINES = Duration.ofSeconds(5);
-
-  /**
    * A machine gives up the seat (the right to sign) if it lacks a genesis or blocks that it needs.
    * It then waits this long, so that another of the validator's machines can take the seat.
    */
@@ -59,9 +42,8 @@ final class SeatCandidate {
   private final Disk disk;
   private final Database database;
   private final MachinePoller machines;
-  private final ValidatorKeys validator;
-
   private final MonotonicClock clock = MonotonicClock.system();
+  private final ValidatorKeys validator;
 
   /**
    * A seat (the right to sign) that this machine has taken, and the files that it shares through
@@ -83,15 +65,8 @@ final class SeatCandidate {
   /**
    * Waits until the seat (the right to sign) is free and takes it. Then waits until this machine
    * has all blocks that the previous signing machine had.
-   *
-   * <p>Returns null if this machine must restart its node first. That happens after a rollback of
-   * the shared database: to find a safe height for signing, the machine needs heights that peers
-   * have reported since the rollback.
-   *
-   * @param beganMillis a monotonic time before this machine's current, non-signing node first
-   *     connected to a peer
    */
-  @Nullable Taken take(MemberHeights heights, long beganMillis) throws InterruptedException {
+  Taken take() throws InterruptedException {
     String said = "";
     while (true) {
       try {
@@ -113,11 +88,8 @@ final class SeatCandidate {
             }
           }
           case SeatWatch.Doubted doubted -> {
-            if (doubted.sinceMillis() < beganMillis) {
-              forbid(doubted.look(), heights);
-            } else if (clock.millis() - doubted.sinceMillis() > OTHER_MACHINES.toMillis()) {
-              return null;
-            }
+            // Only a missing machine, or 'adn signer recover', can end the pause.
+
           }
         }
       } catch (SQLException | SeatLost | DiskFailure | IOException e) {
@@ -126,31 +98,6 @@ final class SeatCandidate {
           LogCode.SEAT_NOT_TAKEN.log(line);
         }
         said = line;
-      }
-    }
-  }
-
-  /**
-   * Prevents double signing after the shared database was rolled back and no machine could restore
-   * the record of what this validator signed. From the heights that the other validators report, it
-   * derives the highest height that this validator may have signed on each chain. It then forbids
-   * signing up to those heights. Does nothing until enough validators have reported.
-   */
-  private void forbid(SeatPoll poll, MemberHeights heights) throws SQLException, IOException {
-    Optional<Map<ChainId, Long>> last =
-        new ChainPointer(disk, home)
-            .read()
-            .flatMap(
-                pair ->
-                    heights.lastSigned(
-                        validator, Stream.of(ChainKind.values()).map(pair::chain).toList()));
-    if (last.isPresent()) {
-      try (HeldSeat seat = database.take(validator.identity(), poll)) {
-        share(seat).forbid(validator.identity(), last.get());
-        LogCode.SEAT_SIGNATURES_CHECKED.log(
-            "signing resumes above heights "
-                + last.get().values()
-                + ", because the validator may already have signed up to them");
       }
     }
   }

@@ -3,7 +3,6 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,12 +45,6 @@ import org.alphadelta.store.signing.SigningOrigin;
  */
 public final class SharedHome {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
-
-  /**
-   * A height that no chain ever reaches. Forbidding signatures up to this height forbids them for
-   * good.
-   */
-  private static final long FOR_EVER = Long.MAX_VALUE - 1;
 
   private final Disk local;
   private final HomeLayout home;
@@ -205,22 +198,6 @@ public final class SharedHome {
   }
 
   /**
-   * Ends recovery from a database rollback when the lost signatures cannot be restored. To prevent
-   * double signing, the validator may sign on each chain in {@code heights} only above the given
-   * height. On all its other chains it may never sign again, because it is unknown how far it had
-   * signed there.
-   */
-  public void forbid(ValidatorId validator, Map<ChainId, Long> heights) throws IOException {
-    uploadLost();
-    Map<ChainId, Long> all = new LinkedHashMap<>(heights);
-    copies.signStates().forEach(copy -> all.putIfAbsent(copies.record(copy).chain(), FOR_EVER));
-    for (Map.Entry<ChainId, Long> last : all.entrySet()) {
-      raise(last.getKey(), validator, endOf(last.getValue()));
-    }
-    store.trust();
-  }
-
-  /**
    * Prevents double signing after a database rollback when some machine has not reported its last
    * signatures. On each chain, forbids signing up to the last signature that this machine saw in
    * the database. It also forbids signing up to the height of this machine's newest stored block.
@@ -252,7 +229,7 @@ public final class SharedHome {
   private void raise(ChainId chain, ValidatorId validator, Position end) throws IOException {
     FileSignState state = new FileSignState(disk, home, chain, validator);
     try {
-      state.ensure();
+
       state.change(record -> end.compareTo(record.watermark()) > 0 ? record.raisedTo(end) : record);
     } finally {
       state.close();

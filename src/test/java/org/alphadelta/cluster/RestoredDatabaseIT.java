@@ -1,6 +1,5 @@
 package org.alphadelta.cluster;
 
-import org.alphadelta.core.ValidatorId;
 import static org.alphadelta.cluster.Machine.position;
 import static org.alphadelta.cluster.Machine.sign;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.bench.RecordedJournal;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
@@ -23,6 +23,7 @@ import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SigningVerdict;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Recovery after a real PostgreSQL has lost committed writes. */
 class RestoredDatabaseIT extends OnPostgres {
+  private static final Position SEVEN = new Position(7, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
+
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir private Path directory;
@@ -151,16 +154,23 @@ class RestoredDatabaseIT extends OnPostgres {
   void forbidsHeightsThatMayHaveBeenSigned() throws Exception {
     FileSignState signer = one.firstSigns(one.take());
     sign(signer, 1);
-    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
+    one.beside(one.take()).recover(Machine.VALIDATOR, Map.of(Machine.CHAIN, SEVEN));
     assertThat(one.watermark().height()).isEqualTo(7);
-    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of());
+    one.beside(one.take())
+        .recover(
+            Machine.VALIDATOR,
+            Map.of(
+                Pairs.pair(1, Actors.committee(4, 0), 1000, Optional.empty())
+                    .id()
+                    .chain(ChainKind.ALPHA),
+                SEVEN));
     assertThat(one.watermark().height()).isEqualTo(Long.MAX_VALUE - 1);
   }
 
   /** The holder may have signed on that chain after an upgrade that the database has lost. */
   @Test
   void forbidsSigningOnAChainThatTheDatabaseDoesNotKnow() throws Exception {
-    one.beside(one.take()).forbid(Machine.VALIDATOR, Map.of(Machine.CHAIN, 7L));
+    one.beside(one.take()).recover(Machine.VALIDATOR, Map.of(Machine.CHAIN, SEVEN));
     assertThat(two.watermark().height()).isEqualTo(7);
   }
 
@@ -198,13 +208,11 @@ class RestoredDatabaseIT extends OnPostgres {
     PublicKey governor = Actors.pair(1).publicKey();
     new ChainDirectory(new FileDisk(), one.home(), followed.id()).ensure(followed);
     one.beside(one.take())
-        .forbid(
+        .recover(
             new ValidatorId(governor),
             Map.of(
-                followed.id().chain(ChainKind.ALPHA),
-                7L,
-                followed.id().chain(ChainKind.DELTA),
-                3L));
+                followed.id().chain(ChainKind.ALPHA), SEVEN,
+                followed.id().chain(ChainKind.DELTA), SEVEN));
     one.shares(one.take()).putFollowedAside(new ValidatorId(governor));
     assertThat(one.home().pair(followed.id())).doesNotExist();
   }

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
 import org.alphadelta.store.disk.FileDisk;
@@ -29,7 +28,7 @@ class SeededSeatBugsTest extends OnPostgres {
   private static final String WAITS = "aTakeOverWaitsForAWriteThatHasBegun";
   private static final String AROUND = "theRoleOfTheNodesCannotGetAroundTheSeat";
   private static final String SEAT = "cluster.SeatIT#";
-  private static final String HEIGHTS = "actor.chain.MemberHeightsTest#";
+
   private static final String SIMULATION =
       "chaos.search.CampaignTest#noLostWriteOfADatabaseMakesAValidatorForgetASignature";
   private static final String HISTORY =
@@ -149,17 +148,6 @@ class SeededSeatBugsTest extends OnPostgres {
             SEAT + "aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards",
             new SourceEdit(
                 PostgresStore.class, "Replication.requireConfirmed(write.getWarnings());", "")),
-        arguments(
-            "M instead of M + 1",
-            HEIGHTS + "theHeightAboveTheirsCountsToo",
-            new SourceEdit(MemberHeights.class, "= working + 1;", "= working;")),
-        arguments(
-            "a third instead of two thirds",
-            HEIGHTS + "moreThanTwoThirdsHaveToAnswer",
-            new SourceEdit(
-                MemberHeights.class,
-                "Quorum.agreement(shown.size(), chain.committee.size())",
-                "3 * shown.size() > chain.committee.size()")),
         arguments(
             "a halt in any epoch",
             SEAT + "aFormerHolderCannotHaltTheSeat",

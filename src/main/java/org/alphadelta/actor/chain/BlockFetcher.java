@@ -147,7 +147,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
     heights.stored(head.chain(), head.committee(), head.height());
-    heights.committeeChanged(head.chain(), head.committees().lastChange());
+
     heights.opened(head.chain(), head.origin().parameters().blockIntervalMillis());
   }
 

@@ -1,7 +1,6 @@
 package org.alphadelta.actor.chain;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,10 +26,8 @@ import org.alphadelta.crypto.ValidatorKeys;
  * Tracks this node's height on each chain, and the heights that other validators have announced
  * since this node started. Thread-safe.
  *
- * <p>A validator that runs on several machines records its signatures in a database. If that
- * database loses recent writes, the validator uses these heights to work out the highest height at
- * which it may already have signed. The heights also show when its machines can pass on the right
- * to sign without missing a vote.
+ * <p>The heights show when the machines of a cluster can pass on the right to sign without missing
+ * a vote.
  */
 public final class MemberHeights {
   /**
@@ -57,12 +54,9 @@ public final class MemberHeights {
     private Committee committee = Committee.EMPTY;
     private long stored;
 
-    /** The height of the block that named {@link #committee}, or 0 for the genesis. */
-    private long changed;
-
     private long lag;
     private Position voted = Position.NONE;
-    private long lastSigned = Long.MAX_VALUE;
+
     private final Map<PublicKey, Announced> announced = new HashMap<>();
     private long storedMillis;
     private long gapMillis;
@@ -140,23 +134,18 @@ public final class MemberHeights {
     boolean opening = !chains.containsKey(id);
     ChainHeights chain = chains.computeIfAbsent(id, unknown -> new ChainHeights());
     if (!opening && !next.equals(chain.committee)) {
-      chain.changed = height;
+
       chain.announced.keySet().removeIf(member -> !next.contains(member));
     }
     chain.committee = next;
     chain.stored = height;
-    bound(chain);
+
     long now = clock.millis();
     long gap = opening ? 0 : now - chain.storedMillis;
     chain.intervalMillis = Math.min(gap, chain.gapMillis);
     chain.gapMillis = gap;
     chain.storedMillis = now;
     notifyAll();
-  }
-
-  /** Records the last block that changed the committee before this node opened the chain. */
-  synchronized void committeeChanged(ChainId id, long height) {
-    Optional.ofNullable(chains.get(id)).ifPresent(chain -> chain.changed = height);
   }
 
   /** Records the block interval of a chain that this node has opened. */
@@ -192,59 +181,7 @@ public final class MemberHeights {
     ChainHeights chain = chains.get(id);
     if (chain != null && chain.committee.contains(member)) {
       chain.announced.put(member, new Announced(height, clock.millis()));
-      bound(chain);
     }
-  }
-
-  /**
-   * Computes an upper bound on the heights at which this validator signed before this node started.
-   * It needs height announcements from more than two thirds of the committee. An announcement above
-   * this node's own height is unproven and is ignored.
-   *
-   * <p>Suppose that this validator last signed at height h. Then more than two thirds of the
-   * committee had precommitted block h - 1. At least one of them is honest and among the
-   * announcers, and its announced height is at least h - 2. The bound is therefore the highest
-   * announced height plus two. The announcers vouch only for the heights of their own committee, so
-   * the bound is not below its first two heights.
-   */
-  private static void bound(ChainHeights chain) {
-    if (chain.lastSigned != Long.MAX_VALUE || chain.committee.isEmpty()) {
-      return;
-    }
-    List<Long> shown =
-        chain.announced.entrySet().stream()
-            .filter(announced -> chain.committee.contains(announced.getKey()))
-            .map(announced -> announced.getValue().height())
-            .filter(height -> height <= chain.stored)
-            .toList();
-    if (Quorum.agreement(shown.size(), chain.committee.size())) {
-      long working = Math.max(Collections.max(shown), chain.changed) + 1;
-      chain.lastSigned = working + 1;
-    }
-  }
-
-  /**
-   * Returns, for each chain, an upper bound on the heights at which the validator signed before
-   * this node started. The validator can safely sign above these bounds even if it has lost the
-   * record of its signatures.
-   *
-   * <p>The result is empty until this node has stored the blocks up to each bound. Only those
-   * blocks prove that the validator has not left the chain through an upgrade.
-   *
-   * @param newest the chains that no known upgrade has replaced
-   */
-  public synchronized Optional<Map<ChainId, Long>> lastSigned(
-      ValidatorKeys validator, List<ChainId> newest) {
-    Map<ChainId, Long> last = new LinkedHashMap<>();
-    chains.forEach(
-        (id, chain) -> {
-          if (chain.includes(validator) ? chain.lastSigned <= chain.stored : !newest.contains(id)) {
-            last.put(id, Math.min(chain.lastSigned, chain.stored));
-          }
-        });
-    return last.size() == chains.size() && last.keySet().containsAll(newest)
-        ? Optional.of(last)
-        : Optional.empty();
   }
 
   /** Records that this node has sent a vote of its own. A repeated vote changes nothing. */
@@ -320,11 +257,9 @@ public final class MemberHeights {
 
   /** Returns the open chains that no other open chain has replaced in an upgrade. */
   private Map<ChainId, ChainHeights> newest() {
-    Comparator<ChainId> age =
-        Comparator.comparing(ChainId::network, Comparator.reverseOrder())
-            .thenComparingInt(ChainId::generation);
+
     Map<ChainId, ChainHeights> newest = new LinkedHashMap<>(chains);
-    newest.keySet().removeIf(id -> chains.keySet().stream().anyMatch(o -> age.compare(o, id) > 0));
+    newest.keySet().removeIf(id -> chains.keySet().stream().anyMatch(o -> o.isLaterThan(id)));
     return newest;
   }
 

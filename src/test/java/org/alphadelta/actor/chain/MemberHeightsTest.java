@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -40,11 +37,6 @@ class MemberHeightsTest {
   private long nanos;
   private final MemberHeights heights = new MemberHeights(() -> nanos);
 
-  private Optional<Long> lastSignedWhenAt(long height) {
-    heights.stored(CHAIN, COMMITTEE, height);
-    return heights.lastSigned(SELF, List.of(CHAIN)).map(all -> all.get(CHAIN));
-  }
-
   private void told(int member, long height) {
     heights.heard(CHAIN, KEYS.get(member), height);
   }
@@ -64,7 +56,6 @@ class MemberHeightsTest {
 
     assertThat(heights.hears(self)).hasValue(3);
     assertThat(heights.whyNotReady(self, Map.of())).isEmpty();
-    assertThat(heights.lastSigned(self, List.of(CHAIN))).contains(Map.of(CHAIN, 12L));
   }
 
   @Test
@@ -88,64 +79,6 @@ class MemberHeightsTest {
     assertThat(next.inheritedMillis(CHAIN, 11)).isZero();
     assertThat(next.inheritedMillis(DELTA, 10)).isZero();
     assertThat(next.next().inheritedMillis(CHAIN, 10)).isZero();
-  }
-
-  /** Two of four is not enough, because one validator may lie and the other may be behind. */
-  @Test
-  void moreThanTwoThirdsHaveToAnswer() {
-    heights.stored(CHAIN, COMMITTEE, 10);
-    told(1, 10);
-    told(2, 8);
-    assertThat(lastSignedWhenAt(20)).isEmpty();
-    told(3, 9);
-    assertThat(lastSignedWhenAt(20)).hasValue(12L);
-  }
-
-  /**
-   * The honest announcer may be at block 9 while this validator alone has already started height
-   * 11.
-   */
-  @Test
-  void theHeightAboveTheirsCountsToo() {
-    heights.stored(CHAIN, COMMITTEE, 9);
-    told(1, 9);
-    told(2, 9);
-    told(3, 9);
-    assertThat(lastSignedWhenAt(20)).hasValue(11L);
-  }
-
-  @Test
-  void aHeightWhoseBlockNobodyHasDoesNotCount() {
-    heights.stored(CHAIN, COMMITTEE, 10);
-    told(1, 10);
-    told(2, 10);
-    told(3, 1_000_000);
-    assertThat(lastSignedWhenAt(20)).isEmpty();
-  }
-
-  @Test
-  void nonMembersDoNotCount() {
-    heights.stored(CHAIN, COMMITTEE, 10);
-    told(1, 10);
-    told(2, 10);
-    heights.heard(CHAIN, PublicKey.ofHex("0a".repeat(32)), 10);
-    assertThat(lastSignedWhenAt(20)).isEmpty();
-  }
-
-  @Test
-  void givesNoBoundUntilTheOthersHaveDecidedThatHeight() {
-    heights.stored(CHAIN, COMMITTEE, 9);
-    List.of(1, 2, 3).forEach(member -> told(member, 9));
-    assertThat(lastSignedWhenAt(10)).isEmpty();
-    assertThat(lastSignedWhenAt(11)).hasValue(11L);
-  }
-
-  @Test
-  void aValidatorThatHasLeftMayHaveSignedOnTheSuccessor() {
-    heights.stored(CHAIN, COMMITTEE, 9);
-    List.of(1, 2, 3).forEach(member -> told(member, 9));
-    heights.stored(CHAIN, COMMITTEE.without(new TreeSet<>(List.of(KEYS.getFirst()))), 11);
-    assertThat(heights.lastSigned(SELF, List.of(CHAIN))).isEmpty();
   }
 
   @Test
@@ -214,16 +147,6 @@ class MemberHeightsTest {
     List.of(1, 2).forEach(member -> heights.heard(next, KEYS.get(member), 1));
     assertThat(isReadyWhenSignerAt(50)).isTrue();
     assertThat(heights.isLull(SELF)).isTrue();
-  }
-
-  @Test
-  void membersThatLagBehindTheirCommitteesFirstHeightDoNotLowerTheBound() {
-    heights.stored(CHAIN, COMMITTEE.without(Set.of(KEYS.getLast())), 49);
-    heights.stored(CHAIN, COMMITTEE, 50);
-    told(1, 10);
-    told(2, 10);
-    told(3, 10);
-    assertThat(lastSignedWhenAt(60)).contains(52L);
   }
 
   @Test

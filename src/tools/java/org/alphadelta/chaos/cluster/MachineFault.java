@@ -46,7 +46,7 @@ enum MachineFault {
   /**
    * The validator's currently signing machine dies, and at the same time the shared database fails
    * over to a standby that lags behind. Neither the standby nor any running machine knows the
-   * validator's latest signatures.
+   * validator's latest signatures, so the operator runs {@code adn signer recover}.
    */
   HOLDER_AND_PRIMARY,
   /**

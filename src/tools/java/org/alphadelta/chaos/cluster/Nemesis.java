@@ -167,6 +167,24 @@ final class Nemesis {
     return now(() -> {});
   }
 
+  /** Does what the runbook says if a machine cannot report its signatures. */
+  private void recover(List<LiveMachine> lost) {
+    LiveMachine survivor =
+        cluster.machines().stream()
+            .filter(machine -> !lost.contains(machine))
+            .findFirst()
+            .orElseThrow();
+    OperatorCommands.run(
+        List.of(
+            "signer",
+            "recover",
+            "--yes",
+            "--home",
+            survivor.member().home().toString(),
+            "--node",
+            "http://127.0.0.1:" + cluster.others().getFirst().restPort()));
+  }
+
   private Strike failOver(List<LiveMachine> lost) {
     try (Relay way = Relay.to(cluster.database().port())) {
       Postgres standby = cluster.database().standby(way.port());
@@ -176,6 +194,9 @@ final class Nemesis {
       cluster.database().kill();
       standby.promote();
       cluster.useInstead(standby);
+      if (!lost.isEmpty()) {
+        recover(lost);
+      }
       return now(() -> lost.forEach(cluster::start));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

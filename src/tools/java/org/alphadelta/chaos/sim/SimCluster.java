@@ -123,7 +123,7 @@ final class SimCluster {
       node.homes().forEach(chain -> machine.follow(chain, served(chain.name())));
     }
     Optional<SimMachine.Taken> taken =
-        call.isPresent() ? machine.answer(call.get(), now) : Optional.empty();
+        call.isPresent() ? machine.answer(call.get()) : Optional.empty();
     if (taken.isPresent()) {
       last = taken;
       node.run();

@@ -7,19 +7,15 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.crypto.MissingKey;
-import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.disk.DiskFailure;
 
@@ -42,7 +38,7 @@ final class SimMachine {
   private final NodeHome home;
   private final Map<ChainName, Long> stored = new EnumMap<>(ChainName.class);
   private Optional<SeatWatch> watch = Optional.empty();
-  private MemberHeights heights;
+  private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
   private long askedAt = -1;
   private long backAt;
 
@@ -52,7 +48,6 @@ final class SimMachine {
     this.database = database;
     this.name = name;
     this.home = new NodeHome(world.draws.of(node.name()).of(name));
-    this.heights = new MemberHeights(this::nanos);
   }
 
   private long nanos() {
@@ -142,11 +137,11 @@ final class SimMachine {
    * such as taking over signing. Returns a result only if this machine now has the right to sign
    * and can start the validator.
    */
-  Optional<Taken> answer(SeatWatch.Call call, Draws draws) throws IOException {
+  Optional<Taken> answer(SeatWatch.Call call) throws IOException {
     boolean hasSigner = node.remoteSigner().isPresent();
-    Optional<Map<ChainId, Long>> last =
+    Optional<Map<ChainId, Position>> last =
         call instanceof SeatWatch.Doubted doubted && !hasSigner
-            ? askMembers(doubted, draws)
+            ? askChains(doubted)
             : Optional.of(Map.of());
     if (last.isEmpty()) {
       return Optional.empty();
@@ -163,7 +158,10 @@ final class SimMachine {
         case SeatWatch.Remind remind when hasSigner -> shared.resumeWithSigner();
         case SeatWatch.Doubted doubted when hasSigner -> shared.resumeWithSigner();
         case SeatWatch.Remind remind -> shared.remind();
-        case SeatWatch.Doubted doubted -> shared.forbid(new ValidatorId(node.key()), last.get());
+        case SeatWatch.Doubted doubted -> {
+          shared.recover(new ValidatorId(node.key()), last.get());
+          session.trust();
+        }
       }
     } catch (SeatLost | DiskFailure | IOException e) {
       if (session.holds()) {
@@ -185,41 +183,25 @@ final class SimMachine {
   }
 
   /**
-   * Estimates the greatest height at which this validator may have signed, after its database has
-   * lost writes. The estimate is based on the heights of a random subset of the other validators.
-   * Returns one height for each chain, or empty until enough validators have responded.
+   * Plays the operator who runs {@code adn signer recover}. Returns the watermarks once the
+   * validator's chains have made blocks without it.
    */
-  private Optional<Map<ChainId, Long>> askMembers(SeatWatch.Doubted doubted, Draws draws) {
+  private Optional<Map<ChainId, Position>> askChains(SeatWatch.Doubted doubted) {
     if (askedAt != doubted.sinceMillis()) {
       askedAt = doubted.sinceMillis();
-      heights = new MemberHeights(this::nanos);
+      heights.clear();
     }
     PairName pair =
         isMember(ChainName.ALPHA, stored(ChainName.ALPHA) + 1) ? PairName.SOURCE : PairName.TARGET;
+    Map<ChainId, Position> watermarks = new LinkedHashMap<>();
+    boolean passed = true;
     for (ChainHome chain : node.homes()) {
-      ChainName of = chain.name();
-      if (of.pair().compareTo(pair) > 0) {
-        continue;
-      }
-      Optional<Committee> next = world.committee(of, stored(of) + 1);
-      if (next.isEmpty()) {
-        return Optional.empty();
-      }
-      heights.stored(chain.chain(), next.get(), stored(of));
-      for (SimNode peer : world.nodes()) {
-        if (!peer.equals(node)
-            && peer.chain(of).isPresent()
-            && draws.of(peer.name()).of(of.ordinal()).chance(0.5)) {
-          // A Byzantine validator claims the height that would do the most harm.
-          heights.heard(chain.chain(), peer.key(), peer.isByzantine() ? 0 : peer.height(of));
-        }
+      if (chain.name().pair() == pair) {
+        long safe = heights.computeIfAbsent(chain.name(), world::height) + 2;
+        passed &= stored(chain.name()) >= safe;
+        watermarks.put(chain.chain(), new Position(safe, Integer.MAX_VALUE, SigningStep.PRECOMMIT));
       }
     }
-    return heights.lastSigned(
-        ValidatorKeys.of(new MissingKey(node.key())),
-        node.homes().stream()
-            .filter(chain -> chain.name().pair() == pair)
-            .map(ChainHome::chain)
-            .toList());
+    return passed && !watermarks.isEmpty() ? Optional.of(watermarks) : Optional.empty();
   }
 }
