@@ -61,6 +61,10 @@ final class OperationDefences {
               "store.signing.SigningOriginTest#aNewKeyStartsEachChainOnce",
               edit("store.signing.SigningOrigin", "!lines.contains(started(chain))", "true")),
           row(
+              "ORIGIN_IS_NOT_BORROWED",
+              "cli.node.SignerRecoverTest#aKeyFromElsewhereCannotBorrowTheOriginOfANewOne",
+              edit("cli.signer.SignerAddKey", "given.isPresent() && isUnused(home)", "false")),
+          row(
               "ORIGIN_AFTER_RECOVERY",
               "store.signing.SigningOriginTest#aRecoveredKeyStartsOnlyLaterGenerations",
               edit("store.signing.SigningOrigin", "line.startsWith(RECOVERED)", "false")),

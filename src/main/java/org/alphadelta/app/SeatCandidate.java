@@ -11,6 +11,7 @@ import org.alphadelta.cluster.PostgresStore;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;

@@ -17,6 +17,7 @@ import org.alphadelta.bench.RecordedJournal;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRecord;

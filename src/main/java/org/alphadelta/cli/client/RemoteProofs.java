@@ -94,6 +94,20 @@ public final class RemoteProofs {
         .or(() -> Streams.findLast(entry.trust().changes().values().stream()).map(changes::get));
   }
 
+  /**
+   * Returns whether the node says that a chain which inherits its accounts has no block yet, so
+   * that nothing can be proven. Fails with exit code 3 if a later block is known.
+   */
+  public boolean awaitsFirstBlock(ChainKind kind) {
+    boolean awaits =
+        client.pair().of(kind).header().inherits()
+            && get(kind.label() + "/height/latest").path("height").asLong() == 0;
+    if (awaits) {
+      LightClient.require(client.checkGenesis(client.pair().id().chain(kind)), node);
+    }
+    return awaits;
+  }
+
   private ProvenEntry await(StateKey at, Function<ProvenEntry, Optional<Rejection>> check) {
     ProvenEntry entry = fetch(at);
     MonotonicClock clock = MonotonicClock.system();

@@ -26,6 +26,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -214,8 +215,13 @@ final class CertifiedHeights {
   private ChainTip ask(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
     // A state proof brings the latest certified header, and proves any change of the committee.
     String account = new Address(pair().id().network(), keys.getFirst()).toString();
-    // Delta may need this very validator to make the change that Alpha has made.
+
     RemoteProofs asked = proofs.computeIfAbsent(node, one -> new RemoteProofs(one, client));
+    if (asked.awaitsFirstBlock(kind)) {
+      boolean needed = keys.stream().anyMatch(key -> ChainTip.isNeeded(key, pair().committee()));
+      return new ChainTip(pair().id().chain(kind), 0, needed, false, Optional.empty());
+    }
+    // Delta may need this very validator to make the change that Alpha has made.
     ProvenEntry latest =
         asked.proveEvenIfBehind(new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account));
     Optional<Header> made =
@@ -227,6 +233,14 @@ final class CertifiedHeights {
     Committee next = latest.trust().committee(latest.height() + 1, latest.split());
     PublicKey key = keys.stream().filter(next::contains).findFirst().orElse(keys.getLast());
     isMember |= next.contains(key);
+    Optional<PublicKey> lacking =
+        next.key(new ValidatorId(keys.getFirst())).filter(named -> !keys.contains(named));
+    if (lacking.isPresent()) {
+      throw OperatorError.no(
+          "This validator now signs with the key "
+              + lacking.get().hex()
+              + ". Restore that key first.");
+    }
     if (latest.split().isPresent() && !next.contains(key)) {
       throw upgraded(node, pair().id());
     }

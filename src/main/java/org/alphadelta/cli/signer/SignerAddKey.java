@@ -2,6 +2,7 @@ package org.alphadelta.cli.signer;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.core.ExitCode;
@@ -42,6 +43,10 @@ public final class SignerAddKey extends ContextCommand {
     }
     KeyLoader loader = new KeyLoader(home, shell());
     Optional<HeldKey> given = keyOptions.existing(loader);
+    if (given.isPresent() && isUnused(home)) {
+      throw OperatorError.usage(
+          "This signer has not signed yet, so it would let that key sign from height 1. Create a signer for the key with 'adn signer init --key'.");
+    }
     HeldKey key =
         given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()));
     if (settings.publicKeys().contains(key.publicKey())) {
@@ -56,5 +61,11 @@ public final class SignerAddKey extends ContextCommand {
             "Next, run 'adn validator rotate-key' on the node."),
         new Report(key.publicKey()));
     return ExitCode.DONE;
+  }
+
+  private static boolean isUnused(SignerHome home) {
+    return home.origin().isKnown()
+        && SignStates.of(home.layout()).values().stream()
+            .allMatch(state -> state.watermark().height() == 0);
   }
 }

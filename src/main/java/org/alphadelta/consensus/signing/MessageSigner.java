@@ -96,8 +96,11 @@ public final class MessageSigner implements SigningOwner {
   @Override
   public Optional<PublicKey> keyFor(long height, Committee committee)
       throws IOException, SafetyViolation {
+    // A rebuilt node may reach this height before its signer has told it of a rotated key.
     Optional<PublicKey> named =
-        keys.in(committee).filter(key -> !(key instanceof MissingKey)).map(Signer::publicKey);
+        keys.areRemote()
+            ? keys.keyIn(committee)
+            : keys.in(committee).filter(key -> !(key instanceof MissingKey)).map(Signer::publicKey);
     return named.isEmpty() || open().isPastMark(height) ? Optional.empty() : named;
   }
 

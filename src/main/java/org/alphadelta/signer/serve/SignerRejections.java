@@ -144,4 +144,10 @@ final class SignerRejections {
             + pair
             + ". Do not trust this node.");
   }
+
+  static Rejection notRecovered() {
+    return Rejection.of(
+        "signer-no-state",
+        "The signer does not know what this validator has signed. Stop it, and run 'adn signer recover' on its directory.");
+  }
 }

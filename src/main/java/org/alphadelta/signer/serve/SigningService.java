@@ -35,6 +35,10 @@ public final class SigningService implements AutoCloseable {
 
   private final Approvals approvals;
   private final HomeLock lock;
+
+  /** Recovery needs the lock, so this cannot change. */
+  private final boolean isRecovered;
+
   private final RefusalLog refusals;
   private final OpenRequests requests;
   private final ServedChains chains;
@@ -48,6 +52,7 @@ public final class SigningService implements AutoCloseable {
   /** Fails with exit code 10 if another process has the directory, or a signing file is damaged. */
   public SigningService(SignerHome home) throws IOException {
     this.keys = home.settings().publicKeys();
+    this.isRecovered = home.origin().isKnown();
     this.lock = HomeLock.require(home.layout());
     try {
       this.chains = new ServedChains(home, key -> keys.contains(key));
@@ -104,6 +109,9 @@ public final class SigningService implements AutoCloseable {
   /** The key signs first, so that an absent token leaves the approval unused. */
   private SignerMessage signIfApproved(
       Permission permission, SignerMessage.Sign request, Signer key) {
+    if (!isRecovered) {
+      return SignerMessage.Refused.of(SignerRejections.notRecovered());
+    }
     if (approvals.approved(permission.id()).isPresent()) {
       Signature signature = key.sign(request.message());
       if (approvals.use(permission.id())) {

@@ -12,6 +12,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.ProofCase;
 import org.alphadelta.cli.client.ProofCase.Node;
 import org.alphadelta.config.PinFile;
@@ -22,6 +23,8 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.QuickKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.signer.serve.HeldKey;
@@ -108,5 +111,18 @@ class SignerRecoverTest {
     assertThat(signer.origin().start(ALPHA)).isTrue();
     signer.disk().delete(signer.layout().signState(ALPHA, signer.settings().identity()));
     cli.type(declare, signer.root()).isRefused(ExitCode.NO, "--node");
+  }
+
+  @Test
+  void aKeyFromElsewhereCannotBorrowTheOriginOfANewOne() throws Exception {
+    signer.origin().declareNew();
+    Path passphrase = directory.resolve("passphrase");
+    HomeFiles.write(passphrase, "a passphrase\n", true);
+    Path key = directory.resolve("old.key");
+    QuickKeys.write(key, Actors.pair(4), Passphrase.read(passphrase));
+    cli.type(
+            "signer add-key --home %s --key %s --passphrase-file %s",
+            signer.root(), key, passphrase)
+        .isRefused(ExitCode.USAGE, "height 1");
   }
 }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
