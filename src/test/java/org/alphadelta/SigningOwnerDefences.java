@@ -104,6 +104,10 @@ final class SigningOwnerDefences {
                   "memory.with(signed)",
                   "HeightMemory.EMPTY.with(signed)")),
           row(
+              "QUERY_IN_RECALLED_ROUND",
+              "chaos.sim.RebuiltNodeTest#repeatsALostQueryInTheRecalledRound",
+              edit("consensus.engine.Replay", "&& skipsRounds)", "&& false)")),
+          row(
               "RECALLED_COMMIT_DECIDES",
               "chaos.sim.RebuiltNodeTest#twoValidatorsGoOnAfterACommitCertificateThatNoPeerSaw",
               edit("consensus.engine.Replay", "memory.commit().isPresent()", "false")),

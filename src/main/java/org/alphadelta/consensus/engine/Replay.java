@@ -8,6 +8,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.DriverInput;
+import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.round.Validity;
 import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SafetyViolation;
@@ -125,6 +126,9 @@ final class Replay {
     }
     if (skipsRounds && height.is(HeightState.Phase.ACTING)) {
       apply(height, new LogEntry.Acting(true)); // starts the timers of the restored round
+    } else if (height.is(HeightState.Phase.EXCHANGING) && skipsRounds) {
+      // The timer of the earlier round is void, and a lost query must still be repeated.
+      writer.schedule(height, TimeoutKind.REPAIR, height.timedRound());
     }
   }
 

@@ -98,6 +98,33 @@ class CampaignTest {
     }
   }
 
+  /** Generated storms seldom rebuild a node in a late round, so these faults never rest. */
+  @Test
+  void aNodeWithASignerMayBeRebuiltAgainAndAgain() {
+    Scenario scenario =
+        FakeRunner.read(
+            """
+            network { governors = 3, remote-signers = [v1, v3], signer-distance = 10ms, delta-starts-at = never }
+            load.transfers-per-second = 0
+            faults = [
+              { does = lost-disk, node = v1, at.signs = prevote, for = 300ms, chance = 0.3 }
+              { does = lost-disk, node = v1, at.signs = precommit, for = 300ms, chance = 0.3 }
+              { does = restored-disk, node = v1, at.signs = proposal, for = 1s, chance = 0.3 }
+              { does = signer-cut, node = v1, at.signs = prevote, for = 3s, chance = 0.3 }
+              { does = power-loss, node = v2, at.signs = prevote, for = 300ms, chance = 0.2 }
+              { does = drop, chance = 0.25 }
+            ]
+            calm { height = 8, at-latest = 60s }
+            end { height = 9, at-most = 400s }
+            """);
+    Runner simulator = ChaosCatalog.builtIn().simulator();
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      assertThat(simulator.run(scenario.withSeed(seed), entry -> {}, () -> false).violated())
+          .as("seed " + seed)
+          .isEmpty();
+    }
+  }
+
   @Test
   void aClusteredUpgradeIsDeterministic() {
     Shape both = new Shape(1, true, true, Duration.ZERO);

@@ -152,6 +152,21 @@ class RebuiltNodeTest {
   }
 
   @Test
+  void repeatsALostQueryInTheRecalledRound() {
+    run(
+        2,
+        1,
+        """
+        network.remote-signers = v1
+        faults = [
+          { does = drop, kind = proposal, rounds = "0" }
+          { does = lost-disk, node = v1, at { height = 1, round = 1, signs = prevote }, for = 10ms }
+          { does = drop, kind = repair, from = v1, at { height = 1, round = 1 }, for = 20s }
+        ]
+        """);
+  }
+
+  @Test
   void aDistantSignerMissesNoMoreHeightsThanADistantValidator() {
     int heights = 8;
     String paced = "network.block-interval = 500ms\n";
