@@ -101,9 +101,7 @@ class HandoverIT {
 
   @BeforeAll
   static void handOver() throws IOException {
-    mainnet = Files.createDirectory(directory.resolve("mainnet"));
-    Files.writeString(mainnet.resolve("adn-build.properties"), "build=mainnet\nversion=1\n");
-    compileMainnet();
+    mainnet = compileMainnet(directory);
     handedOver = directory.resolve("v1");
     JsonNode approved = approve();
     proposal = approved.path("proposal_id").asText();
@@ -112,16 +110,19 @@ class HandoverIT {
   }
 
   /** Compiles the only class in which a mainnet build differs from the build under test. */
-  private static void compileMainnet() {
+  static Path compileMainnet(Path parent) throws IOException {
+    Path classes = Files.createDirectory(parent.resolve("mainnet"));
+    Files.writeString(classes.resolve("adn-build.properties"), "build=mainnet\nversion=1\n");
     String source = System.getProperty("adn.basedir") + "/src/inert/java/org/alphadelta/app";
     List<String> options =
-        List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", "" + mainnet);
+        List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", "" + classes);
     List<String> arguments = new ArrayList<>(options);
     arguments.add(source + "/Upgrades.java");
     assertThat(
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, arguments.toArray(String[]::new)))
         .isZero();
+    return classes;
   }
 
   private static Path copy(String name) {

@@ -85,7 +85,8 @@ public final class LiveNetwork implements AutoCloseable {
         validators,
         accounts,
         withoutPause(blockIntervalMillis),
-        delay);
+        delay,
+        HomeSetup.QUIET);
   }
 
   /**
@@ -131,16 +132,21 @@ public final class LiveNetwork implements AutoCloseable {
       List<PublicKey> accounts,
       List<String> numbers)
       throws IOException {
-    return found(directory, network, validators, accounts, numbers, Duration.ZERO);
+    return found(directory, network, validators, accounts, numbers, Duration.ZERO, HomeSetup.QUIET);
   }
 
-  private static LiveNetwork found(
+  /**
+   * Creates any network. {@code build} runs the commands that only a build for that network
+   * accepts.
+   */
+  public static LiveNetwork found(
       Path directory,
       NetworkId network,
       int validators,
       List<PublicKey> accounts,
       List<String> numbers,
-      Duration delay)
+      Duration delay,
+      HomeSetup build)
       throws IOException {
     Files.createDirectories(directory);
     List<Integer> ports =
@@ -178,7 +184,7 @@ public final class LiveNetwork implements AutoCloseable {
         HomeSetup.QUIET.genesis(genesis, new Generation(network, 0), Optional.empty(), create).id();
     for (LiveMember member : members) {
       HomeSetup.pin(genesis, member.home());
-      HomeSetup.QUIET.importGenesis(genesis, member.home());
+      build.importGenesis(genesis, member.home());
     }
     LiveNetwork founded = new LiveNetwork(directory, List.copyOf(members), pair);
     founded.relays.addAll(relays);
