@@ -276,7 +276,7 @@ class ClusteredValidatorIT extends OnPostgres {
       until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
       SoleValidator.command(
           "signer", "recover", "--accept-double-signing", "--yes", "--home", home.toString());
-      until(() -> second.log().contains("holds the seat"));
+      until(() -> second.log().contains("this machine holds the seat"));
       assertThat(sql(newest)).isEqualTo(prevote);
 
       try (Adn.RunningNode back =
