@@ -131,8 +131,7 @@ final class NodeFacts {
         .or(
             () ->
                 setup
-                    .names()
-                    .get()
+                    .currentNames()
                     .ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.actor.Journaling;
@@ -33,4 +34,9 @@ public record NodeSetup(
     FreeSpaceCheck room,
     AtomicReference<ValidatorNames> names,
     Consumer<NetworkId> runs,
-    Consumer<Node.Stop> stop) {}
+    Consumer<Node.Stop> stop) {
+
+  ValidatorNames currentNames() {
+    return Objects.requireNonNull(names.get());
+  }
+}

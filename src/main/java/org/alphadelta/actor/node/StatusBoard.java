@@ -124,7 +124,7 @@ final class StatusBoard {
 
   /** Returns the operator's names, with all keys that Alpha has named. Any thread may ask. */
   ValidatorNames names() {
-    return setup.names().get();
+    return setup.currentNames();
   }
 
   void upgrade(UpgradeProtocol.Progress progress) {
