@@ -387,6 +387,13 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
 
     @Override
+    public Optional<SignedTransaction> last(PublicKey sender) {
+      return pool.orElseThrow().candidates().stream()
+          .filter(one -> one.transaction().sender().equals(sender))
+          .reduce((earlier, later) -> later);
+    }
+
+    @Override
     public CommandResult add(SignedTransaction signed) {
       return result(signed, Mempool.this.add(new Batch(List.of(signed), OWN)).getFirst());
     }

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
@@ -30,6 +31,9 @@ final class OwnTransactions {
 
     /** Returns the chain state that a remote signer needs to understand the payload. */
     Optional<Bytes> context(Payload payload);
+
+    /** Returns the sender's last pending transaction. */
+    Optional<SignedTransaction> last(PublicKey sender);
 
     CommandResult add(SignedTransaction signed);
   }
@@ -75,6 +79,10 @@ final class OwnTransactions {
         return Optional.of(pool.add(SignedTransaction.sign(draft, first.signer())));
       }
       if (sent.isEmpty()) {
+        Optional<CommandResult> repeated = pendingVote(remote, payload);
+        if (repeated.isPresent()) {
+          return repeated;
+        }
         Transaction draft = pool.draft(remote, payload);
         sent =
             Optional.of(
@@ -91,6 +99,15 @@ final class OwnTransactions {
               ? CommandResult.notReady(refused.rejection().message())
               : new CommandResult.Refused(refused.rejection()));
     }
+  }
+
+  /** After an approval at the signer, both the node and its operator send the vote again. */
+  private Optional<CommandResult> pendingVote(Signer sender, Payload payload) {
+    return payload instanceof Payload.CastVote
+        ? pool.last(sender.publicKey())
+            .filter(last -> last.transaction().payload().equals(payload))
+            .map(last -> new CommandResult.Accepted(last.id()))
+        : Optional.empty();
   }
 
   private static void reply(Mempool.Submit submit, CommandResult result) {

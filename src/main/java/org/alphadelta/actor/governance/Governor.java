@@ -27,11 +27,13 @@ import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernorCommand;
@@ -242,12 +244,13 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       return Effect().none();
     }
     GovernanceSnapshot snapshot = chain.get().snapshot();
+    PublicKey voter = environment.validatorIn(snapshot.source()).orElse(self.get()).publicKey();
     return decided(
         journal,
         new GovernorCommand.CastVote(
             snapshot.nextBlock(),
             snapshot.state(),
-            environment.validatorIn(snapshot.source()).orElse(self.get()).publicKey(),
+            voter,
             cast.proposal(),
             cast.ballot(),
             cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty(),
@@ -255,8 +258,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         after -> duties.sendVote(chain.get(), cast),
         refused -> {
           if (self.get() instanceof RemoteSigner
-              && isUnsent(journal.state(), snapshot, self.get(), cast)) {
-            duties.sendVote(chain.get(), cast); // the signer's operator may have approved it now
+              && answerRepeat(journal.state(), chain.get(), voter, cast)) {
             return;
           }
           Rejection reason = cause(cast.proposal(), refused);
@@ -267,11 +269,36 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         });
   }
 
+  /**
+   * Answers a vote that the operator repeats after approving it at the signer. The node may have
+   * resent it by then.
+   *
+   * @return false if the vote is no repeat
+   */
+  private boolean answerRepeat(GovernorState state, Observe chain, PublicKey voter, Cast cast) {
+    if (isUnsent(state, chain.snapshot(), voter, cast)) {
+      duties.sendVote(chain, cast);
+      return true;
+    }
+    Optional<CastBallot> counted =
+        chain
+            .snapshot()
+            .state()
+            .vote(cast.proposal(), voter)
+            .filter(vote -> vote.ballot() == cast.ballot())
+            .filter(
+                vote ->
+                    state.ownVote(cast.proposal()).stream()
+                        .allMatch(own -> own.ballot() == vote.ballot()));
+    counted.ifPresent(vote -> cast.replyTo().tell(new CommandResult.Accepted(vote.transaction())));
+    return counted.isPresent();
+  }
+
   /** Returns whether this very vote is in the journal, but not on the chain yet. */
   private static boolean isUnsent(
-      GovernorState state, GovernanceSnapshot snapshot, Signer self, Cast cast) {
+      GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Cast cast) {
     return state
-        .votesToSend(snapshot.chain(), snapshot.state(), self.publicKey(), snapshot.height() + 1)
+        .votesToSend(snapshot.chain(), snapshot.state(), voter, snapshot.height() + 1)
         .stream()
         .anyMatch(
             vote -> vote.proposal().equals(cast.proposal()) && vote.ballot() == cast.ballot());

@@ -332,6 +332,11 @@ class GovernorTest extends RestartedActorTest {
       orders();
       assertThat(life.journal(Streams.GOVERNOR))
           .contains(new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.ABSTAIN));
+
+      cast(proposal, Ballot.ABSTAIN);
+      assertThat(next())
+          .as("a repeated vote that is counted")
+          .isInstanceOf(CommandResult.Accepted.class);
     }
   }
 
