@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -22,6 +23,7 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,7 +80,17 @@ class VerifiedHomeIT {
           h -> Files.delete(first(h.signing(), ".slot")));
 
       showsWhatCanStillBeRead(home);
+      aNodeWithASignerMayLackItsVotes(home);
     }
+  }
+
+  private void aNodeWithASignerMayLackItsVotes(Path home) throws IOException {
+    HomeLayout rebuilt = new HomeLayout(copy(home));
+    without("governor.vote-cast").of(rebuilt);
+    SignStates.of(rebuilt)
+        .values()
+        .forEach(state -> FileSignState.overwrite(new FileDisk(), rebuilt, state.atSigner()));
+    assertThat(verify(rebuilt.home())).isEqualTo(new Said(OK, "", ""));
   }
 
   private void showsWhatCanStillBeRead(Path home) throws IOException {

@@ -261,7 +261,7 @@ final class HomeComparison implements SemanticCheck {
     facts.compare(state, height, objections);
     Set<PublicKey> own = Set.copyOf(new ValidatorKeyFiles(home.validatorKey()).publicKeys());
     home.validatorId()
-        .filter(id -> signing.isFirst())
+        .filter(id -> signing.isFirst() && !signing.isAtSigner(pair.pair().chain(ChainKind.ALPHA)))
         .map(id -> signing.raised(pair.pair().chain(ChainKind.ALPHA), id))
         .ifPresent(raised -> facts.compareOwn(state, own, raised, objections));
   }

@@ -97,6 +97,19 @@ final class SigningEvents {
     return isFirst;
   }
 
+  /**
+   * Returns whether a signer owns the state. Its node is rebuilt or restored without a watermark.
+   */
+  boolean isAtSigner(ChainId chain) {
+    return new SigningFolder(home)
+        .entries().stream()
+            .anyMatch(
+                entry ->
+                    entry instanceof SigningFolder.State state
+                        && state.record().chain().equals(chain)
+                        && state.record().isAtSigner());
+  }
+
   /** Returns the height up to which an operator has raised a watermark, or 0. */
   long raised(ChainId chain, ValidatorId validator) {
     return Optional.ofNullable(states.get(home.signState(chain, validator)))
