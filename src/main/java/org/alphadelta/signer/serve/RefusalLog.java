@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
@@ -44,6 +45,9 @@ final class RefusalLog {
     String said = SignerLog.printable(refusal.message());
     String text = texts.size() < MAX_TEXTS || texts.containsKey(said) ? said : OTHERS;
     if (texts.merge(text, 0L, (earlier, none) -> earlier + 1) == 0) {
+      if (!refusal.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
+        LogCode.SIGNER_REQUEST_REFUSED.log("{}: {}", refusal.code(), text);
+      }
       write(refusal.code(), text, 1);
     }
   }

@@ -17,7 +17,6 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.disk.HomeLock;
@@ -200,7 +199,6 @@ public final class SigningService implements AutoCloseable {
   /** Records a refusal. {@link OpenRequests} records those that name a request, with its text. */
   void refused(SignerMessage.Refused refusal) {
     if (!refusal.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
-      LogCode.SIGNER_REQUEST_REFUSED.log("{}", refusal.rejection().sentence());
       refusals.add(refusal.rejection());
     }
   }
