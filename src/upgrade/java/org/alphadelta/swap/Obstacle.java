@@ -146,7 +146,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
 
   /** Creates the obstacle for a remote signer that is away or refuses, with its reason. */
   static Obstacle signer(String reason) {
-    return of(Kind.SIGNER_AWAITED, "attestation", reason, "");
+    return of(Kind.SIGNER_AWAITED, "attestation", reason.replaceFirst("\\.$", ""), "");
   }
 
   static Obstacle disk(DiskFailure failure) {

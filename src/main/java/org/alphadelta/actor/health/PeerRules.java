@@ -147,9 +147,14 @@ final class PeerRules {
         lenientFormat(
             "no genesis of %s g%s yet: attestations by pinned governors: %s",
             pins.network(), pins.generation(), search.progress());
+    String own =
+        facts.self().filter(pins.governors()::contains).isPresent()
+                && search.have() + 1 == pins.needed()
+            ? "; if this validator's own is missing, stop the node and run 'adn genesis import'"
+            : "";
     Condition found =
         search.unpinned().isEmpty()
-            ? Condition.of(GENESIS_MISSING, Condition.NODE, facts.nowMillis(), pinned)
+            ? Condition.of(GENESIS_MISSING, Condition.NODE, facts.nowMillis(), pinned + own)
             : Condition.of(
                     OTHER_GOVERNORS,
                     Condition.NODE,

@@ -134,7 +134,7 @@ final class GenesisImport extends ContextCommand {
             .say(
                 "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
       }
-      Optional<Role> role = validator.flatMap(any -> role(layout, pair));
+      Optional<Role> role = validator.flatMap(id -> role(layout, pair, id));
       boolean attests =
           !isOfUpgrade(pair) && signer.isPresent() && role.equals(Optional.of(Role.GOVERNOR));
       Optional<SignedAttestation> attestation =
@@ -285,10 +285,13 @@ final class GenesisImport extends ContextCommand {
             pair.id(), earlier.attestation().pair()));
   }
 
-  /** The genesis may name any key of this home's validator. */
-  private static Optional<Role> role(HomeLayout layout, GenesisPair pair) {
+  /** The genesis may name any key of this home's validator, also one that only its signer has. */
+  private static Optional<Role> role(HomeLayout layout, GenesisPair pair, ValidatorId validator) {
     return new ValidatorKeyFiles(layout.validatorKey())
-        .publicKeys().stream().flatMap(key -> pair.committee().role(key).stream()).findFirst();
+        .publicKeys().stream()
+            .flatMap(key -> pair.committee().role(key).stream())
+            .findFirst()
+            .or(() -> pair.committee().key(validator).flatMap(pair.committee()::role));
   }
 
   private void printResult(GenesisPair pair, String role, Optional<SignedAttestation> attestation) {

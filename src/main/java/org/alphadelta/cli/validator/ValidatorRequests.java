@@ -42,7 +42,7 @@ final class ValidatorRequests {
       report(send("/rotation", Bytes.EMPTY).changeId(), change -> true);
       shell()
           .say(
-              "Back up the new key and validator.pub now. The old key alone can no longer run this validator.");
+              "Back up the new key now, with validator.pub or a remote signer's signer.conf. The old key alone can no longer run this validator.");
       shell().say("Keep the old key until 'adn keys list' says that it is safe to destroy.");
       return ExitCode.DONE;
     }
