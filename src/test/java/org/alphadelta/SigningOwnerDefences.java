@@ -10,6 +10,14 @@ final class SigningOwnerDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "OWNER_UNRECOVERED",
+              "signer.serve.ChainAdmissionTest#aSignerRestoredFromItsKeysSignsNothingWhateverIsApproved",
+              edit("signer.serve.SigningService", "if (!isRecovered)", "if (false)")),
+          row(
+              "OWNER_NEW_CONNECTION",
+              "signer.ChainChannelTest#aNewConnectionNeedsARecallFirst",
+              edit("signer.ChainChannel", "!session.equals(connected.get())", "false")),
+          row(
               "OWNER_PARENT_HEIGHT",
               "signer.serve.ChainGuardTest#aHeightNeedsTheCertificateOfTheHeightBefore",
               edit("signer.serve.Epoch", "block.header().height() == height - 1", "true")),

@@ -38,6 +38,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.signer.CertifiedHeader;
+import org.alphadelta.store.disk.FileTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -197,6 +198,19 @@ class ChainAdmissionTest {
 
     assertThat(signer.send(CERTIFICATE)).isEqualTo(NO_STATE);
     assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
+  }
+
+  @Test
+  void aSignerRestoredFromItsKeysSignsNothingWhateverIsApproved() throws IOException {
+    assertThat(signer.prevote(SOURCE.alpha(), Optional.empty())).isEqualTo(DONE);
+    signer.approve(yes(0, TARGET, TARGET));
+    new FileTree(signer.home.disk(), signer.home.layout().signing()).delete();
+    signer.restart();
+    signer.approve(Permission.genesis(SOURCE.id()));
+
+    assertThat(signer.prevote(SOURCE.alpha(), Optional.empty())).isEqualTo(NO_STATE);
+    assertThat(signer.answer(attestation(SOURCE, FIRST))).isEqualTo(NO_STATE);
+    assertThat(signer.answer(yes(0, TARGET, TARGET))).isEqualTo(NO_STATE);
   }
 
   private static void assertUpgraded(SignerStage stage) throws IOException {

@@ -114,16 +114,7 @@ final class SimSigner {
       world.record(
           new Event.SignerSigned(node.name(), chain, asked.request().signed(signed.signature())));
     }
-    if (System.getProperty("dbg") != null && answer instanceof SignerMessage.Refused r)
-      System.out.println(
-          world.time.now()
-              + " REFUSED "
-              + node.name()
-              + " "
-              + chain
-              + " "
-              + asked.request().position()
-              + r.code()); // DBG
+
     return answer;
   }
 

@@ -1,0 +1,126 @@
+package org.alphadelta.signer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SignRequest;
+import org.alphadelta.consensus.signing.SignerChannel;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.wire.Samples;
+import org.junit.jupiter.api.Test;
+
+/** The test plays the signer, and answers each request by hand. */
+class ChainChannelTest {
+  private static final ChainOrigin ORIGIN =
+      GenesisGenerator.origin(Pairs.testnet(Actors.committee(1, 0), 1000).alpha());
+  private static final SignRecord FRESH =
+      SignRecord.fresh(ORIGIN.chain(), new ValidatorId(Actors.v(1)));
+  private static final SignRequest PREVOTE =
+      SignRequest.of(
+          new Vote(VoteType.PREVOTE, 1, 0, Optional.empty(), Actors.v(1)),
+          Optional.empty(),
+          List.of());
+  private static final int PAGE = SignerMessage.Recall.MAX_CHANGES;
+
+  private final SplitProof split = new Samples(1).of(SplitProof.class);
+  private final List<CommitteeChange> changes =
+      Collections.nCopies(PAGE, new Samples(2).of(CommitteeChange.class));
+  private final List<SignerMessage> asked = new ArrayList<>();
+  private CompletableFuture<SignerMessage> answer = new CompletableFuture<>();
+  private Optional<SignerChannels.Session> session = Optional.empty();
+  private Duration now = Duration.ZERO;
+  private final SignerChannels channels = new SignerChannels(() -> session, () -> now.toNanos());
+  private final ChainChannel channel = channels.open(ORIGIN, this::read);
+
+  private <T> Optional<T> read(ChainId chain, Function<BlockStore, Optional<T>> reading) {
+    assertThat(chain).isEqualTo(ORIGIN.chain());
+    Map<String, Object> stored = Map.of("changes", changes, "split", Optional.of(split));
+    return reading.apply(
+        (BlockStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {BlockStore.class},
+                (store, method, arguments) -> stored.get(method.getName())));
+  }
+
+  private void connect() {
+    session =
+        Optional.of(
+            request -> {
+              asked.add(request);
+              answer = new CompletableFuture<>();
+              return answer;
+            });
+  }
+
+  private void recall() {
+    SignerChannel.Reply<SignRecord> reply = channel.recall(Optional.empty());
+    answer.complete(new SignerMessage.State(FRESH, 0));
+    assertThat(reply.poll()).contains(FRESH);
+  }
+
+  @Test
+  void showsTheSplitToASignerThatWasAwayUntilItHasFollowedIt() {
+    channel.leave();
+    connect();
+    for (int epoch : List.of(PAGE, PAGE + 1, PAGE + 1)) {
+      CompletableFuture<Void> shown = channels.showDepartures();
+      answer.complete(new SignerMessage.State(FRESH, epoch));
+      assertThat(shown).isCompleted();
+    }
+    assertThat(asked)
+        .map(request -> ((SignerMessage.Recall) request).changes())
+        .containsExactly(changes, List.of(split.asChange()));
+  }
+
+  @Test
+  void aRefusalStandsUntilTheSignerSignsAgain() {
+    connect();
+    recall();
+    SignerChannel.Reply<Signature> refused = channel.sign(PREVOTE);
+    answer.complete(new SignerMessage.Refused("no", "No."));
+    assertThatThrownBy(refused::poll).isInstanceOf(SignerRefused.class);
+    assertThatThrownBy(this::recall).isInstanceOf(SignerUnavailable.class);
+    now = now.plusMillis(ChainChannel.RETRY_MILLIS);
+    recall();
+    assertThat(channels.refusal().map(Rejection::code)).contains("no");
+
+    SignerChannel.Reply<Signature> signed = channel.sign(PREVOTE);
+    answer.complete(new SignerMessage.Signed(PREVOTE.message().signature()));
+    assertThat(signed.poll()).isPresent();
+    assertThat(channels.refusal()).isEmpty();
+  }
+
+  @Test
+  void aNewConnectionNeedsARecallFirst() {
+    connect();
+    recall();
+    connect();
+    assertThatThrownBy(() -> channel.sign(PREVOTE)).isInstanceOf(SignerUnavailable.class);
+    assertThat(asked).hasSize(1);
+  }
+}
