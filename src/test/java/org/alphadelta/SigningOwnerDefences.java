@@ -14,6 +14,10 @@ final class SigningOwnerDefences {
               "signer.serve.ChainAdmissionTest#aSignerRestoredFromItsKeysSignsNothingWhateverIsApproved",
               edit("signer.serve.SigningService", "if (!isRecovered)", "if (false)")),
           row(
+              "OWNER_NEWCOMER",
+              "signer.serve.SigningPolicyTest#joinsNoCommitteeOfAChainThatItDoesNotServe",
+              edit("signer.serve.SigningPolicy", "served.get().chains().contains(chain)", "true")),
+          row(
               "OWNER_NEW_CONNECTION",
               "signer.ChainChannelTest#aNewConnectionNeedsARecallFirst",
               edit("signer.ChainChannel", "!session.equals(connected.get())", "false")),

@@ -4,7 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -20,6 +20,7 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.signer.ChainList;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.Transcript;
@@ -33,13 +34,11 @@ import org.alphadelta.wire.Transcript;
  * does not compile until it has a rule here.
  *
  * @param network the network for which the signer was created
- * @param hasChainsOf says whether the signer serves chains of a network
+ * @param served returns the chains on which the signer signs blocks
  * @param approved returns the permission with this id, if its approval is in force
  */
 record SigningPolicy(
-    NetworkId network,
-    Predicate<NetworkId> hasChainsOf,
-    Function<Hash, Optional<Permission>> approved) {
+    NetworkId network, Supplier<ChainList> served, Function<Hash, Optional<Permission>> approved) {
 
   private static final Ruling MALFORMED = new Ruling.Never(SignerRejections.malformed());
 
@@ -53,7 +52,7 @@ record SigningPolicy(
   }
 
   private boolean serves(NetworkId asked) {
-    return asked == network || hasChainsOf.test(asked);
+    return asked == network || served.get().has(asked);
   }
 
   private Optional<Ruling> judge(Purpose purpose, SigningBytes parts, SignerMessage.Sign request) {
@@ -88,8 +87,16 @@ record SigningPolicy(
           Transcript.isValidatorProof(content, request.message())
               ? Optional.of(new Ruling.Introduction())
               : Optional.empty();
-      case APPLICATION -> application(chain, content, request);
+      case APPLICATION ->
+          application(chain, content, request).map(ruling -> ifServed(chain, ruling));
     };
+  }
+
+  /** A key that joined a committee without being able to sign blocks could stall the chain. */
+  private Ruling ifServed(ChainId chain, Ruling ruling) {
+    return served.get().chains().contains(chain)
+        ? ruling
+        : new Ruling.Never(SignerRejections.noState(chain));
   }
 
   private static boolean is(SignerMessage.Sign request, PublicKey author, Bytes message) {
@@ -152,7 +159,7 @@ record SigningPolicy(
                       .flatMap(submitted -> change(tx.chain(), vote.change(), submitted))
                       .map(SigningPolicy::describe)
                       .orElse("the node has not shown it; look it up on another node")));
-      case Payload.ConfirmSync confirm -> new Ruling.Unattended();
+      case Payload.ConfirmSync confirm -> ifServed(tx.chain(), new Ruling.Unattended());
     };
   }
 

@@ -68,7 +68,7 @@ public final class SigningService implements AutoCloseable {
     this.policy =
         new SigningPolicy(
             chains.network(),
-            network -> chains.list().has(network),
+            chains::list,
             id -> approvals.approved(id).map(Approvals.Approved::permission));
   }
 

@@ -36,6 +36,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.signer.ChainList;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.Hello;
@@ -49,7 +50,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class SigningPolicyTest {
   private final SigningPolicy policy =
-      new SigningPolicy(NetworkId.TESTNET, network -> false, id -> Optional.empty());
+      new SigningPolicy(
+          NetworkId.TESTNET, () -> new ChainList(List.of(ALPHA)), id -> Optional.empty());
 
   static Stream<Arguments> requests() {
     PublicKey own = KEY.publicKey();
@@ -159,6 +161,19 @@ class SigningPolicyTest {
                 : ruling.getClass().getSimpleName())
         .as(name)
         .isEqualTo(expected);
+  }
+
+  @Test
+  void joinsNoCommitteeOfAChainThatItDoesNotServe() {
+    SigningPolicy unapproved =
+        new SigningPolicy(
+            NetworkId.TESTNET, () -> new ChainList(List.of()), id -> Optional.empty());
+    assertThat(
+            Stream.of(
+                    sign(Application.signingBytes(ALPHA, KEY.publicKey(), Optional.empty())),
+                    transaction(0, (Payload) new Samples(1).of(Payload.ConfirmSync.class)))
+                .map(unapproved::judge))
+        .containsOnly(new Ruling.Never(SignerRejections.noState(ALPHA)));
   }
 
   @Test
