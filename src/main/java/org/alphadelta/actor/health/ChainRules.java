@@ -159,6 +159,12 @@ final class ChainRules {
                   + " because its watermark was raised",
               chain.name(), own.withheldHeight()));
     }
+    if (chain.liveness().stalled() && own.votedHeight() > chain.height() + 1) {
+      return Optional.of(
+          lenientFormat(
+              "this validator has already signed at height %s of %s, but this node has only %s blocks; connect a peer that has the rest, or see docs/runbooks/restore.md",
+              own.votedHeight(), chain.name(), chain.height()));
+    }
     long voted = Math.max(own.signedHeight(), own.votedHeight());
     long unsigned = chain.height() - Math.max(voted, own.withheldHeight());
     boolean following =

@@ -97,9 +97,9 @@ public record Facts(
    * This validator's signatures on a chain.
    *
    * @param signedHeight the newest height whose commit certificate has its precommit, or 0
-   * @param votedHeight the newest height at which this process has sent a vote, and at least the
-   *     height after which its key joined. Certificates leave out the slowest validators, although
-   *     they vote.
+   * @param votedHeight the newest height at which this process or its signer has voted, and at
+   *     least the height after which its key joined. Certificates leave out the slowest validators,
+   *     although they vote.
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
    * @param missingKey its key in the committee, if that key's file is gone
    */

@@ -103,11 +103,20 @@ final class NodeFacts {
         catchUp(chain.view().head()));
   }
 
+  private long heightAtSigner(ChainPair.Advanced chain) {
+    return SignerChannels.of(setup.environment().keys()).stream()
+        .flatMap(signer -> signer.states().stream())
+        .filter(state -> state.chain().equals(chain.view().head().chain()) && !state.isRaised())
+        .mapToLong(state -> state.watermark().height())
+        .max()
+        .orElse(0);
+  }
+
   private Facts.Signing signing(ChainPair.Advanced chain, PublicKey self) {
     long joined = chain.view().head().committees().joinedAfter(self);
     return new Facts.Signing(
         chain.view().signedHeight(),
-        Math.max(chain.votedHeight(), joined),
+        Math.max(Math.max(chain.votedHeight(), joined), heightAtSigner(chain)),
         chain.withheldHeight(),
         setup
             .environment()

@@ -55,6 +55,27 @@ class ConditionRulesTest {
   }
 
   @Test
+  void aStallBelowTheSignersHeightNamesTheMissingBlocks() {
+    Facts stalled = SampleFacts.stalled(List.of(), List.of(v(1)));
+    Facts.Chain rebuilt =
+        with(
+            stalled.chains().getFirst(),
+            "signing",
+            Optional.of(new Facts.Signing(0, 534, 0, Optional.empty())));
+    assertThat(found(with(stalled, "chains", List.of(rebuilt))))
+        .anyMatch(one -> one.sentence().contains("already signed at height 534"));
+  }
+
+  @Test
+  void aGovernorLearnsThatTheLastAttestationMayBeItsOwn() {
+    Facts joiner = SampleFacts.causing(ConditionCode.GENESIS_MISSING);
+    Facts oneShort =
+        with(joiner, "search", joiner.search().map(search -> with(search, "have", 2L)));
+    assertThat(found(joiner).getFirst().sentence()).doesNotContain("genesis import");
+    assertThat(found(oneShort).getFirst().sentence()).contains("genesis import");
+  }
+
+  @Test
   void aStallNamesMissingValidatorsAndThoseThatDoNotVote() {
     Condition stall = found(SampleFacts.stalled(List.of(v(4)), List.of(v(2)))).getFirst();
     assertThat(stall.validators()).containsExactly(v(4), v(2));
