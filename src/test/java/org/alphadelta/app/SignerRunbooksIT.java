@@ -1,5 +1,8 @@
 package org.alphadelta.app;
 
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.core.ValidatorId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One of two validators has a remote signer and a rotated key. The chains need its every vote. */
+/** One of two validators has a remote signer. The chains need its every vote. */
 @NotInMainnetBuild
 @Tag("full")
 class SignerRunbooksIT {
@@ -64,7 +67,35 @@ class SignerRunbooksIT {
       rebuildNode(key.asText());
     }
     recoverSigner();
+    bothChainsGoOn();
     assertThat(other.status().orElseThrow().evidence()).isZero();
+  }
+
+  @Test
+  void aSignerThatIsLostDuringAnUpgradeStillClosesTheOldDelta() throws IOException {
+    ChainTiming timing = new ChainTiming(1000, 60);
+    network = LiveNetwork.found(directory, 2, timing);
+    own = network.members().getFirst();
+    other = network.members().getLast();
+    network.members().forEach(network::start);
+    bothChainsGoOn();
+    ProposedUpgrade upgrade = ProposedUpgrade.submitInheriting(network, timing);
+    ValidatorId validator = new ValidatorId(own.key());
+    upgrade.approve(network.members());
+    moveToSigner();
+    stopSigner();
+    Files.delete(
+        new HomeLayout(signer.directory())
+            .signState(network.pair().chain(ChainKind.DELTA), validator));
+    startSigner();
+    upgrade.activate();
+    await("the certificate", () -> signer.run("approvals").path("requests").size() == 1);
+    signer.run("approve", signer.run("approvals").at("/requests/0/id").asText(), "--yes");
+    await("the new Alpha", () -> other.ask("/devnet/alpha/block/5?generation=1").isPresent());
+    assertThat(other.hasUpgraded()).isFalse();
+
+    recoverSigner();
+    await("the new Delta", () -> own.hasUpgraded() && other.hasUpgraded());
   }
 
   private void moveToSigner() throws IOException {
@@ -76,7 +107,7 @@ class SignerRunbooksIT {
             new FileDisk(),
             new HomeLayout(signer.directory()),
             network.pair().chain(ChainKind.ALPHA));
-    assertThat(followed.read()).isPresent();
+    assertThat(followed.read().isPresent()).isEqualTo(signer.run("status").path("keys").size() > 1);
     dialled = signer.connect(own.home());
     startSigner();
     network.start(own);
@@ -135,7 +166,6 @@ class SignerRunbooksIT {
     cli.type(recover, signer.directory(), pins()).exitsWith(ExitCode.NO);
     cli.type(recover + " --accept-double-signing", signer.directory(), pins()).exitsWith(0);
     startSigner();
-    bothChainsGoOn();
   }
 
   private Path pins() {

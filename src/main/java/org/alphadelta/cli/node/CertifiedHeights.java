@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -61,6 +63,7 @@ final class CertifiedHeights {
   private final List<PublicKey> keys;
 
   private boolean isMember;
+  private Optional<UnclosedSource> unclosed = Optional.empty();
 
   private final Set<Hash> newBlocks = new HashSet<>();
 
@@ -159,10 +162,40 @@ final class CertifiedHeights {
       if (tips.values().stream()
               .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey())
           || clock.millis() >= end) {
-        return List.copyOf(tips.values());
+        unclosed = askSource();
+        return Stream.concat(
+                tips.values().stream(), unclosed.stream().flatMap(source -> source.tips().stream()))
+            .toList();
       }
       Thread.sleep(POLL_INTERVAL);
     }
+  }
+
+  /** Returns the pair that an empty home should start from, after {@link #watch}. */
+  Optional<GenesisPair> startingPair() {
+    return unclosed
+        .map(UnclosedSource::pair)
+        .or(
+            () ->
+                Optional.of(pair())
+                    .filter(pair -> pair.alpha().header().predecessor().isPresent()));
+  }
+
+  private Optional<UnclosedSource> askSource() {
+    if (upgrades().isEmpty() || tips.values().stream().allMatch(tip -> tip.height() > 0)) {
+      return Optional.empty();
+    }
+    List<UnclosedSource> answers = new ArrayList<>();
+    for (NodeHttpClient node : nodes) {
+      try {
+        UnclosedSource.ask(new RemoteProofs(node, client), upgrades().getLast(), keys)
+            .ifPresent(answers::add);
+      } catch (OperatorError failure) {
+        shell.say("note: cannot tell whether the old Delta has closed: " + failure.getMessage());
+      }
+    }
+    return answers.stream()
+        .max(Comparator.comparingLong(source -> source.tips().getLast().height()));
   }
 
   /** Returns whether a key is a founder, or was a member during {@link #watch}. */
@@ -217,7 +250,7 @@ final class CertifiedHeights {
     String account = new Address(pair().id().network(), keys.getFirst()).toString();
 
     RemoteProofs asked = proofs.computeIfAbsent(node, one -> new RemoteProofs(one, client));
-    if (asked.awaitsFirstBlock(kind)) {
+    if (awaitsFirstBlock(asked, kind)) {
       boolean needed = keys.stream().anyMatch(key -> ChainTip.isNeeded(key, pair().committee()));
       return new ChainTip(pair().id().chain(kind), 0, needed, false, Optional.empty());
     }
@@ -250,6 +283,21 @@ final class CertifiedHeights {
         ChainTip.isNeeded(key, next),
         made.isPresent(),
         asked.lastChange(latest));
+  }
+
+  /** A node cannot open a Delta that inherits its accounts before the old one has closed. */
+  private boolean awaitsFirstBlock(RemoteProofs asked, ChainKind kind) {
+    try {
+      return asked.awaitsFirstBlock(kind);
+    } catch (OperatorError failure) {
+      if (kind == ChainKind.DELTA
+          && NodeHttpClient.isChainNotOpen(failure)
+          && !upgrades().isEmpty()
+          && UnclosedSource.ask(asked, upgrades().getLast(), keys).isPresent()) {
+        return true;
+      }
+      throw failure;
+    }
   }
 
   private void requireUnsigned(NodeHttpClient node, ProvenEntry latest, Header header) {

@@ -177,11 +177,10 @@ sealed interface StateOwner extends Closeable {
     public void follow(CertifiedHeights heights, List<ChainTip> tips) {
       Disk disk = origin.disk();
       HomeLayout home = origin.home();
-      if (heights.pair().alpha().header().predecessor().isPresent()
-          && !disk.exists(home.genesisCache())) {
+      if (heights.startingPair().isPresent() && !disk.exists(home.genesisCache())) {
         heights.upgrades().forEach(new CertificateStore(disk, home)::keep);
         new GenesisCache(disk, home, cached -> Optional.empty())
-            .write(new CachedGenesis(heights.pair(), List.of()));
+            .write(new CachedGenesis(heights.startingPair().orElseThrow(), List.of()));
       }
     }
 

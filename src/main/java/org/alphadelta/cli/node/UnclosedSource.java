@@ -1,0 +1,75 @@
+package org.alphadelta.cli.node;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.cli.client.ProvenEntry;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.RemoteProofs;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.tree.StateKey;
+
+/**
+ * The source chains of an upgrade whose Delta still lacks its closing block. That block may need
+ * this validator's vote, and the new Delta waits for it, so a recovery must not bar these chains.
+ */
+record UnclosedSource(GenesisPair pair, List<ChainTip> tips) {
+  /**
+   * Asks a node about the source of a verified certificate.
+   *
+   * @return empty if the node lacks those chains, or if their Delta has closed or has none of the
+   *     keys
+   */
+  static Optional<UnclosedSource> ask(
+      RemoteProofs node, UpgradeCertificate upgrade, List<PublicKey> keys) {
+    GenesisPairId id = UpgradeCertificates.source(upgrade);
+    return RemoteGenesis.earlier(node.node(), id.network(), id.generation())
+        .filter(pair -> pair.id().equals(id))
+        .flatMap(
+            pair ->
+                delta(node.earlier(pair), keys)
+                    .map(delta -> new UnclosedSource(pair, List.of(alpha(upgrade), delta))));
+  }
+
+  /** The validator has left Alpha, so any watermark above the activation is safe there. */
+  private static ChainTip alpha(UpgradeCertificate upgrade) {
+    return new ChainTip(
+        upgrade.source().chain(),
+        upgrade.activation().height(),
+        false,
+        true,
+        Optional.of(
+            new CommitteeChange(upgrade.activation(), upgrade.commit(), upgrade.stayers())));
+  }
+
+  private static Optional<ChainTip> delta(RemoteProofs source, List<PublicKey> keys) {
+    String account = new Address(source.client().pair().id().network(), keys.getFirst()).toString();
+    ProvenEntry latest =
+        source.proveEvenIfBehind(
+            new StateKey(Mappings.program(ChainKind.DELTA), Mappings.ACCOUNT, account));
+    if (latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent()) {
+      return Optional.empty();
+    }
+    Committee next = latest.trust().committee(latest.height() + 1, Optional.empty());
+    return keys.stream()
+        .filter(next::contains)
+        .findFirst()
+        .map(
+            key ->
+                new ChainTip(
+                    latest.trust().chain(),
+                    latest.height(),
+                    ChainTip.isNeeded(key, next),
+                    false,
+                    source.lastChange(latest)));
+  }
+}
