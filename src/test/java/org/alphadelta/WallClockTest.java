@@ -35,6 +35,12 @@ class WallClockTest {
   /** Who may look at the wall clock, each with what for. */
   private static final Map<String, String> READERS =
       Map.ofEntries(
+          Map.entry(
+              "org.alphadelta.signer.serve.Approvals",
+              "a date of expiry, which outlasts the process"),
+          Map.entry("org.alphadelta.signer.serve.SignerHome", "supplies the signer's clock"),
+          Map.entry(
+              "org.alphadelta.signer.serve.SignerLog", "when a decision was made, for people"),
           Map.entry("org.alphadelta.actor.chain.BlockFetcher", "comparing clocks with the peers"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),

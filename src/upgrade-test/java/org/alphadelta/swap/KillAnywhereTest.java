@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
@@ -195,7 +196,14 @@ class KillAnywhereTest {
         .before()
         .forEach(
             (path, content) -> {
-              if (!path.equals(pointer) && !path.equals(marked)) {
+              if (path.equals(new HomeLayout(HOME).signingOrigin())) {
+                assertThat(
+                        CheckedFile.content(files.getOrDefault(path, Bytes.EMPTY))
+                            .orElseThrow()
+                            .utf8())
+                    .as(what + ": the origin only gains the new chains")
+                    .startsWith(CheckedFile.content(content).orElseThrow().utf8());
+              } else if (!path.equals(pointer) && !path.equals(marked)) {
                 assertThat(files.get(path)).as(what + ": " + path).isEqualTo(content);
               }
             });

@@ -84,9 +84,7 @@ final class KeyLoader {
       if (!NativeLibrary.unpack(loader, spare)) {
         throw new OperatorError(
             ExitCode.NOT_READY,
-            "Cannot unpack adn's own PKCS#11 wrapper: "
-                + System.getProperty("java.io.tmpdir")
-                + " and "
+            "Cannot unpack adn's own PKCS#11 wrapper: the temporary directory and "
                 + spare
                 + " are mounted noexec, or are not writable. Name another directory with ADN_JAVA_OPTS=-Djava.io.tmpdir=DIR.");
       }

@@ -50,11 +50,7 @@ public final class Engine {
    *
    * @param signer the remote signer, if it owns the signing state; {@code signState} is then a stub
    */
-  public record Storage(ConsensusLog log, SignState signState, Optional<SignerChannel> signer) {
-    public Storage(ConsensusLog log, SignState signState) {
-      this(log, signState, Optional.empty());
-    }
-  }
+  public record Storage(ConsensusLog log, SignState signState, Optional<SignerChannel> signer) {}
 
   private final EngineConfig config;
   private final Optional<SigningOwner> signer;

@@ -119,7 +119,6 @@ final class ChainFacts {
    */
   void compareOwn(
       GovernanceState state, Set<PublicKey> own, long raised, SemanticCheck.Objections objections) {
-
     state
         .votes()
         .forEach(

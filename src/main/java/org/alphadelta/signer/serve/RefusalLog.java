@@ -1,10 +1,9 @@
 package org.alphadelta.signer.serve;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.SignerMessage;
@@ -25,17 +24,17 @@ final class RefusalLog {
       "Further refusals with this code, whose texts were not kept.";
 
   private final SignerLog log;
-  private final InstantSource clock;
+  private final MonotonicClock clock;
 
   /** The unwritten repeats, by code and text. The signer chooses the codes, so they are few. */
   private final Map<String, Map<String, Long>> repeats = new LinkedHashMap<>();
 
-  private Instant began;
+  private long beganMillis;
 
-  RefusalLog(SignerHome home) {
+  RefusalLog(SignerHome home, MonotonicClock clock) {
     this.log = new SignerLog(home);
-    this.clock = home.clock();
-    this.began = clock.instant();
+    this.clock = clock;
+    this.beganMillis = clock.millis();
   }
 
   synchronized void add(Rejection refusal) {
@@ -53,7 +52,7 @@ final class RefusalLog {
   }
 
   synchronized void flushIfDue() {
-    if (Duration.between(began, clock.instant()).abs().compareTo(PERIOD) >= 0) {
+    if (clock.millis() - beganMillis >= PERIOD.toMillis()) {
       flush();
     }
   }
@@ -63,7 +62,7 @@ final class RefusalLog {
     repeats.values().forEach(texts -> texts.values().removeIf(count -> count == 0));
     repeats.forEach((code, texts) -> texts.forEach((text, count) -> write(code, text, count)));
     repeats.clear();
-    began = clock.instant();
+    beganMillis = clock.millis();
   }
 
   private void write(String code, String text, long count) {

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
@@ -60,7 +61,7 @@ public final class SigningService implements AutoCloseable {
       throw damage;
     }
     this.approvals = new Approvals(home);
-    this.refusals = new RefusalLog(home);
+    this.refusals = new RefusalLog(home, MonotonicClock.system());
     this.requests = new OpenRequests(approvals, refusals);
     this.admission = new ChainAdmission(chains, approvals, requests, refusals, () -> keys);
     this.attester = new Attester(home, admission);

@@ -89,7 +89,8 @@ class ConsensusTest extends ActorSystemTest {
             new EngineConfig(PAIR.id().chain(ChainKind.ALPHA), timeouts, Proposers.ROTATING),
             new Engine.Storage(
                 FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA)),
-                signState),
+                signState,
+                Optional.empty()),
             TestChains.VERIFIER,
             Block::isNamed,
             Optional.of(ValidatorKeys.of(self)));

@@ -153,9 +153,10 @@ class GenesisStoreTest extends RestartedActorTest {
     liar.hears(AttestationsRequest.class);
     liar.says(new GenesisMessage.Certificates(List.of(unrelated))).isHandled(1);
     liar.hearsNothing();
+    UpgradeCertificate genuine =
+        Pairs.certificate(HELD, Pairs.successor(HELD, 5, 1000), 100, List.of(1, 2, 3, 4, 5));
     liar.says(
-        new GenesisMessage.Certificates(
-            List.of(Records.with(unrelated, "source", HELD.alpha().header()))));
+        new GenesisMessage.Certificates(List.of(Records.with(genuine, "yesVotes", List.of()))));
     assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("certificate");
   }
 

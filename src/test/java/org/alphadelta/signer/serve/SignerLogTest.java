@@ -21,7 +21,7 @@ class SignerLogTest {
 
   @Test
   void aFloodIsCountedAndHidesNoOtherRefusal() throws IOException {
-    RefusalLog refusals = new RefusalLog(log().home());
+    RefusalLog refusals = new RefusalLog(log().home(), () -> 0);
     for (int height = 0; height < 500; height++) {
       refusals.add(Rejection.of("flood", "height " + height));
     }

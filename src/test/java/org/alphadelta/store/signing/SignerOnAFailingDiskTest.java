@@ -102,7 +102,9 @@ class SignerOnAFailingDiskTest {
           new Engine(
               new EngineConfig(CHAIN, Timeouts.STANDARD, Proposers.ROTATING),
               new Engine.Storage(
-                  log, new FileSignState(disk, HOME, CHAIN, new ValidatorId(KEY.publicKey()))),
+                  log,
+                  new FileSignState(disk, HOME, CHAIN, new ValidatorId(KEY.publicKey())),
+                  Optional.empty()),
               Ed25519.verifier(),
               (value, body) -> Sha256.plain(body).equals(value),
               Optional.of(ValidatorKeys.of(signer)));

@@ -115,7 +115,7 @@ final class Twins {
       engines[i] =
           world.engines.create(
               config,
-              new Engine.Storage(ports, ports),
+              new Engine.Storage(ports, ports, Optional.empty()),
               world.cache,
               SimValue::names,
               Optional.of(ValidatorKeys.of(signer)));
