@@ -1,6 +1,5 @@
 package org.alphadelta.app;
 
-import org.alphadelta.core.MonotonicClock;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package org.alphadelta.app;
 
-import org.alphadelta.harness.ChainTiming;
-import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.core.ValidatorId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,12 +14,15 @@ import java.util.function.BooleanSupplier;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;
