@@ -52,7 +52,9 @@ final class ChainChecks implements PageChecks {
     tab.inspect("account");
 
     search(tab, "<img src=x>");
-    assertThat(tab.main().locator("h2")).hasText(Pattern.compile("^0 "));
+    // A list is awaited. A single pattern fails at once while the previous page has several
+    // headings.
+    assertThat(tab.main().locator("h2")).hasText(new Pattern[] {Pattern.compile("^0 ")});
     showsAClusterAndEvidence(scene);
   }
 
