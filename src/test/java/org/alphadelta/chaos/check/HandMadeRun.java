@@ -107,7 +107,7 @@ public final class HandMadeRun {
       add(new Event.NodeStarted(name));
       add(new Event.ChainOpened(name, ChainName.ALPHA, 0, Optional.empty()));
     }
-    for (ChainName chain : ChainName.values()) {
+    for (ChainName chain : ChainName.OF_ONE_UPGRADE) {
       chains.put(chain, new ChainReplay(chain, genesis(chain), cache));
     }
   }

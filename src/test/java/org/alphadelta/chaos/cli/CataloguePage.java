@@ -40,6 +40,7 @@ public final class CataloguePage {
         names.of(Category.BEHAVIOUR));
     page.rules("Network faults", "These go under `faults`.", names.of(Category.NETWORK_FAULT));
     page.rules("Host faults", "These go under `faults`.", names.of(Category.HOST_FAULT));
+    page.rules("Operations", "These go under `life`.", names.of(Category.OPERATION));
     page.properties("Properties", "Every run checks these.", names.of(Category.ALWAYS));
     page.properties(
         "Situations",

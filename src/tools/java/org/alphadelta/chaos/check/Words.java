@@ -2,6 +2,7 @@ package org.alphadelta.chaos.check;
 
 import java.util.List;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Hash;
@@ -19,12 +20,7 @@ final class Words {
 
   /** Returns a chain's name as it stands in a sentence, such as "Alpha" or "the new Delta". */
   static String of(ChainName chain) {
-    return switch (chain) {
-      case ALPHA -> "Alpha";
-      case DELTA -> "Delta";
-      case NEW_ALPHA -> "the new Alpha";
-      case NEW_DELTA -> "the new Delta";
-    };
+    return (chain.pair() == PairName.SOURCE ? "" : "the ") + chain.words();
   }
 
   static String at(ChainName chain, long height) {

@@ -86,6 +86,7 @@ final class Entries {
         .forEach(parameter -> rule.append(", " + parameter.name() + " = " + sample(parameter)));
     lines.addAll(
         switch (entry.category()) {
+          case OPERATION -> life(entry, rule.substring(1) + " }");
           case BEHAVIOUR -> List.of("byzantine.v4 = " + rule + " }]");
           case NETWORK_FAULT, HOST_FAULT ->
               List.of("faults = " + rule + ", at.height = 5, for = 3s }]");
@@ -93,6 +94,24 @@ final class Entries {
           case ALWAYS -> List.<String>of();
         });
     return lines;
+  }
+
+  /** Returns a life in which an operation can run. */
+  private static List<String> life(CatalogEntry entry, String operation) {
+    String before =
+        switch (entry.name()) {
+          case "activate" -> "{ does = propose }, ";
+          case "restore" -> "{ does = backup, node = v3 }, ";
+          case "start" -> "{ does = stop, node = v3 }, ";
+          default -> "";
+        };
+    String life = "life = [" + before + operation + "]";
+    return switch (entry.name()) {
+      case "lose-signer" -> List.of("network.remote-signers = [v3]", life);
+      case "fail-over" -> List.of("network.clustered = [v3]", life);
+      case "role" -> List.of("network { governors = 2, validators = 2 }", life);
+      default -> List.of(life);
+    };
   }
 
   private static String sample(Parameter parameter) {

@@ -126,9 +126,10 @@ public final class FaultPlan implements RuleSchedule.Listener {
       schedule.reached(node, step);
     } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) {
       effective.ifPresent(height -> schedule.scheduled(change, height));
-    } else if (event instanceof Event.RunStarted started) {
-      roster = started.roster();
+    } else if (event instanceof Event.OperationStarted(int number)) {
+      schedule.operating(number);
     }
+    roster = roster.after(event);
   }
 
   /**
@@ -169,7 +170,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
     schedule.reached(chain, height);
   }
 
-  private void calm() {
+  /** Begins the calm period, unless it has begun. */
+  public void calm() {
     if (!schedule.isCalm()) {
       schedule.calm();
       history.record(new Event.CalmStarted());

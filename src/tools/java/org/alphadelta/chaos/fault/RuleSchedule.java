@@ -45,6 +45,7 @@ public final class RuleSchedule {
   private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
   private final Map<Integer, Long> changeHeights = new HashMap<>();
   private boolean calm;
+  private int operation;
 
   public RuleSchedule(List<Rule> rules, Scheduler scheduler, Listener listener) {
     this.rules = List.copyOf(rules);
@@ -111,7 +112,8 @@ public final class RuleSchedule {
    * or the calm period begins.
    */
   boolean mayApply(Rule rule) {
-    boolean timed = rule.at().isPresent() || rule.duration().isPresent();
+    boolean timed =
+        rule.at().isPresent() || rule.duration().isPresent() || rule.during().isPresent();
     return (!calm || rule.outlastsCalm()) && (!timed || isOn(rule));
   }
 
@@ -130,6 +132,15 @@ public final class RuleSchedule {
     follow(ChainName.ALPHA, height(ChainName.ALPHA));
   }
 
+  /** Reports that an operation of the life has begun. */
+  public void operating(int number) {
+    operation = number;
+    rules.stream()
+        .filter(rule -> rule.duration().isEmpty() && number > rule.during().orElse(Span.ALL).last())
+        .forEach(this::end);
+    heights.forEach(this::follow);
+  }
+
   private void follow(ChainName chain, long height) {
     for (Rule rule : rules) {
       if (rule.window().counted() != chain) {
@@ -138,7 +149,8 @@ public final class RuleSchedule {
       if (rule.at()
               .map(at -> at.round().isEmpty() && at.signs().isEmpty() && at.step().isEmpty())
               .orElse(true)
-          && height >= startHeight(rule)) {
+          && height >= startHeight(rule)
+          && isDue(rule)) {
         start(rule);
       }
       if (height > rule.window().heights().last()) {
@@ -204,8 +216,12 @@ public final class RuleSchedule {
         .orElseGet(() -> firstHeight(rule));
   }
 
-  private static boolean counts(Rule rule, String node) {
-    return rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
+  private boolean isDue(Rule rule) {
+    return rule.during().orElse(Span.ALL).contains(operation);
+  }
+
+  private boolean counts(Rule rule, String node) {
+    return isDue(rule) && rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
   }
 
   /** Ends a rule for good, because the schedule of another process has ended it. */

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.history;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.actor.UpgradeStep;
@@ -10,6 +11,7 @@ import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -75,8 +77,8 @@ public sealed interface Event {
   record DiskDamaged(String node) implements Event {}
 
   /**
-   * A node with a remote signer has lost files. It may lack blocks, but must keep every other
-   * promise.
+   * A node has lost files, and its signing state is elsewhere or has been recovered. It may lack
+   * blocks, but must keep every other promise.
    */
   record NodeRebuilt(String node) implements Event {}
 
@@ -102,6 +104,37 @@ public sealed interface Event {
   record ChangeDecided(int change, OptionalLong effectiveHeight) implements Event {}
 
   record UpgradeStepReached(String node, UpgradeStep step) implements Event {}
+
+  /** The operators have begun an operation of the life. {@code number} counts from 1. */
+  record OperationStarted(int number) implements Event {}
+
+  /**
+   * An operation is over. The run ends after one that has failed.
+   *
+   * @param failure the command that was refused, or what did not happen in time
+   */
+  record OperationEnded(int number, Optional<String> failure) implements Event {}
+
+  /**
+   * A validator has asked on chain to rotate to a key that the roster lacks. See {@link
+   * Roster#after}.
+   */
+  record KeyAdded(String node, PublicKey key) implements Event {}
+
+  /**
+   * A running node has answered a request for its status. This is recorded about once a second.
+   *
+   * @param conditions the codes of its conditions. A node without any reports good health.
+   */
+  record HealthReported(String node, List<String> conditions) implements Event {}
+
+  /**
+   * An operator has looked at something that no block or message shows, such as an exit code or a
+   * file.
+   *
+   * @param check a stable id, such as "journals.verified"
+   */
+  record Inspected(String node, String check, boolean ok, String detail) implements Event {}
 
   /** A behaviour or fault has been switched on. */
   record RuleStarted(String rule) implements Event {}

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.history;
 
+import com.google.common.base.Splitter;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -39,6 +40,11 @@ final class EventReader {
       case "message-lost" ->
           new Event.MessageLost(
               referred(line), line.has("rule") ? Optional.of(line.text("rule")) : Optional.empty());
+      case "operation-started" -> new Event.OperationStarted(line.smallNumber("number"));
+      case "operation-ended" ->
+          new Event.OperationEnded(
+              line.smallNumber("number"),
+              line.has("failure") ? Optional.of(line.text("failure")) : Optional.empty());
       case "rule-started" -> new Event.RuleStarted(line.text("rule"));
       case "rule-ended" -> new Event.RuleEnded(line.text("rule"));
       case "change-decided" ->
@@ -76,6 +82,12 @@ final class EventReader {
           new Event.SnapshotInstalled(node, chain(line), line.number("height"), line.hash("block"));
       case "evidence-recorded" ->
           new Event.EvidenceRecorded(node, chain(line), decode(line, "bytes", Evidence.CODEC));
+      case "key-added" -> new Event.KeyAdded(node, PublicKey.ofHex(line.text("key")));
+      case "health-reported" ->
+          new Event.HealthReported(
+              node, Splitter.on(' ').omitEmptyStrings().splitToList(line.text("conditions")));
+      case "inspected" ->
+          new Event.Inspected(node, line.text("check"), line.flag("ok"), line.text("detail"));
       case "node-started" -> new Event.NodeStarted(node);
       case "node-stopped" ->
           new Event.NodeStopped(

@@ -75,6 +75,20 @@ final class EventWriter {
       }
       case Event.UpgradeStepReached e ->
           named(line, "upgrade-step-reached", e.node()).put("step", e.step());
+      case Event.OperationStarted e -> named(line, "operation-started").put("number", e.number());
+      case Event.OperationEnded e -> {
+        named(line, "operation-ended").put("number", e.number());
+        e.failure().ifPresent(why -> line.put("failure", why));
+      }
+      case Event.KeyAdded e -> named(line, "key-added", e.node()).put("key", e.key().hex());
+      case Event.HealthReported e ->
+          named(line, "health-reported", e.node())
+              .put("conditions", String.join(" ", e.conditions()));
+      case Event.Inspected e ->
+          named(line, "inspected", e.node())
+              .put("check", e.check())
+              .put("ok", e.ok())
+              .put("detail", e.detail());
       case Event.RuleStarted e -> named(line, "rule-started").put("rule", e.rule());
       case Event.RuleEnded e -> named(line, "rule-ended").put("rule", e.rule());
       case Event.RuleFired e -> {

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.history;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -37,7 +38,7 @@ public record Roster(List<Node> nodes) {
    * One node.
    *
    * @param keys its validator keys, in the order of its rotations. Two nodes have the same keys
-   *     only if one is the other's twin.
+   *     only if one is the other's twin, or if they are machines of one cluster.
    */
   public record Node(String name, Part part, List<PublicKey> keys, boolean byzantine) {
     public Node {
@@ -46,6 +47,11 @@ public record Roster(List<Node> nodes) {
 
     public Node(String name, Part part, PublicKey key, boolean byzantine) {
       this(name, part, List.of(key), byzantine);
+    }
+
+    private Node with(PublicKey next) {
+      return new Node(
+          name, part, Stream.concat(keys.stream(), Stream.of(next)).toList(), byzantine);
     }
 
     /** Returns its first key, which is its identity. */
@@ -111,6 +117,19 @@ public record Roster(List<Node> nodes) {
                         keysOf(name, Change.rotations(changes, name)).publicKey(),
                         governors.contains(name) ? Role.GOVERNOR : Role.PUBLIC))
             .toList());
+  }
+
+  /**
+   * Returns the roster that holds after an event. A new key belongs to all machines of its
+   * validator.
+   */
+  public Roster after(Event event) {
+    if (event instanceof Event.KeyAdded(String name, PublicKey key)) {
+      PublicKey first = find(name).orElseThrow().key();
+      return new Roster(
+          nodes.stream().map(node -> node.key().equals(first) ? node.with(key) : node).toList());
+    }
+    return event instanceof Event.RunStarted started ? started.roster() : this;
   }
 
   /** Returns the first node with this key. */

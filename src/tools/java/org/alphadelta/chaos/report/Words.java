@@ -25,12 +25,7 @@ final class Words {
   }
 
   static String chain(ChainName chain) {
-    return switch (chain) {
-      case ALPHA -> "Alpha";
-      case DELTA -> "Delta";
-      case NEW_ALPHA -> "New Alpha";
-      case NEW_DELTA -> "New Delta";
-    };
+    return Character.toUpperCase(chain.words().charAt(0)) + chain.words().substring(1);
   }
 
   static String stop(Event.StopCause cause) {

@@ -18,8 +18,10 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.search.SimulatedRunner;
@@ -85,6 +87,7 @@ public record ChaosCatalog(
     List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
     Arrays.stream(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
     Arrays.stream(HostFault.values()).map(HostFault::entry).forEach(entries::add);
+    Arrays.stream(Operation.Kind.values()).map(Operation.Kind::entry).forEach(entries::add);
     entries.addAll(Checker.catalog());
     newProperties().stream().map(ChaosCatalog::entry).forEach(entries::add);
     return new Catalog(entries);
@@ -127,7 +130,11 @@ public record ChaosCatalog(
 
   private static List<String> refusals(Scenario scenario, Mode mode) {
     return switch (mode) {
-      case SIM -> Simulator.refusals(scenario);
+      case SIM ->
+          scenario.isLife() || !scenario.deployment().equals(Deployment.DEFAULT)
+              ? List.of(
+                  "A life, and the settings of a deployment, need real processes. Use --on real.")
+              : Simulator.refusals(scenario);
       case REAL -> RealRun.refusals(scenario);
     };
   }

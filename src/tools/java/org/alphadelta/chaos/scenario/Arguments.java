@@ -27,6 +27,8 @@ public record Arguments(SortedMap<String, Value> values) {
 
   public record Time(Duration duration) implements Value {}
 
+  public record Range(Span span) implements Value {}
+
   public record Flag(boolean set) implements Value {}
 
   public Arguments {

@@ -16,11 +16,20 @@ record Cast(
     List<String> nodes,
     List<Change> changes,
     Optional<Scenario.Upgrade> upgrade,
-    boolean joins) {
+    boolean joins,
+    List<Operation> life) {
+
+  /** Returns the number of upgrades that are proposed. */
+  long upgrades() {
+    return upgrade.isPresent() ? 1 : life.stream().filter(one -> one.kind().proposes()).count();
+  }
+
   /** Reads the name of a chain that exists in this scenario. */
   Optional<ChainName> chain(Field field) {
     Optional<ChainName> chain = field.label("chain", List.of(ChainName.values()));
-    if (chain.filter(name -> name.pair() == PairName.TARGET && upgrade.isEmpty()).isPresent()) {
+    if (chain
+        .filter(name -> List.of(PairName.values()).indexOf(name.pair()) > upgrades())
+        .isPresent()) {
       field.refuse("Only an upgrade creates this chain. Add an 'upgrade {}' block.");
     }
     if (chain.equals(Optional.of(ChainName.DELTA)) && network.deltaGate().isEmpty()) {
@@ -51,7 +60,7 @@ record Cast(
       case GOVERNOR -> outside(node, "governor", network.governors());
       case UPGRADE ->
           Optional.of("needs an upgrade. Add an 'upgrade {}' block.")
-              .filter(text -> upgrade.isEmpty());
+              .filter(text -> upgrades() == 0);
       case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
       case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
       case DELTA ->

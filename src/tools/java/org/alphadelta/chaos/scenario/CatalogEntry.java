@@ -31,6 +31,8 @@ public record CatalogEntry(
     NETWORK_FAULT,
     /** Under {@code faults}. It affects one node's process, clock or disk. */
     HOST_FAULT,
+    /** Under {@code life}. */
+    OPERATION,
     /** A property that is checked in every run. */
     ALWAYS,
     /** Under {@code expect.sometimes}. It is a situation that the run must reach. */

@@ -52,6 +52,24 @@ public record Defaults(
   private static final long SPARE_UPGRADE_BLOCKS = 15;
   private static final Duration SPARE_TIME = Duration.ofSeconds(30);
 
+  /**
+   * Returns the longest time between two blocks. In a life, transfers drive Alpha, so that it slows
+   * down when the clients pause for a vote.
+   */
+  public static Duration blockInterval(boolean life) {
+    return life ? Duration.ofSeconds(1) : BLOCK_INTERVAL;
+  }
+
+  public static Duration minBlockInterval(Duration interval, boolean life) {
+    return life ? Duration.ofMillis(interval.toMillis() / 10) : interval;
+  }
+
+  /** Returns the end of a life, which has no last height. */
+  public static Scenario.End endOf(List<Operation> life) {
+    return new Scenario.End(
+        Limits.HEIGHT, Limits.HEIGHT, Duration.ofMinutes(3).multipliedBy(life.size() + 1L));
+  }
+
   public static Defaults of(Scenario scenario) {
     return new Defaults(
         scenario.network(),

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -19,7 +21,15 @@ final class NetworkReader {
           "signer-distance",
           "block-interval",
           "min-block-interval",
-          "delta-starts-at");
+          "delta-starts-at",
+          "starts-as",
+          "relays",
+          "tokens",
+          "pruned",
+          "machines",
+          "archives",
+          "settings",
+          "parameters");
 
   private static final String TWIN = "-twin";
 
@@ -27,6 +37,12 @@ final class NetworkReader {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,23}");
 
   private final List<String> nodes = new ArrayList<>();
+  private final boolean life;
+
+  /** Creates a reader. A life has other default block intervals. */
+  NetworkReader(boolean life) {
+    this.life = life;
+  }
 
   /** Returns the names of all nodes that have been read. */
   List<String> nodes() {
@@ -44,14 +60,17 @@ final class NetworkReader {
         network
             .get("block-interval")
             .duration(Duration.ofMillis(1), Limits.BLOCK_INTERVAL)
-            .orElse(Defaults.BLOCK_INTERVAL);
+            .orElse(Defaults.blockInterval(life));
     Field gate = network.get("delta-starts-at");
     return new Scenario.Network(
         governors,
         validators,
         network.get("clustered").someOf("validator", nodes),
         interval,
-        network.get("min-block-interval").duration(Duration.ZERO, interval).orElse(interval),
+        network
+            .get("min-block-interval")
+            .duration(Duration.ZERO, interval)
+            .orElse(Defaults.minBlockInterval(interval, life)),
         gate.is("never") ? OptionalLong.empty() : OptionalLong.of(gate(gate)),
         new Scenario.Signers(
             network.get("remote-signers").someOf("validator", nodes),
@@ -59,6 +78,46 @@ final class NetworkReader {
                 .get("signer-distance")
                 .duration(Duration.ofMillis(1), Duration.ofSeconds(1))
                 .orElse(Scenario.Signers.NONE.distance())));
+  }
+
+  /** Reads the settings for real processes, and introduces the machines of the clusters. */
+  Deployment deployment(Field field, Scenario.Network network) {
+    Deployment standard = Deployment.DEFAULT;
+    Field numbers = field.get("parameters").block(Deployment.PARAMETERS);
+    SortedMap<String, Long> parameters = new TreeMap<>();
+    Deployment.PARAMETERS.forEach(
+        key -> numbers.get(key).number(1, Long.MAX_VALUE).ifPresent(n -> parameters.put(key, n)));
+    Deployment deployment =
+        new Deployment(
+            field
+                .get("starts-as")
+                .label("network", List.of(NetworkId.values()))
+                .orElse(standard.startsAs()),
+            field.get("relays").flag().orElse(standard.relays()),
+            field.get("tokens").someOf("validator", network.members()),
+            texts(field.get("pruned")),
+            field
+                .get("machines")
+                .number(2, Limits.MACHINES)
+                .map(Long::intValue)
+                .orElse(standard.machines()),
+            field
+                .get("archives")
+                .number(0, Limits.VALIDATORS)
+                .map(Long::intValue)
+                .orElse(standard.archives()),
+            texts(field.get("settings")),
+            parameters);
+    if (life) {
+      network.clustered().stream()
+          .flatMap(node -> deployment.machinesOf(node, network).stream().skip(1))
+          .forEach(machine -> add(machine, field.get("clustered")));
+    }
+    return deployment;
+  }
+
+  private static List<String> texts(Field list) {
+    return list.elements().stream().flatMap(one -> one.text().stream()).toList();
   }
 
   /** Reads the names for a network that is already running. The actors count as its governors. */
@@ -105,7 +164,7 @@ final class NetworkReader {
     return text;
   }
 
-  private void add(String name, Field where) {
+  void add(String name, Field where) {
     if (!NAME.matcher(name).matches() || name.endsWith(TWIN)) {
       where.refuse(
           "'"

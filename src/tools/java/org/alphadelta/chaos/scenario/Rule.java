@@ -34,6 +34,9 @@ public record Rule(
   /** The name of the flag that {@link #outlastsCalm} reads. Every rule accepts it. */
   public static final String THROUGH_CALM = "through-calm";
 
+  /** The name of the range that {@link #during} reads. Every rule of a life accepts it. */
+  public static final String DURING = "during";
+
   public Rule {
     if (!(chance >= 0 && chance <= 1)) {
       throw new IllegalArgumentException("a chance must be from 0 to 1, found " + chance);
@@ -73,5 +76,15 @@ public record Rule(
   /** Returns the node that this rule is about: its actor, or the {@code node} of a host fault. */
   public Optional<String> node() {
     return actor.or(() -> arguments.text("node"));
+  }
+
+  /**
+   * Returns the operations of a life, counted from 1, outside which the rule does not start.
+   * Without a duration, it also ends with them.
+   */
+  public Optional<Span> during() {
+    return arguments.values().get(DURING) instanceof Arguments.Range(Span span)
+        ? Optional.of(span)
+        : Optional.empty();
   }
 }

@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.scenario;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +19,16 @@ import org.alphadelta.governance.ChangeRules;
 final class RuleReader {
   private static final List<String> COMMON_KEYS =
       List.of(
-          "does", "at", "for", "heights", "rounds", "chain", "chance", "name", Rule.THROUGH_CALM);
+          "does",
+          "at",
+          "for",
+          "heights",
+          "rounds",
+          "chain",
+          "chance",
+          "name",
+          Rule.THROUGH_CALM,
+          Rule.DURING);
   private static final List<String> TRIGGER_KEYS =
       List.of("height", "round", "signs", "step", "by", "change", "offset");
   private static final List<SigningStep> SIGNATURES =
@@ -130,7 +138,7 @@ final class RuleReader {
     if (at.keys().stream().allMatch("by"::equals)) {
       at.refuse("'at' needs a height, a round, 'signs', 'step' or 'change'.");
     }
-    if (step.isPresent() && cast.upgrade().isEmpty()) {
+    if (step.isPresent() && cast.upgrades() == 0) {
       at.get("step").refuse("'at.step' names a step of an upgrade. Add an 'upgrade {}' block.");
     }
     if (step.isPresent() && (height.isPresent() || round.isPresent() || signs.isPresent())) {
@@ -157,6 +165,10 @@ final class RuleReader {
       }
       return Optional.empty();
     }
+    if (!cast.life().isEmpty()) {
+      change.refuse("A life goes by operations. Use 'during' in place of 'at.change'.");
+      return Optional.empty();
+    }
     if (cast.changes().isEmpty()) {
       change.refuse("'at.change' names a change of the committee. Add a 'changes' list.");
       return Optional.empty();
@@ -174,70 +186,20 @@ final class RuleReader {
   }
 
   private Arguments arguments(Field rule, CatalogEntry entry) {
-    List<String> keys = new ArrayList<>();
-    Arguments arguments = Arguments.NONE;
-    for (Parameter parameter : entry.parameters()) {
-      keys.add(parameter.name());
-      Field field = rule.get(parameter.name());
-      if (field.isGiven()) {
-        Optional<Arguments.Value> value = value(field, parameter);
-        arguments = value.isEmpty() ? arguments : arguments.with(parameter.name(), value.get());
-      } else if (parameter.required()) {
-        rule.refuse(
-            "'" + entry.name() + "' needs '" + parameter.name() + "'. " + parameter.description());
-      }
+    Arguments arguments = new ArgumentReader(cast.nodes()).read(rule, entry, COMMON_KEYS);
+    if (rule.get(Rule.THROUGH_CALM).flag().orElse(false)) {
+      arguments = arguments.with(Rule.THROUGH_CALM, new Arguments.Flag(true));
     }
-    keys.addAll(COMMON_KEYS);
-    rule.block(keys);
-    return rule.get(Rule.THROUGH_CALM).flag().orElse(false)
-        ? arguments.with(Rule.THROUGH_CALM, new Arguments.Flag(true))
-        : arguments;
-  }
-
-  private Optional<Arguments.Value> value(Field field, Parameter parameter) {
-    Duration most = Limits.RULE_DURATION;
-    return switch (parameter.type()) {
-      case NODE -> field.oneOf("node", cast.nodes()).map(Arguments.Text::new);
-      case NODES -> Optional.of(new Arguments.Words(nodes(field)));
-      case SIDES -> sides(field).map(Arguments.Sides::new);
-      case WORD -> word(field, parameter).map(Arguments.Text::new);
-      case WORDS ->
-          Optional.of(
-              new Arguments.Words(
-                  filled(field).stream().flatMap(one -> word(one, parameter).stream()).toList()));
-      case NUMBER -> field.number(0, Limits.NUMBER).map(Arguments.Amount::new);
-      case SIZE -> field.bytes().map(Arguments.Amount::new);
-      case DURATION -> field.duration(Duration.ZERO, most).map(Arguments.Time::new);
-      case OFFSET ->
-          field
-              .duration(Limits.RUN_DURATION.negated(), Limits.RUN_DURATION)
-              .map(Arguments.Time::new);
-      case FLAG -> field.flag().map(Arguments.Flag::new);
-    };
-  }
-
-  private static Optional<String> word(Field field, Parameter parameter) {
-    return parameter.choices().isEmpty()
-        ? field.text()
-        : field.oneOf(parameter.name(), parameter.choices());
-  }
-
-  private List<String> nodes(Field field) {
-    return filled(field).stream().flatMap(one -> one.oneOf("node", cast.nodes()).stream()).toList();
-  }
-
-  /** Refuses an empty list, which the engines could not tell from an absent one. */
-  private static List<Field> filled(Field field) {
-    if (field.elements().isEmpty()) {
-      field.wrong("a list that is not empty");
+    Optional<Span> during = rule.get(Rule.DURING).span();
+    if (during.filter(span -> span.first() < 1 || span.first() > cast.life().size()).isPresent()) {
+      rule.get(Rule.DURING)
+          .refuse(
+              "'during' counts the operations of 'life' from 1, and this scenario has "
+                  + cast.life().size()
+                  + ".");
     }
-    return field.elements();
-  }
-
-  private Optional<List<List<String>>> sides(Field field) {
-    if (!field.isList() || !field.elements().stream().allMatch(Field::isList)) {
-      return field.wrong("a list of lists of nodes, such as [[v1], [v2, v3]]");
-    }
-    return Optional.of(filled(field).stream().map(this::nodes).toList());
+    return during.isEmpty()
+        ? arguments
+        : arguments.with(Rule.DURING, new Arguments.Range(during.get()));
   }
 }

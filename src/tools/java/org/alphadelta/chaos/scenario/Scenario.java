@@ -17,6 +17,8 @@ import org.alphadelta.core.chain.NetworkId;
  * @param rules the behaviours and faults. A node is Byzantine if it is the actor of a rule. An
  *     actor that is not a validator is an attacker from outside the committee.
  * @param changes the changes of the source chains' committee, by height
+ * @param life what the operators do, in order. A scenario with a life has no changes, upgrade,
+ *     joiners or calm of its own: its calm period begins after the last operation.
  */
 public record Scenario(
     String name,
@@ -30,7 +32,9 @@ public record Scenario(
     List<Joiner> joiners,
     Optional<Calm> calm,
     End end,
-    Expectations expect) {
+    Expectations expect,
+    Deployment deployment,
+    List<Operation> life) {
   /**
    * The validators and the chain parameters.
    *
@@ -111,6 +115,14 @@ public record Scenario(
         network = change.applyTo(network);
       }
       return network;
+    }
+
+    /** Returns the network with the newcomers of a life among its other validators. */
+    Network withNewcomersOf(List<Operation> life) {
+      return withCommittee(
+          governors,
+          Stream.concat(validators.stream(), life.stream().flatMap(one -> one.newcomers().stream()))
+              .toList());
     }
 
     /** Returns the network with the newcomers of these changes among its other validators. */
@@ -198,11 +210,66 @@ public record Scenario(
     rules = List.copyOf(rules);
     changes = List.copyOf(changes);
     joiners = List.copyOf(joiners);
+    life = List.copyOf(life);
+  }
+
+  /** Creates a scenario without a life, on the default deployment. */
+  public Scenario(
+      String name,
+      String about,
+      long seed,
+      Network network,
+      int transfersPerSecond,
+      List<Rule> rules,
+      List<Change> changes,
+      Optional<Upgrade> upgrade,
+      List<Joiner> joiners,
+      Optional<Calm> calm,
+      End end,
+      Expectations expect) {
+    this(
+        name,
+        about,
+        seed,
+        network,
+        transfersPerSecond,
+        rules,
+        changes,
+        upgrade,
+        joiners,
+        calm,
+        end,
+        expect,
+        Deployment.DEFAULT,
+        List.of());
+  }
+
+  public boolean isLife() {
+    return !life.isEmpty();
+  }
+
+  /** Returns the network after the first so many operations of its life. */
+  public Stage stageAfter(int operations) {
+    Stage stage = Stage.first(network, deployment);
+    for (Operation operation : life.subList(0, operations)) {
+      stage = stage.after(operation);
+    }
+    return stage;
+  }
+
+  /**
+   * Returns the clustered validator to which a machine belongs. Any other node stands for itself.
+   */
+  public String nodeOf(String machine) {
+    return network.clustered().stream()
+        .filter(node -> deployment.machinesOf(node, network).contains(machine))
+        .findFirst()
+        .orElse(machine);
   }
 
   /** Returns the founders, followed by the nodes that a change may bring into the committee. */
   public List<String> validators() {
-    return network.withNewcomers(changes).members();
+    return network.withNewcomers(changes).withNewcomersOf(life).members();
   }
 
   /** Returns whether an operator or a behaviour asks for a change of the committee. */
@@ -238,7 +305,9 @@ public record Scenario(
         joiners,
         calm,
         end,
-        expect);
+        expect,
+        deployment,
+        life);
   }
 
   public Scenario withName(String other) {
@@ -254,7 +323,9 @@ public record Scenario(
         joiners,
         calm,
         end,
-        expect);
+        expect,
+        deployment,
+        life);
   }
 
   public Scenario withRules(List<Rule> other) {
@@ -270,6 +341,8 @@ public record Scenario(
         joiners,
         calm,
         end,
-        expect);
+        expect,
+        deployment,
+        life);
   }
 }

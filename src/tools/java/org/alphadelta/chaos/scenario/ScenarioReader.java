@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.core.OperatorError;
 
@@ -27,10 +28,12 @@ public final class ScenarioReader {
           "changes",
           "upgrade",
           "joiners",
+          "life",
           "calm",
           "end",
           "expect");
   private static final Pattern ABOUT_UPGRADE = Pattern.compile("upgrade|activation|Yes");
+  private static final List<String> END_KEYS = List.of("height", "height-after-upgrade", "at-most");
   private static final Duration MILLISECOND = Duration.ofMillis(1);
 
   private final Field root;
@@ -106,7 +109,7 @@ public final class ScenarioReader {
     ScenarioReader reader = new ScenarioReader(root, catalog, Set.of());
     Scenario scenario =
         reader.scenario(name, (nodes, network) -> nodes.running(network, actors, blockInterval));
-    for (String key : List.of("faults", "changes", "upgrade", "joiners")) {
+    for (String key : List.of("faults", "changes", "upgrade", "joiners", "life")) {
       Field field = root.get(key);
       if (field.isGiven() && !(field.isList() && field.elements().isEmpty())) {
         field.refuse(
@@ -157,20 +160,31 @@ public final class ScenarioReader {
       String file, BiFunction<NetworkReader, Field, Scenario.Network> networks) {
     String name = file.substring(file.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
     checkTopLevel();
-    NetworkReader nodes = new NetworkReader();
+    NetworkReader nodes = new NetworkReader(!root.get("life").elements().isEmpty());
     Scenario.Network network = networks.apply(nodes, root.get("network"));
     List<Change> changes = new ChangeReader(nodes, network).readAll(root.get("changes"));
-    Scenario.Network everyone = network.withNewcomers(changes);
+    Deployment deployment = nodes.deployment(root.get("network"), network);
+    List<Operation> life = new LifeReader(nodes, Stage.first(network, deployment)).readAll(root);
+    Scenario.Network everyone = network.withNewcomers(changes).withNewcomersOf(life);
     Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network, changes);
     Map<Scenario.Joiner, Field> joiners =
-        joiners(nodes, new Cast(everyone, List.of(), changes, upgrade, true));
+        joiners(nodes, new Cast(everyone, List.of(), changes, upgrade, true, life));
     nodes.attackers(root.get("byzantine"), everyone);
-    Cast cast = new Cast(everyone, nodes.nodes(), changes, upgrade, !joiners.isEmpty());
+    root.get("network").get("pruned").someOf("node", nodes.nodes());
+    Cast cast =
+        new Cast(
+            everyone,
+            nodes.nodes(),
+            Stream.concat(changes.stream(), life.stream().flatMap(one -> one.change().stream()))
+                .toList(),
+            upgrade,
+            !joiners.isEmpty() || life.stream().anyMatch(one -> one.kind() == Operation.Kind.JOIN),
+            life);
     rules.putAll(rules(cast));
     Defaults defaults =
         new Defaults(
             network, List.copyOf(rules.keySet()), changes, upgrade, List.copyOf(joiners.keySet()));
-    Scenario.End end = end(defaults);
+    Scenario.End end = life.isEmpty() ? end(defaults) : end(Defaults.endOf(life));
     joiners.forEach((joiner, field) -> checkStart(joiner.chain(), joiner.height(), field, end));
     if (!changes.isEmpty()) {
       checkStart(ChainName.ALPHA, changes.getLast().height(), root.get("changes"), end);
@@ -185,9 +199,11 @@ public final class ScenarioReader {
         changes,
         upgrade,
         defaults.joiners(),
-        calm(root.get("calm"), defaults.calm(end)),
+        life.isEmpty() ? calm(root.get("calm"), defaults.calm(end)) : Optional.empty(),
         end,
-        expectations(root.get("expect"), cast));
+        expectations(root.get("expect"), cast),
+        deployment,
+        life);
   }
 
   private void checkTopLevel() {
@@ -229,7 +245,7 @@ public final class ScenarioReader {
   }
 
   private Scenario.End end(Defaults defaults) {
-    Field end = root.get("end").block(List.of("height", "height-after-upgrade", "at-most"));
+    Field end = root.get("end").block(END_KEYS);
     boolean judgesCalm = root.get("expect").get("after-calm").isGiven();
     long calmHeight = calmHeight(root.get("calm")).orElse(judgesCalm ? defaults.earliestCalm() : 0);
     long height =
@@ -260,6 +276,14 @@ public final class ScenarioReader {
                         .map(standard::plus))
             .orElse(standard);
     return new Scenario.End(height, heightAfter, atMost);
+  }
+
+  private Scenario.End end(Scenario.End ofLife) {
+    Field atMost = root.get("end").block(END_KEYS).get("at-most");
+    return new Scenario.End(
+        ofLife.height(),
+        ofLife.heightAfterUpgrade(),
+        atMost.duration(MILLISECOND, Limits.RUN_DURATION).orElse(ofLife.atMost()));
   }
 
   private static Optional<Long> calmHeight(Field calm) {

@@ -62,7 +62,9 @@ public final class ScenarioWriter {
         new Keys()
             .unless("", "about", scenario.about(), ConfigUtil::quoteString)
             .unless(Defaults.SEED, "seed", scenario.seed(), seed -> seed)
-            .block("network", network(scenario.network()))
+            .block(
+                "network",
+                deployment(scenario.deployment(), network(scenario.network(), scenario.isLife())))
             .unless(
                 Defaults.TRANSFERS_PER_SECOND,
                 "load.transfers-per-second",
@@ -73,6 +75,14 @@ public final class ScenarioWriter {
         .upgrade()
         .ifPresent(upgrade -> file.written.add("upgrade " + upgrade(upgrade, scenario)));
     file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
+    file.unlessEmpty(
+        "life",
+        scenario.life(),
+        all ->
+            oneOnEachLine(
+                all.stream()
+                    .map(one -> does(one.kind().label(), one.arguments()).toString())
+                    .toList()));
     for (String node : scenario.byzantine()) {
       file.add("byzantine." + word(node), rules(scenario.rulesOf(node)));
     }
@@ -102,11 +112,34 @@ public final class ScenarioWriter {
       case Arguments.Sides(List<List<String>> sides) -> list(sides, ScenarioWriter::words);
       case Arguments.Amount(long number) -> String.valueOf(number);
       case Arguments.Time(Duration time) -> text(time);
+      case Arguments.Range(Span span) ->
+          span.first() == span.last() ? span.toString() : "\"" + span + "\"";
       case Arguments.Flag(boolean set) -> String.valueOf(set);
     };
   }
 
-  private static Keys network(Scenario.Network network) {
+  private static Keys deployment(Deployment given, Keys network) {
+    Deployment standard = Deployment.DEFAULT;
+    Keys parameters = new Keys();
+    given.parameters().forEach(parameters::add);
+    return network
+        .unless(standard.startsAs(), "starts-as", given.startsAs(), Labeled::label)
+        .unless(standard.relays(), "relays", given.relays(), flag -> flag)
+        .unlessEmpty("tokens", given.tokens(), ScenarioWriter::words)
+        .unlessEmpty("pruned", given.pruned(), ScenarioWriter::words)
+        .unless(standard.machines(), "machines", given.machines(), n -> n)
+        .unless(standard.archives(), "archives", given.archives(), n -> n)
+        .unlessEmpty("settings", given.settings(), ScenarioWriter::words)
+        .block("parameters", parameters);
+  }
+
+  private static Keys does(String kind, Arguments arguments) {
+    Keys keys = new Keys().add("does", word(kind));
+    arguments.values().forEach((name, value) -> keys.add(word(name), text(value)));
+    return keys;
+  }
+
+  private static Keys network(Scenario.Network network, boolean life) {
     List<String> governors = network.governors();
     return new Keys()
         .unless(Defaults.names(0, Defaults.GOVERNORS), "governors", governors, all -> nodes(0, all))
@@ -119,12 +152,12 @@ public final class ScenarioWriter {
             network.signers().distance(),
             ScenarioWriter::text)
         .unless(
-            Defaults.BLOCK_INTERVAL,
+            Defaults.blockInterval(life),
             "block-interval",
             network.blockInterval(),
             ScenarioWriter::text)
         .unless(
-            network.blockInterval(),
+            Defaults.minBlockInterval(network.blockInterval(), life),
             "min-block-interval",
             network.minBlockInterval(),
             ScenarioWriter::text)
@@ -204,8 +237,7 @@ public final class ScenarioWriter {
   }
 
   private static String rule(Rule rule, String defaultId) {
-    Keys keys = new Keys().add("does", word(rule.does()));
-    rule.arguments().values().forEach((name, value) -> keys.add(word(name), text(value)));
+    Keys keys = does(rule.does(), rule.arguments());
     Window window = rule.window();
     return keys.optional("chain", window.chain(), Labeled::label)
         .unless(Span.ALL, "heights", window.heights(), span -> "\"" + span + "\"")
@@ -229,6 +261,14 @@ public final class ScenarioWriter {
   }
 
   private static void ending(Scenario scenario, Keys file) {
+    if (scenario.isLife()) {
+      file.unless(
+          Defaults.endOf(scenario.life()).atMost(),
+          "end.at-most",
+          scenario.end().atMost(),
+          ScenarioWriter::text);
+      return;
+    }
     Defaults defaults = Defaults.of(scenario);
     Scenario.End end = scenario.end();
     Optional<Scenario.Calm> calm = scenario.calm();

@@ -107,9 +107,7 @@ final class Rebuilds {
     if (scenario.network().deltaGate().isEmpty() || !dice.oneIn(3)) {
       return ChainName.ALPHA;
     }
-    return scenario.upgrade().isPresent()
-        ? dice.among(List.of(ChainName.values()))
-        : ChainName.DELTA;
+    return scenario.upgrade().isPresent() ? dice.among(ChainName.OF_ONE_UPGRADE) : ChainName.DELTA;
   }
 
   private long height(ChainName chain) {

@@ -58,7 +58,7 @@ final class SimNode {
     this.home = new NodeHome(draws);
     this.clock = new WallClock(world.time, draws);
     this.upgrade = new SimUpgrade(world, this);
-    for (ChainName chain : ChainName.values()) {
+    for (ChainName chain : ChainName.OF_ONE_UPGRADE) {
       if (mayRun(chain)) {
         homes.put(chain, new ChainHome(this, chain, world.genesis.origin(chain).chain()));
       }
@@ -280,7 +280,7 @@ final class SimNode {
   void end(Event.StopCause cause, String detail) {
     process.end();
     open.clear();
-    for (PairName pair : PairName.values()) {
+    for (PairName pair : List.of(PairName.SOURCE, PairName.TARGET)) {
       List.copyOf(connections(pair)).forEach(world.links::close);
     }
     world.record(new Event.NodeStopped(name(), cause, detail));

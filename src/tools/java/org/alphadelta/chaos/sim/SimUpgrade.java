@@ -38,11 +38,8 @@ final class SimUpgrade {
       world.record(new Event.GenesisAccepted(node.name(), genesis.id()));
     }
     return node.isJoiner()
-        || switch (chain) {
-          case ALPHA, DELTA -> true;
-          case NEW_ALPHA -> prepareAlpha();
-          case NEW_DELTA -> prepareDelta();
-        };
+        || chain.pair() == PairName.SOURCE
+        || (chain == ChainName.NEW_ALPHA ? prepareAlpha() : prepareDelta());
   }
 
   private boolean prepareAlpha() {

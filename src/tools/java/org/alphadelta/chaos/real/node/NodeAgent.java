@@ -97,7 +97,9 @@ public final class NodeAgent implements AutoCloseable {
             all.joiners(),
             all.calm(),
             all.end(),
-            Scenario.Expectations.NONE));
+            Scenario.Expectations.NONE,
+            all.deployment(),
+            all.life()));
   }
 
   /**

@@ -1,0 +1,81 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the values of the {@link Parameter}s of a rule or an operation.
+ *
+ * @param known the nodes that a value may name
+ */
+record ArgumentReader(List<String> known) {
+
+  /** Reads a block, which may also have the {@code otherKeys}. */
+  Arguments read(Field rule, CatalogEntry entry, List<String> otherKeys) {
+    List<String> keys = new ArrayList<>();
+    Arguments arguments = Arguments.NONE;
+    for (Parameter parameter : entry.parameters()) {
+      keys.add(parameter.name());
+      Field field = rule.get(parameter.name());
+      if (field.isGiven()) {
+        Optional<Arguments.Value> value = value(field, parameter);
+        arguments = value.isEmpty() ? arguments : arguments.with(parameter.name(), value.get());
+      } else if (parameter.required()) {
+        rule.refuse(
+            "'" + entry.name() + "' needs '" + parameter.name() + "'. " + parameter.description());
+      }
+    }
+    keys.addAll(otherKeys);
+    rule.block(keys);
+    return arguments;
+  }
+
+  private Optional<Arguments.Value> value(Field field, Parameter parameter) {
+    Duration most = Limits.RULE_DURATION;
+    return switch (parameter.type()) {
+      case NODE -> field.oneOf("node", known).map(Arguments.Text::new);
+      case NODES -> Optional.of(new Arguments.Words(nodes(field)));
+      case SIDES -> sides(field).map(Arguments.Sides::new);
+      case WORD -> word(field, parameter).map(Arguments.Text::new);
+      case WORDS ->
+          Optional.of(
+              new Arguments.Words(
+                  filled(field).stream().flatMap(one -> word(one, parameter).stream()).toList()));
+      case NUMBER -> field.number(0, Limits.NUMBER).map(Arguments.Amount::new);
+      case SIZE -> field.bytes().map(Arguments.Amount::new);
+      case DURATION -> field.duration(Duration.ZERO, most).map(Arguments.Time::new);
+      case OFFSET ->
+          field
+              .duration(Limits.RUN_DURATION.negated(), Limits.RUN_DURATION)
+              .map(Arguments.Time::new);
+      case FLAG -> field.flag().map(Arguments.Flag::new);
+    };
+  }
+
+  private static Optional<String> word(Field field, Parameter parameter) {
+    return parameter.choices().isEmpty()
+        ? field.text()
+        : field.oneOf(parameter.name(), parameter.choices());
+  }
+
+  private List<String> nodes(Field field) {
+    return filled(field).stream().flatMap(one -> one.oneOf("node", known).stream()).toList();
+  }
+
+  /** Refuses an empty list, which the engines could not tell from an absent one. */
+  private static List<Field> filled(Field field) {
+    if (field.elements().isEmpty()) {
+      field.wrong("a list that is not empty");
+    }
+    return field.elements();
+  }
+
+  private Optional<List<List<String>>> sides(Field field) {
+    if (!field.isList() || !field.elements().stream().allMatch(Field::isList)) {
+      return field.wrong("a list of lists of nodes, such as [[v1], [v2, v3]]");
+    }
+    return Optional.of(filled(field).stream().map(this::nodes).toList());
+  }
+}

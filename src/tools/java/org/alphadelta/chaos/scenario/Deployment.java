@@ -1,0 +1,53 @@
+package org.alphadelta.chaos.scenario;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.alphadelta.core.chain.NetworkId;
+
+/**
+ * The settings under {@code network} that only real processes have.
+ *
+ * @param relays whether relays stand between the nodes. Without them, the history has no messages,
+ *     and there are no network faults.
+ * @param tokens the validators whose keys are in a PKCS#11 token. Only a signer can use a token, so
+ *     a validator without a remote signer runs one on its own first machine.
+ * @param pruned the nodes that keep only their newest blocks
+ * @param machines the number of machines of each clustered validator
+ * @param archives how many validators serve the old chains after a handover
+ * @param settings {@code KEY=VALUE} for the configuration of every node
+ * @param parameters chain parameters of the first genesis, by their option of {@code adn genesis
+ *     create}
+ */
+public record Deployment(
+    NetworkId startsAs,
+    boolean relays,
+    List<String> tokens,
+    List<String> pruned,
+    int machines,
+    int archives,
+    List<String> settings,
+    SortedMap<String, Long> parameters) {
+
+  public static final Deployment DEFAULT =
+      new Deployment(
+          NetworkId.DEVNET, true, List.of(), List.of(), 2, 1, List.of(), new TreeMap<>());
+
+  static final List<String> PARAMETERS = List.of("voting-period", "notice", "freeze", "horizon");
+
+  public Deployment {
+    tokens = List.copyOf(tokens);
+    pruned = List.copyOf(pruned);
+    settings = List.copyOf(settings);
+    parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+  }
+
+  /** Returns the machines of a node: itself, and for a clustered v1 also v1b, v1c and so on. */
+  public List<String> machinesOf(String node, Scenario.Network network) {
+    return IntStream.range(0, network.clustered().contains(node) ? machines : 1)
+        .mapToObj(i -> i == 0 ? node : node + (char) ('a' + i))
+        .toList();
+  }
+}

@@ -1,0 +1,175 @@
+package org.alphadelta.chaos.scenario;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Parameter.Type;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+
+/**
+ * One thing that the operators do in a network's life. It begins when the one before it is over.
+ */
+public record Operation(Kind kind, Arguments arguments) {
+
+  /** The operations, each with the parameters that it accepts. */
+  public enum Kind implements Labeled {
+    ADD(
+        "Starts a new node, which applies and is voted into the committee.",
+        newNode("node"),
+        role()),
+    REMOVE("Votes a validator out of the committee, without its own vote.", node()),
+    REPLACE("Gives a validator's place to a new node.", node(), newNode("with")),
+    ROLE("Gives a validator another role.", node(), role()),
+    ROTATE("Rotates a validator's key, wherever the key lives.", node()),
+    LEAVE("Lets a validator leave the committee by itself.", node()),
+    UPGRADE("Does 'propose' and then 'activate'. An upgrade to mainnet is a handover.", upgrade()),
+    PROPOSE(
+        "Proposes an upgrade and votes on it. Alpha then slows down until 'activate'.", upgrade()),
+    ACTIVATE(
+        "Runs past the activation height, until every running Yes voter signs the new chains."),
+    JOIN(
+        "Starts a node that has only a pin file. It is an observer, unless an upgrade has listed it under 'newcomers'.",
+        newNode("node"),
+        Parameter.optional(
+                "pins",
+                Type.WORD,
+                "The pin file: that of the first genesis (the default), of the latest, or one with a recent block.")
+            .oneOf(List.of("first", "latest", "recent")),
+        Parameter.optional(
+            "peers",
+            Type.NODES,
+            "The peers that it is given. The default is all validators and outsiders."),
+        Parameter.optional("stays", Type.FLAG, "Keeps it on the chains of its pin file.")),
+    TRANSFER(
+        "Sends credits from a validator's first account with 'adn tx transfer'.",
+        node(),
+        Parameter.optional(
+            "to", Type.NODE, "The validator that receives them. The default is a new account.")),
+    BACKUP("Makes and verifies a backup of a running node.", node()),
+    RESTORE("Kills a node, and restores its last backup into an empty home.", node()),
+    LOSE_DISK(
+        "Destroys a node's disk, with any signer on it, and rebuilds the node from its saved keys.",
+        node()),
+    LOSE_SIGNER(
+        "Destroys the disk of a validator's signer, and recovers it from its saved keys.", node()),
+    MOVE("Moves a node that still works to a new machine.", node()),
+    FAIL_OVER(
+        "Kills the signing machine of a clustered validator, and starts it again once another one signs.",
+        node()),
+    STOP("Stops all machines of a node in good order.", node()),
+    START("Starts a stopped node, which must catch up.", node()),
+    WAIT(
+        "Lets the chains run.",
+        Parameter.optional(
+            "blocks", Type.NUMBER, "The number of Alpha blocks. The default is 10."));
+
+    @SuppressWarnings("ImmutableEnumChecker") // A record of unmodifiable collections.
+    private final CatalogEntry entry;
+
+    Kind(String description, Parameter... parameters) {
+      entry =
+          new CatalogEntry(
+              label(),
+              CatalogEntry.Category.OPERATION,
+              description,
+              "",
+              Set.of(Mode.REAL),
+              List.of(parameters),
+              Set.of());
+    }
+
+    public CatalogEntry entry() {
+      return entry;
+    }
+
+    /** Returns whether the operation submits an upgrade proposal. */
+    public boolean proposes() {
+      return this == UPGRADE || this == PROPOSE;
+    }
+
+    private static Parameter node() {
+      return Parameter.required("node", Type.NODE, "The node that it is about.");
+    }
+
+    private static Parameter newNode(String key) {
+      return Parameter.required(key, Type.WORD, "The name of the new node.");
+    }
+
+    private static Parameter role() {
+      return Parameter.optional("role", Type.WORD, "Its role. The default is governor.")
+          .oneOf(Stream.of(Role.values()).map(Role::label).toList());
+    }
+
+    private static Parameter[] upgrade() {
+      return new Parameter[] {
+        Parameter.optional(
+                "target",
+                Type.WORD,
+                "The network of the new chains. The default is the same network.")
+            .oneOf(Stream.of(NetworkId.values()).map(NetworkId::label).toList()),
+        Parameter.optional(
+            "no",
+            Type.NODES,
+            "The validators that vote No and stay. All others that run vote Yes."),
+        Parameter.optional(
+                "accounts",
+                Type.WORD,
+                "Whether the new chains inherit the accounts (the default) or list their own.")
+            .oneOf(List.of("inherited", "listed")),
+        Parameter.optional(
+            "promoted",
+            Type.NODES,
+            "The public validators that become governors of the new chains."),
+        Parameter.optional(
+            "newcomers",
+            Type.WORDS,
+            "New public validators of the new chains. Each starts with a later 'join'.")
+      };
+    }
+  }
+
+  public static Operation of(Kind kind, String node) {
+    return new Operation(kind, Arguments.NONE.with("node", new Arguments.Text(node)));
+  }
+
+  /** Returns the node that the operation is about, or "" if it is about the whole network. */
+  public String node() {
+    return arguments.text("node").orElse("");
+  }
+
+  /** Returns the change of the committee that this operation asks for, if it is one. */
+  public Optional<Change> change() {
+    Role role =
+        arguments.text("role").flatMap(word -> Labeled.of(Role.class, word)).orElse(Role.GOVERNOR);
+    return Labeled.of(Change.Kind.class, kind.label())
+        .map(
+            same ->
+                new Change(same, node(), arguments.text("with"), role, 0, List.of(), List.of()));
+  }
+
+  /** Returns the new nodes that this operation brings into a committee. */
+  public List<String> newcomers() {
+    return change().flatMap(Change::newcomer).map(List::of).orElse(arguments.list("newcomers"));
+  }
+
+  public Optional<NetworkId> target() {
+    return arguments.text("target").flatMap(word -> Labeled.of(NetworkId.class, word));
+  }
+
+  public boolean inherits() {
+    return !arguments.text("accounts").equals(Optional.of("listed"));
+  }
+
+  /** Returns "first", "latest" or "recent". */
+  public String pins() {
+    return arguments.text("pins").orElse("first");
+  }
+
+  /** Returns a phrase such as "rotate v1" or "upgrade to mainnet". */
+  public String describe() {
+    return (kind.label() + " " + target().map(network -> "to " + network).orElse(node())).strip();
+  }
+}

@@ -1,0 +1,325 @@
+package org.alphadelta.chaos.scenario;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Progression;
+
+/**
+ * What a network looks like between two operations of its life, if all of them have succeeded. The
+ * reader checks each operation against it, and the runner and the checker take from it where each
+ * node belongs.
+ *
+ * @param pair the newest chains
+ * @param committee the validators of the newest chains
+ * @param places the chains of each node that has been started. A cluster is one node here.
+ * @param observers the joiners that follow upgrades, as far as their build can
+ * @param backups the nodes that have a backup
+ * @param proposed the upgrade that awaits its activation height
+ * @param rejected whether an upgrade has failed, which must be the last one
+ */
+public record Stage(
+    PairName pair,
+    NetworkId network,
+    Scenario.Network committee,
+    Deployment deployment,
+    Map<String, PairName> places,
+    Set<String> observers,
+    Set<String> stopped,
+    Set<String> backups,
+    Optional<Proposal> proposed,
+    boolean rejected) {
+
+  /** An upgrade with its Yes voters, and whether these are enough. */
+  public record Proposal(Operation operation, List<String> yes, boolean passes) {}
+
+  public static Stage first(Scenario.Network founders, Deployment deployment) {
+    return new Stage(
+        PairName.SOURCE,
+        deployment.startsAs(),
+        founders,
+        deployment,
+        Maps.toMap(founders.members(), any -> PairName.SOURCE),
+        Set.of(),
+        Set.of(),
+        Set.of(),
+        Optional.empty(),
+        false);
+  }
+
+  /** Returns the nodes that have been started and not stopped. */
+  public List<String> running() {
+    return places.keySet().stream().filter(node -> !stopped.contains(node)).toList();
+  }
+
+  /** Returns the running validators of the newest chains, governors first. */
+  public List<String> signing() {
+    return committee.members().stream().filter(running()::contains).toList();
+  }
+
+  public boolean hasSigner(String node) {
+    return committee.hasSigner(node) || deployment.tokens().contains(node);
+  }
+
+  public boolean isClustered(String node) {
+    return committee.clustered().contains(node);
+  }
+
+  /** Returns the stage after an operation that has no {@link #problem}. */
+  public Stage after(Operation operation) {
+    String node = operation.node();
+    return switch (operation.kind()) {
+      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
+          placing(operation.newcomers(), pair, operation.change().orElseThrow().applyTo(committee));
+      case JOIN -> joining(operation);
+      case PROPOSE -> proposing(operation);
+      case UPGRADE -> proposing(operation).activated();
+      case ACTIVATE -> activated();
+      case STOP -> with(Sets.union(stopped, Set.of(node)), backups, proposed);
+      case START -> with(Sets.difference(stopped, Set.of(node)), backups, proposed);
+      case BACKUP -> with(stopped, Sets.union(backups, Set.of(node)), proposed);
+      case TRANSFER, RESTORE, LOSE_DISK, LOSE_SIGNER, MOVE, FAIL_OVER, WAIT -> this;
+    };
+  }
+
+  private Stage with(Set<String> nowStopped, Set<String> saved, Optional<Proposal> pending) {
+    return new Stage(
+        pair,
+        network,
+        committee,
+        deployment,
+        places,
+        observers,
+        Set.copyOf(nowStopped),
+        Set.copyOf(saved),
+        pending,
+        rejected);
+  }
+
+  private Stage joining(Operation join) {
+    boolean stays = join.arguments().flag("stays");
+    Set<String> following =
+        stays || committee.members().contains(join.node())
+            ? observers
+            : Set.copyOf(Sets.union(observers, Set.of(join.node())));
+    return new Stage(
+            pair,
+            network,
+            committee,
+            deployment,
+            places,
+            following,
+            stopped,
+            backups,
+            proposed,
+            rejected)
+        .placing(
+            List.of(join.node()),
+            stays && join.pins().equals("first") ? PairName.SOURCE : pair,
+            committee);
+  }
+
+  private Stage placing(List<String> nodes, PairName place, Scenario.Network members) {
+    Map<String, PairName> next = new LinkedHashMap<>(places);
+    nodes.forEach(node -> next.put(node, place));
+    return new Stage(
+        pair, network, members, deployment, next, observers, stopped, backups, proposed, rejected);
+  }
+
+  /** Returns the stage after the votes on an upgrade. */
+  public Stage proposing(Operation upgrade) {
+    List<String> yes =
+        signing().stream().filter(node -> !upgrade.arguments().list("no").contains(node)).toList();
+    return with(stopped, backups, Optional.of(new Proposal(upgrade, yes, approves(yes))));
+  }
+
+  private boolean approves(List<String> voters) {
+    return voters.stream().filter(committee.governors()::contains).count()
+        >= Quorum.governanceNeeded(committee.governors().size());
+  }
+
+  /**
+   * Returns the committee that the {@link #proposed} upgrade lists. A handover ends the clusters
+   * that move.
+   */
+  public Scenario.Network successors() {
+    Proposal upgrade = proposed.orElseThrow();
+    Operation asked = upgrade.operation();
+    Predicate<String> governs =
+        node ->
+            committee.governors().contains(node)
+                || asked.arguments().list("promoted").contains(node);
+    boolean handover = asked.target().equals(Optional.of(NetworkId.MAINNET));
+    return committee
+        .withCommittee(
+            upgrade.yes().stream().filter(governs).toList(),
+            Stream.concat(
+                    upgrade.yes().stream().filter(governs.negate()), asked.newcomers().stream())
+                .toList())
+        .with(
+            committee.clustered().stream()
+                .filter(node -> !handover || !upgrade.yes().contains(node))
+                .toList(),
+            committee.signers());
+  }
+
+  private Stage activated() {
+    Proposal upgrade = proposed.orElseThrow();
+    if (!upgrade.passes()) {
+      return new Stage(
+          pair,
+          network,
+          committee,
+          deployment,
+          places,
+          observers,
+          stopped,
+          backups,
+          Optional.empty(),
+          true);
+    }
+    PairName next = pair.next().orElseThrow();
+    NetworkId target = upgrade.operation().target().orElse(network);
+    List<String> moving =
+        Stream.concat(
+                upgrade.yes().stream(),
+                observers.stream().filter(any -> target != NetworkId.MAINNET))
+            .toList();
+    return new Stage(
+            next,
+            target,
+            committee,
+            deployment,
+            places,
+            observers,
+            stopped,
+            backups,
+            Optional.empty(),
+            false)
+        .placing(moving, next, successors());
+  }
+
+  /** Returns a sentence that says why an operation cannot come next, or empty if it can. */
+  public Optional<String> problem(Operation operation) {
+    String node = operation.node();
+    Optional<String> idle =
+        unless(running().contains(node), node + " does not run at this point. Start it first.");
+    Optional<String> stayed =
+        idle.or(
+            () ->
+                unless(
+                    places.get(node) == pair,
+                    node + " has stayed on older chains. Choose a node of the newest chains."));
+    return switch (operation.kind()) {
+      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
+          changeProblem(operation.change().orElseThrow());
+      case UPGRADE, PROPOSE -> upgradeProblem(operation);
+      case ACTIVATE ->
+          unless(proposed.isPresent(), "Nothing is proposed. Put a 'propose' before this.");
+      case JOIN ->
+          unless(
+              !places.containsKey(node), node + " has already joined. Give the joiner a new name.");
+      case START ->
+          unless(stopped.contains(node), node + " is not stopped. Put a 'stop' before this.");
+      case STOP, BACKUP -> idle;
+      case LOSE_DISK, MOVE -> stayed;
+      case TRANSFER -> idle.or(() -> outside(node));
+      case RESTORE ->
+          stayed.or(
+              () ->
+                  unless(
+                      backups.contains(node),
+                      node + " has no backup. Put a 'backup' before this."));
+      case LOSE_SIGNER ->
+          stayed.or(
+              () ->
+                  unless(
+                      hasSigner(node),
+                      node + " has no signer. Add it to 'network.remote-signers'."));
+      case FAIL_OVER ->
+          idle.or(
+              () ->
+                  unless(
+                      isClustered(node),
+                      node
+                          + " is not clustered at this point. Add it to 'network.clustered', and fail over before a handover."));
+      case WAIT -> Optional.empty();
+    };
+  }
+
+  private Optional<String> changeProblem(Change change) {
+    String node = change.node();
+    return unless(
+            proposed.isEmpty(),
+            "The committee cannot change while an upgrade is proposed. Put 'activate' before this.")
+        .or(() -> outside(node).filter(any -> change.kind() != Change.Kind.ADD))
+        .or(
+            () ->
+                unless(
+                    change.kind().isRequest() ? running().contains(node) : approves(signing()),
+                    "The validators that must ask for this change do not run. Start them first."))
+        .or(
+            () ->
+                unless(
+                    change.kind() != Change.Kind.ROLE
+                        || committee.governors().contains(node) != (change.role() == Role.GOVERNOR),
+                    node + " already has this role. Give it the other 'role'."))
+        .or(
+            () ->
+                unless(
+                    !change.applyTo(committee).governors().isEmpty(),
+                    "This change would leave no governor. Add another governor first."));
+  }
+
+  private Optional<String> upgradeProblem(Operation upgrade) {
+    NetworkId target = upgrade.target().orElse(network);
+    return unless(proposed.isEmpty(), "Another upgrade is proposed. Put 'activate' before this.")
+        .or(
+            () ->
+                unless(
+                    !rejected && pair.next().isPresent(),
+                    "A life has at most three upgrades, and none after a rejected one. Remove this one."))
+        .or(
+            () ->
+                unless(
+                    Progression.allows(network, 0, target, target == network ? 1 : 0),
+                    "No upgrade leads from "
+                        + network
+                        + " to "
+                        + target
+                        + ". Choose another 'target', or remove this upgrade."))
+        .or(
+            () ->
+                Stream.of("no", "promoted")
+                    .flatMap(key -> upgrade.arguments().list(key).stream())
+                    .flatMap(node -> outside(node).stream())
+                    .findFirst())
+        .or(
+            () ->
+                unless(
+                    !proposing(upgrade).successors().governors().isEmpty(),
+                    "An upgrade needs a governor that votes Yes. Shorten 'no'."));
+  }
+
+  private Optional<String> outside(String node) {
+    return unless(
+        committee.members().contains(node),
+        node
+            + " is not a validator at this point. Choose from "
+            + String.join(", ", committee.members())
+            + ".");
+  }
+
+  private static Optional<String> unless(boolean holds, String sentence) {
+    return holds ? Optional.empty() : Optional.of(sentence);
+  }
+}
