@@ -26,6 +26,21 @@ public final class OperatorCommands {
 
   /** Runs a command, which must succeed, and returns its standard output. */
   public static String run(List<String> arguments) {
+    Terminal.Outcome outcome = attempt(arguments);
+    if (outcome.exitCode() != 0) {
+      throw new IllegalStateException(
+          "adn "
+              + arguments
+              + " exited with code "
+              + outcome.exitCode()
+              + ": "
+              + outcome.err()
+              + outcome.out());
+    }
+    return outcome.out();
+  }
+
+  static Terminal.Outcome attempt(List<String> arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Shell shell =
@@ -36,11 +51,8 @@ public final class OperatorCommands {
             Optional.empty(),
             new SecureRandom());
     int exitCode = Main.run(shell, arguments.toArray(String[]::new));
-    if (exitCode != 0) {
-      throw new IllegalStateException(
-          "adn " + arguments + " exited with code " + exitCode + ": " + err + out);
-    }
-    return out.toString();
+    return new Terminal.Outcome(
+        "adn " + SystemCommand.quoted(arguments), exitCode, out.toString(), err.toString());
   }
 
   /**

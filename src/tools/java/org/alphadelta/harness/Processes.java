@@ -33,8 +33,8 @@ public final class Processes implements AutoCloseable {
   private final Map<String, Process> running = new LinkedHashMap<>();
   private final Map<String, Path> logs = new LinkedHashMap<>();
   private final Map<String, StartedProcess> started = new LinkedHashMap<>();
+  private final Signals signals = new Signals();
   private boolean closed;
-  private boolean left;
 
   /**
    * Creates an instance that has not started any process yet.
@@ -49,7 +49,7 @@ public final class Processes implements AutoCloseable {
   }
 
   /** Starts a process whose output is appended to a log file. */
-  public synchronized void start(String name, List<String> command, Path log) {
+  public synchronized Process start(String name, List<String> command, Path log) {
     if (closed) {
       throw new MissionFailed(name, "cannot start a process while the run is shutting down");
     }
@@ -62,7 +62,10 @@ public final class Processes implements AutoCloseable {
       running.put(name, process);
       logs.put(name, log);
       started.put(name, StartedProcess.of(name, process.toHandle()));
+      signals.started(process);
+      var unused = process.onExit().thenRun(() -> exited(process));
       remember();
+      return process;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -92,6 +95,17 @@ public final class Processes implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new MissionFailed(name, "interrupted");
     }
+  }
+
+  private synchronized void exited(Process process) {
+    if (!closed) {
+      signals.exited(process);
+    }
+  }
+
+  /** Suspends a process with SIGSTOP, or lets it continue. */
+  public synchronized void freeze(Process process, boolean frozen) {
+    signals.freeze(process, frozen);
   }
 
   public synchronized Optional<Long> pid(String name) {
@@ -171,10 +185,10 @@ public final class Processes implements AutoCloseable {
   public List<String> stopAll() {
     Map<String, Process> all;
     synchronized (this) {
-      closed = true;
-      if (left) {
+      if (closed) {
         return List.of();
       }
+      closed = true;
       all = new LinkedHashMap<>(running);
       running.clear();
     }
@@ -183,6 +197,8 @@ public final class Processes implements AutoCloseable {
     synchronized (this) {
       started.clear();
       try {
+        signals.release();
+        signals.close();
         remember();
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -197,7 +213,7 @@ public final class Processes implements AutoCloseable {
   /** Leaves the processes running until {@code adn testnet stop}. */
   public synchronized void leaveRunning() {
     closed = true;
-    left = true;
+    signals.release();
     running.clear();
   }
 

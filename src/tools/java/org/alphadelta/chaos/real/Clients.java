@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.ExitCode;
@@ -18,6 +20,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.ChainReader;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -49,12 +52,21 @@ final class Clients implements AutoCloseable {
   private final ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();
   private long turns;
   private int inFlight;
+  private volatile boolean alphaPaused;
 
   Clients(RunContext run, Nodes nodes) {
     this.run = run;
     this.nodes = nodes;
     this.keys = run.homes().clients().stream().map(KeyPair::publicKey).collect(Collectors.toSet());
     run.subscribe(this::follow);
+  }
+
+  /**
+   * Stops or resumes the transfers on Alpha, which then makes only one block per interval. Any
+   * thread may call this.
+   */
+  void pauseAlpha(boolean paused) {
+    alphaPaused = paused;
   }
 
   void begin() {
@@ -66,7 +78,10 @@ final class Clients implements AutoCloseable {
     List<NodeProcess> servers =
         nodes.all().stream()
             .filter(node -> node.isUp() && !node.isFrozen())
-            .filter(node -> node.home().node().isMember() && !node.home().node().byzantine())
+            .filter(
+                node ->
+                    node.home().node().part() != Roster.Part.JOINER
+                        && !node.home().node().byzantine())
             .toList();
     for (; turns < due; turns++) {
       if (!servers.isEmpty() && inFlight < MOST_IN_FLIGHT) {
@@ -80,8 +95,17 @@ final class Clients implements AutoCloseable {
     List<KeyPair> clients = run.homes().clients();
     KeyPair sender = clients.get((int) (id % clients.size()));
     PublicKey recipient = clients.get((int) ((id + 1) % clients.size())).publicKey();
-    ChainName chain = chain(id, node.record().heights());
-    long sequence = nextSequences.getOrDefault(new Account(chain, sender.publicKey()), 0L);
+    ChainName chain = chain(id, node.record());
+    Account account = new Account(chain, sender.publicKey());
+    if (alphaPaused && chain.kind() == ChainKind.ALPHA) {
+      return;
+    }
+    if (chain.pair() != PairName.SOURCE && !nextSequences.containsKey(account)) {
+      inFlight++;
+      senders.execute(() -> lookUp(account, id, node));
+      return;
+    }
+    long sequence = nextSequences.getOrDefault(account, 0L);
     SignedTransaction transfer =
         SignedTransaction.sign(
             new Transaction(
@@ -102,10 +126,34 @@ final class Clients implements AutoCloseable {
     }
   }
 
-  private static ChainName chain(long id, Map<ChainName, Long> heights) {
-    PairName pair = heights.containsKey(ChainName.NEW_ALPHA) ? PairName.TARGET : PairName.SOURCE;
+  /** Asks a node for the sequence number that an account may have inherited, and then sends. */
+  private void lookUp(Account account, long id, NodeProcess node) {
+    try {
+      long next =
+          new ChainReader(node.home().member().node(), run.homes().id(account.chain()))
+              .account(account.key())
+              .value()
+              .map(AccountJson::nextSequence)
+              .orElse(0L);
+      run.loop()
+          .execute(
+              () -> {
+                nextSequences.merge(account, next, Math::max);
+                if (!senders.isShutdown()) {
+                  send(id, node);
+                }
+              });
+    } catch (OperatorError notServedYet) {
+      // The account's next turn asks again.
+    } finally {
+      run.loop().execute(() -> inFlight--);
+    }
+  }
+
+  private static ChainName chain(long id, NodeRecord node) {
+    PairName pair = node.newestPair();
     ChainName delta = ChainName.of(pair, ChainKind.DELTA);
-    return id % DELTA_EVERY == 0 && heights.getOrDefault(delta, 0L) > 0
+    return id % DELTA_EVERY == 0 && node.heights().getOrDefault(delta, 0L) > 0
         ? delta
         : ChainName.of(pair, ChainKind.ALPHA);
   }

@@ -6,10 +6,14 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.alphadelta.chaos.history.Scheduler;
 
 /**
@@ -57,6 +61,20 @@ final class EventLoop implements Scheduler, Executor {
   @Override
   public void execute(Runnable action) {
     inbox.add(action);
+  }
+
+  /**
+   * Answers a question on the loop's thread. Only another thread may call this, and an interrupt
+   * ends its wait.
+   */
+  <T> T ask(Supplier<T> question) {
+    try {
+      return CompletableFuture.supplyAsync(question, this).get();
+    } catch (InterruptedException runIsOver) {
+      throw new CancellationException();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    }
   }
 
   /** Starts blocking work on a thread of its own. If the work throws, so does the loop. */

@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Roster;
@@ -23,10 +24,10 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.Generation;
-import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Terminal;
 
 /** Creates the genesis that a scenario describes, and the genesis of its upgrade. */
-record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
+record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Terminal terminal) {
 
   /** The blocks in which the proposal must be included, after the first that may hold it. */
   static final long INCLUSION_BLOCKS = 6;
@@ -34,19 +35,23 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
   /** A Delta gate that no run reaches. */
   private static final long NEVER = 900_000;
 
+  /** In a life, about as many seconds in which the operators must vote. */
+  private static final long LIFE_VOTING_PERIOD = 40;
+
   private static final long CREDITS = 1_000_000_000_000L;
   private static final int MOST_CLIENTS = 2_000;
 
   /** An account sends again after this many seconds, when its last transfer should be final. */
   private static final int SECONDS_BETWEEN_TRANSFERS = 5;
 
-  static Path folder(Path directory, PairName pair) {
-    return directory.resolve("genesis." + pair.label());
+  Path folder(PairName pair) {
+    return directory.resolveSibling("genesis" + List.of(PairName.values()).indexOf(pair));
   }
 
   /** Returns the number of blocks between the end of voting and the activation. */
   static long notice(Scenario scenario) {
-    return Defaults.notice(scenario.network(), scenario.changes());
+    return scenario.deployment().parameters().getOrDefault("freeze", Defaults.FREEZE)
+        + scenario.validators().size();
   }
 
   /** Returns the keys of the clients' accounts. */
@@ -90,14 +95,21 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
       long gate) {
     List<String> options = new ArrayList<>(parameters(gate));
     options.addAll(members(pair, generation.network(), committee));
-    for (KeyPair client : clients()) {
-      options.addAll(account(generation.network(), client.publicKey()));
-    }
-    Path out = folder(directory, pair);
-    HomeSetup.QUIET.genesis(out, generation, predecessor, options);
+    options.addAll(
+        accounts(
+            generation.network(),
+            nodes.stream()
+                .filter(node -> committee.contains(node.name()))
+                .map(node -> node.node().key())
+                .toList()));
+    terminal.setup().genesis(folder(pair), generation, predecessor, options);
+    return read(pair);
+  }
+
+  GenesisPair read(PairName pair) {
     try {
       return GenesisPair.CODEC
-          .decode(Bytes.of(Files.readAllBytes(out.resolve("genesis.pair"))))
+          .decode(Bytes.of(Files.readAllBytes(folder(pair).resolve("genesis.pair"))))
           .orThrow();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -117,14 +129,16 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
       if (committee.contains(node.name())) {
         options.add(!governed || governors.contains(node.name()) ? "--governor" : "--public");
         options.add(new Address(network, node.node().key()).toString());
-        options.addAll(account(network, node.node().key()));
       }
     }
     return options;
   }
 
-  private static List<String> account(NetworkId network, PublicKey key) {
-    return List.of("--account", new Address(network, key) + "=" + CREDITS);
+  /** Returns the options that fund these validators and the clients. */
+  List<String> accounts(NetworkId network, List<PublicKey> validators) {
+    return Stream.concat(validators.stream(), clients().stream().map(KeyPair::publicKey))
+        .flatMap(key -> Stream.of("--account", new Address(network, key) + "=" + CREDITS))
+        .toList();
   }
 
   private List<String> parameters(long gate) {
@@ -135,26 +149,33 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
             .upgrade()
             .map(Scenario.Upgrade::activationHeight)
             .orElse(Defaults.activation(network, scenario.changes()));
-    return Stream.of(
-            "--block-interval-ms",
-            network.blockInterval().toMillis(),
-            "--min-block-interval-ms",
-            network.minBlockInterval().toMillis(),
-            "--delta-min-alpha-blocks",
-            gate,
-            "--voting-period",
-            scenario.changesCommittee()
-                ? Defaults.VOTING_PERIOD
-                : Math.max(1, activation - notice(scenario) - lastInclusion),
-            "--notice",
-            notice(scenario),
-            "--freeze",
-            Defaults.FREEZE,
-            "--horizon",
-            activation + NEVER,
-            "--resubmission-pause",
-            0)
-        .map(String::valueOf)
+    Map<String, Long> numbers =
+        new TreeMap<>(
+            Map.of(
+                "block-interval-ms",
+                network.blockInterval().toMillis(),
+                "min-block-interval-ms",
+                network.minBlockInterval().toMillis(),
+                "delta-min-alpha-blocks",
+                gate,
+                "voting-period",
+                scenario.changesCommittee()
+                    ? Defaults.VOTING_PERIOD
+                    : Math.max(1, activation - notice(scenario) - lastInclusion),
+                "notice",
+                notice(scenario),
+                "freeze",
+                Defaults.FREEZE,
+                "horizon",
+                activation + NEVER,
+                "resubmission-pause",
+                0L));
+    if (scenario.isLife()) {
+      numbers.put("voting-period", LIFE_VOTING_PERIOD);
+    }
+    numbers.putAll(scenario.deployment().parameters());
+    return numbers.entrySet().stream()
+        .flatMap(one -> Stream.of("--" + one.getKey(), one.getValue().toString()))
         .toList();
   }
 }

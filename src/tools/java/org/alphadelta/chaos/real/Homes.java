@@ -5,19 +5,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Adversary;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -31,6 +38,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningOrigin;
@@ -38,48 +46,70 @@ import org.alphadelta.wire.ListenAddress;
 
 /**
  * The home directories and the genesis of a real run, created with the commands that operators use.
- * Each node knows its peers only by the addresses of their relays, and advertises its own relay.
- *
- * @param clients the keys of the accounts that send transfers
+ * With relays, each node knows its peers only by the addresses of their relays, and advertises its
+ * own relay.
  */
-record Homes(
-    Path directory, List<NodeHome> nodes, Map<PairName, GenesisPair> pairs, List<KeyPair> clients) {
-  private static final NetworkId NETWORK = NetworkId.DEVNET;
+final class Homes {
 
-  /** Returns the names of all nodes of a scenario: members, outsiders, twins and joiners. */
+  private static final List<String> PRUNING = List.of("adn.ledger.keep-blocks=60");
+  private static final List<String> SNAPSHOTS = List.of("adn.state.snapshot-heights=25");
+
+  private final Scenario scenario;
+  private final Path directory;
+  private final Relays relays;
+  private final Terminal terminal;
+  private final List<String> names;
+  private final List<Integer> ports;
+  private final Map<String, NodeHome> nodes = new ConcurrentHashMap<>();
+  private final Map<PairName, GenesisPair> pairs = new ConcurrentSkipListMap<>();
+  private final GenesisFiles genesis;
+  private final List<KeyPair> clients;
+  private volatile Roster roster;
+
+  /** Creates all homes in a directory, except those that a {@link Cluster} adds. */
+  Homes(Scenario scenario, Path directory, Relays relays, Terminal terminal) {
+    this.scenario = scenario;
+    this.directory = directory;
+    this.relays = relays;
+    this.terminal = terminal;
+    this.names = names(scenario);
+    this.ports = Ports.free(2 * names.size(), (int) (ProcessHandle.current().pid() * 16));
+    List<String> own = names.stream().filter(name -> scenario.nodeOf(name).equals(name)).toList();
+    own.parallelStream().forEach(this::create);
+    names.stream()
+        .filter(name -> !own.contains(name))
+        .forEach(name -> describe(name, node(scenario.nodeOf(name)).node().key()));
+    this.roster = new Roster(nodes().stream().map(NodeHome::node).toList());
+    this.genesis = new GenesisFiles(scenario, directory, nodes(), terminal);
+    this.clients = genesis.clients();
+    pairs.putAll(genesis.create(scenario.deployment().startsAs()));
+    own.parallelStream()
+        .filter(name -> arrival(name).isEmpty())
+        .map(this::node)
+        .forEach(this::install);
+  }
+
+  /**
+   * Returns the names of all nodes of a scenario: members, their machines, outsiders, twins and
+   * joiners.
+   */
   static List<String> names(Scenario scenario) {
     return Stream.of(
-            scenario.validators().stream(),
+            scenario.validators().stream()
+                .flatMap(
+                    node -> scenario.deployment().machinesOf(node, scenario.network()).stream()),
             scenario.byzantine().stream(),
             scenario.rules().stream()
                 .filter(rule -> rule.does().equals(Adversary.TWIN))
                 .flatMap(rule -> rule.actor().stream())
                 .map(actor -> actor + Adversary.TWIN_SUFFIX),
-            scenario.joiners().stream().map(Scenario.Joiner::name))
+            scenario.joiners().stream().map(Scenario.Joiner::name),
+            scenario.life().stream()
+                .filter(one -> one.kind() == Operation.Kind.JOIN)
+                .map(Operation::node))
         .flatMap(Function.identity())
         .distinct()
         .toList();
-  }
-
-  /** Creates all homes in a directory. {@code relays} has the address of each node's relay. */
-  static Homes create(Scenario scenario, Path directory, Map<String, ListenAddress> relays) {
-    List<String> names = names(scenario);
-    List<Integer> ports = Ports.free(2 * names.size(), (int) (ProcessHandle.current().pid() * 16));
-    List<NodeHome> nodes =
-        IntStream.range(0, names.size())
-            .parallel()
-            .mapToObj(
-                i ->
-                    init(
-                        scenario,
-                        directory.resolve(names.get(i)),
-                        ports.subList(2 * i, 2 * i + 2),
-                        relays))
-            .toList();
-    GenesisFiles genesis = new GenesisFiles(scenario, directory, nodes);
-    Homes homes = new Homes(directory, nodes, genesis.create(NETWORK), genesis.clients());
-    nodes.parallelStream().forEach(homes::install);
-    return homes;
   }
 
   /** Returns the node of which this one is the twin, or else the node itself. */
@@ -89,67 +119,166 @@ record Homes(
         : name;
   }
 
-  private static Roster.Part part(Scenario scenario, String name) {
-    if (scenario.network().governors().contains(original(name))) {
-      return Roster.Part.GOVERNOR;
+  private Roster.Part part(String name) {
+    String node = scenario.nodeOf(original(name));
+    if (scenario.network().members().contains(node)) {
+      return scenario.network().governors().contains(node)
+          ? Roster.Part.GOVERNOR
+          : Roster.Part.VALIDATOR;
     }
-    if (scenario.network().validators().contains(original(name))) {
-      return Roster.Part.VALIDATOR;
-    }
-    if (scenario.validators().contains(original(name))) {
+    if (scenario.validators().contains(node)) {
       return Roster.Part.NEWCOMER;
     }
-    return scenario.byzantine().contains(original(name))
-        ? Roster.Part.OUTSIDER
-        : Roster.Part.JOINER;
+    return scenario.byzantine().contains(node) ? Roster.Part.OUTSIDER : Roster.Part.JOINER;
   }
 
-  private static NodeHome init(
-      Scenario scenario, Path home, List<Integer> ports, Map<String, ListenAddress> relays) {
-    String name = String.valueOf(home.getFileName());
-    List<String> options = new ArrayList<>(role(scenario, name));
-    relays.forEach(
-        (other, relay) -> {
-          if (other.equals(name)) {
-            options.addAll(List.of("--advertised-host", relay.host()));
-            options.addAll(List.of("--advertised-port", String.valueOf(relay.port())));
-          } else if (dials(scenario, name, other)) {
-            options.addAll(List.of("--peer", relay.toString()));
-          }
-        });
-    int p2p = ports.getFirst();
-    int rest = ports.getLast();
-    HomeSetup.QUIET.init(home, NETWORK, HomeSetup.loopback(p2p), rest, List.of(), options);
-    Roster.Part part = part(scenario, name);
-    KeyPair keys = Roster.keysOf(original(name));
-    if (part != Roster.Part.JOINER) {
-      replaceValidatorKey(new HomeLayout(home), keys);
+  /** Returns the operation of the life that first starts a node. */
+  private Optional<Operation> arrival(String name) {
+    return scenario.life().stream()
+        .filter(
+            one ->
+                one.kind() == Operation.Kind.JOIN
+                    ? one.node().equals(name)
+                    : one.change().isPresent() && one.newcomers().contains(name))
+        .findFirst();
+  }
+
+  /** Returns whether a node starts with the run. */
+  boolean isFirst(String name) {
+    return part(name) != Roster.Part.JOINER
+        && scenario.nodeOf(name).equals(name)
+        && !(scenario.isLife() && part(name) == Roster.Part.NEWCOMER);
+  }
+
+  /** Returns the network for which a node's home is made: that of its pin file. */
+  private NetworkId firstNetwork(String name) {
+    return arrival(name)
+        .filter(one -> one.kind() != Operation.Kind.JOIN || !one.pins().equals("first"))
+        .map(one -> scenario.stageAfter(scenario.life().indexOf(one)).network())
+        .orElse(scenario.deployment().startsAs());
+  }
+
+  /**
+   * A scenario that the simulator can run too has the simulator's keys, and so the same proposers.
+   */
+  private void create(String name) {
+    init(name, firstNetwork(name), List.of());
+    HomeLayout home = new HomeLayout(directory.resolve(name));
+    KeyPair derived = Roster.keysOf(original(name));
+    if (part(name) != Roster.Part.JOINER
+        && (!scenario.isLife() || scenario.byzantine().contains(original(name)))) {
+      replaceValidatorKey(home, derived);
     }
-    LiveMember member =
-        LiveMember.of(name, home, p2p, rest, new Address(NETWORK, keys.publicKey()).toString());
-    boolean byzantine = scenario.byzantine().contains(original(name));
-    return new NodeHome(
-        new Roster.Node(name, part, keys.publicKey(), byzantine), member, member.nodeKeys());
+    describe(name, KeyFile.publicKey(home.validatorKey()).orElse(derived.publicKey()));
+  }
+
+  private void describe(String name, PublicKey key) {
+    Address address = new Address(scenario.deployment().startsAs(), key);
+    nodes.put(
+        name,
+        new NodeHome(
+            new Roster.Node(name, part(name), key, scenario.byzantine().contains(original(name))),
+            LiveMember.of(
+                name, directory.resolve(name), p2pPort(name), restPort(name), address.toString())));
+  }
+
+  private int p2pPort(String name) {
+    return ports.get(2 * names.indexOf(name));
+  }
+
+  private int restPort(String name) {
+    return ports.get(2 * names.indexOf(name) + 1);
+  }
+
+  /** Runs {@code adn init} for a node, with {@code more} options. */
+  void init(String name, NetworkId network, List<String> more) {
+    List<String> options = new ArrayList<>(more);
+    if (part(name) == Roster.Part.JOINER) {
+      options.add("--observer");
+    }
+    Stream.concat(advertised(name).stream(), settings(name).stream())
+        .forEach(one -> options.addAll(List.of("--set", one)));
+    names.stream()
+        .filter(other -> dials(name, other))
+        .forEach(other -> options.addAll(List.of("--peer", address(other).toString())));
+    terminal
+        .setup()
+        .init(
+            directory.resolve(name),
+            network,
+            HomeSetup.loopback(p2pPort(name)),
+            restPort(name),
+            List.of(),
+            options);
+  }
+
+  private ListenAddress address(String name) {
+    return relays
+        .addresses()
+        .getOrDefault(name, ListenAddress.of(HomeSetup.loopback(p2pPort(name))));
+  }
+
+  /** Returns the settings with which a node advertises its relay, if it has one. */
+  List<String> advertised(String name) {
+    return scenario.deployment().relays()
+        ? List.of(
+            "adn.p2p.advertised-host=" + address(name).host(),
+            "adn.p2p.advertised-port=" + address(name).port())
+        : List.of();
+  }
+
+  /** Tells a node's relay that the node has a new home, with a new node key. */
+  void rebuilt(NodeHome node) {
+    if (scenario.deployment().relays()) {
+      relays.admit(node.backend());
+    }
   }
 
   /** Everybody dials the members. Only a joiner also dials outsiders, and nobody dials a joiner. */
-  private static boolean dials(Scenario scenario, String from, String to) {
-    return switch (part(scenario, to)) {
-      case GOVERNOR, VALIDATOR, NEWCOMER -> !original(from).equals(original(to));
-      case OUTSIDER -> part(scenario, from) == Roster.Part.JOINER;
+  private boolean dials(String from, String to) {
+    List<String> given = arrival(from).map(one -> one.arguments().list("peers")).orElse(List.of());
+    if (!given.isEmpty()) {
+      return given.contains(to);
+    }
+    return switch (part(to)) {
+      case GOVERNOR, VALIDATOR, NEWCOMER ->
+          !scenario.nodeOf(original(from)).equals(scenario.nodeOf(original(to)));
+      case OUTSIDER -> part(from) == Roster.Part.JOINER;
       case JOINER -> false;
     };
   }
 
-  private static List<String> role(Scenario scenario, String name) {
-    boolean snapshots =
-        scenario.rules().stream().anyMatch(rule -> rule.does().equals(Attacks.FORGED_SNAPSHOT));
-    if (part(scenario, name) != Roster.Part.JOINER) {
-      return snapshots ? List.of("--set", "adn.state.snapshot-heights=2") : List.of();
+  private List<String> settings(String name) {
+    List<String> settings = new ArrayList<>();
+    if (scenario.rules().stream().anyMatch(rule -> rule.does().equals(Attacks.FORGED_SNAPSHOT))) {
+      settings.add(
+          part(name) == Roster.Part.JOINER && !isPruned(name)
+              ? "adn.ledger.keep-blocks=1000000"
+              : "adn.state.snapshot-heights=2");
+    } else if (!scenario.deployment().pruned().isEmpty()) {
+      settings.addAll(SNAPSHOTS);
     }
-    return snapshots
-        ? List.of("--observer", "--set", "adn.ledger.keep-blocks=1000000")
-        : List.of("--observer");
+    if (isPruned(name)) {
+      settings.addAll(PRUNING);
+    }
+    if (arrival(name).filter(join -> join.arguments().flag("stays")).isPresent()) {
+      settings.add("adn.genesis.follow=chain");
+    }
+    settings.addAll(scenario.deployment().settings());
+    return settings;
+  }
+
+  /**
+   * Returns whether a node's home has always held its signing state, which a signer or a database
+   * may hold instead.
+   */
+  boolean ownsSigningState(String name) {
+    Stage first = scenario.stageAfter(0);
+    return !first.hasSigner(scenario.nodeOf(name)) && !first.isClustered(scenario.nodeOf(name));
+  }
+
+  boolean isPruned(String name) {
+    return scenario.deployment().pruned().contains(scenario.nodeOf(name));
   }
 
   private static void replaceValidatorKey(HomeLayout home, KeyPair keys) {
@@ -164,19 +293,65 @@ record Homes(
   }
 
   private void install(NodeHome node) {
-    Path genesis = GenesisFiles.folder(directory, PairName.SOURCE);
-    HomeSetup.pin(genesis, node.member().home());
+    pin(node, pins(PairName.SOURCE));
     if (node.node().part() != Roster.Part.JOINER) {
-      HomeSetup.QUIET.importGenesis(genesis, node.member().home());
+      terminal.on(node.build()).setup().importGenesis(genesis.folder(PairName.SOURCE), node.path());
     }
   }
 
+  void pin(NodeHome node, Path pins) {
+    terminal.shell("cp %s %s", pins, node.layout().pins());
+  }
+
+  Path pins(PairName pair) {
+    return genesis.folder(pair).resolve("pins.json");
+  }
+
+  /** Learns the keys and the chains that appear during the run. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only the loop's thread writes.
+  void follow(Event event) {
+    roster = roster.after(event);
+    if (event instanceof Event.GenesisCreated(PairName pair, GenesisPair created)) {
+      pairs.put(pair, created);
+    }
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  Terminal terminal() {
+    return terminal;
+  }
+
+  GenesisFiles genesis() {
+    return genesis;
+  }
+
+  /** Returns the keys of the accounts that send transfers. */
+  List<KeyPair> clients() {
+    return clients;
+  }
+
+  Map<PairName, GenesisPair> pairs() {
+    return Collections.unmodifiableMap(pairs);
+  }
+
   Roster roster() {
-    return new Roster(nodes.stream().map(NodeHome::node).toList());
+    return roster;
+  }
+
+  List<NodeHome> nodes() {
+    return names.stream().map(this::node).toList();
   }
 
   NodeHome node(String name) {
-    return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+    return Objects.requireNonNull(nodes.get(name), name);
+  }
+
+  /** Returns the address of a validator's newest key. */
+  Address addressOf(String name, NetworkId network) {
+    return new Address(network, roster.find(name).orElseThrow().keys().getLast());
   }
 
   /** Returns the id of a chain. The run must have that chain. */

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +17,8 @@ import org.alphadelta.chaos.real.node.NodeAgent;
 import org.alphadelta.chaos.real.node.NodeSetup;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Launch;
-import org.alphadelta.harness.OperatorCommands;
 
 /**
  * Starts the processes of nodes. An honest node is the unchanged jar. A Byzantine node, and a node
@@ -33,16 +32,15 @@ final class Launcher implements AutoCloseable {
       Set.of(HostFault.FLIPPED_BIT, HostFault.RESTORED_DISK);
 
   private final Launch launch = Launch.ofBuiltJar();
-  private final Signals signals = new Signals();
+
   private final Map<String, NodeAgent> agents = new HashMap<>();
-  private final Set<Process> processes = new HashSet<>();
-  private final Path logs;
+  private final RunContext run;
 
   /** The node that writes the class-data archive when it exits, which speeds up later runs. */
   private final Optional<NodeHome> archivist;
 
-  Launcher(RunContext run, Path logs, List<Path> jars) throws IOException {
-    this.logs = Files.createDirectories(logs);
+  Launcher(RunContext run, List<Path> jars) {
+    this.run = run;
     List<NodeHome> nodes = run.homes().nodes();
     List<ProcessHost.Contact> contacts = nodes.stream().map(NodeHome::contact).toList();
     for (NodeHome node : nodes) {
@@ -74,29 +72,23 @@ final class Launcher implements AutoCloseable {
   }
 
   Process start(NodeHome node) {
+    List<String> words = List.of("start", "--home", node.path().toString());
+    if (node.build() == NetworkId.MAINNET) {
+      return run.terminal()
+          .on(NetworkId.MAINNET)
+          .start(run.processes(), node.name(), log(node), "%s", words);
+    }
     List<String> command =
         agent(node.name())
             .map(agent -> agent.command(launch))
             .orElseGet(
                 () -> launch.node(node.member().home(), archivist.equals(Optional.of(node))));
-    Process process =
-        Launch.start(command, OperatorCommands.environment(System.getenv()), log(node));
-    processes.add(process);
-    signals.started(process);
-    return process;
+    run.terminal().started(words, log(node));
+    return run.processes().start(node.name(), command, log(node));
   }
 
-  void exited(Process process) {
-    processes.remove(process);
-    signals.exited(process);
-  }
-
-  void freeze(Process process, boolean frozen) {
-    signals.freeze(process, frozen);
-  }
-
-  Path log(NodeHome node) {
-    return logs.resolve(node.name() + ".log");
+  private Path log(NodeHome node) {
+    return run.log(node.name());
   }
 
   /** Returns the node's reason for stopping, or else the last line of its log. */
@@ -125,14 +117,8 @@ final class Launcher implements AutoCloseable {
     }
   }
 
-  /** Kills the processes that still run, and waits until they are gone. */
   @Override
-  public void close() throws IOException {
-    processes.forEach(Process::destroyForcibly);
-    for (Process process : List.copyOf(processes)) {
-      exited(process.onExit().join());
-    }
+  public void close() {
     agents.values().forEach(NodeAgent::close);
-    signals.close();
   }
 }

@@ -155,17 +155,25 @@ final class NodeProcess {
       orderedCause = cause;
       enter(State.DYING);
     }
+    process.ifPresent(
+        running ->
+            run.terminal()
+                .note(
+                    (cause == StopCause.KILLED ? "kill -9 " : "kill ")
+                        + running.pid()
+                        + "   # "
+                        + home.name()));
     process.ifPresent(signal);
   }
 
   void freeze(String reason) {
     frozenBy.add(reason);
-    process.ifPresent(running -> launcher.freeze(running, true));
+    process.ifPresent(running -> run.processes().freeze(running, true));
   }
 
   void thaw(String reason) {
     if (frozenBy.remove(reason) && frozenBy.isEmpty()) {
-      process.ifPresent(running -> launcher.freeze(running, false));
+      process.ifPresent(running -> run.processes().freeze(running, false));
     }
   }
 
@@ -266,7 +274,7 @@ final class NodeProcess {
     process = Optional.of(started);
     enter(State.STARTING);
     if (isFrozen()) {
-      launcher.freeze(started, true);
+      run.processes().freeze(started, true);
     }
     var unused = started.onExit().thenRun(() -> run.loop().execute(() -> exited(started)));
     watcher = Optional.of(new NodeWatcher(run, home, record, this::greets));
@@ -276,7 +284,7 @@ final class NodeProcess {
 
   private void exited(Process ended) {
     boolean ordered = state == State.DYING;
-    launcher.exited(ended);
+
     process = Optional.empty();
     watcher.ifPresent(NodeWatcher::close);
     record.stopped();
@@ -284,7 +292,7 @@ final class NodeProcess {
     StopCause cause = ordered ? orderedCause : coroner.explain(this, ended.exitValue());
     String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + lastWords());
     run.record(new Event.NodeStopped(home.name(), cause, detail));
-    if (!ordered) {
+    if (!ordered && cause != StopCause.PLANNED) {
       run.say(home.name() + " has stopped with " + detail);
     }
     enter(State.DOWN);

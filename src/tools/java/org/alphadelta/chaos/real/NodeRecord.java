@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -35,6 +37,19 @@ final class NodeRecord {
     Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
     blocks.forEach((chain, known) -> heights.put(chain, known.isEmpty() ? 0 : known.lastKey()));
     return heights;
+  }
+
+  PairName newestPair() {
+    return blocks.keySet().stream()
+        .map(ChainName::pair)
+        .max(Comparator.naturalOrder())
+        .orElse(PairName.SOURCE);
+  }
+
+  /** Records that the node has lost its files, so that all its blocks are checked again. */
+  void rebuilt() {
+    blocks.clear();
+    run.record(new Event.NodeRebuilt(name));
   }
 
   void stopped() {

@@ -14,7 +14,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.alphadelta.api.json.JournalApi.EventJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.cli.client.EventReader;
@@ -33,6 +35,8 @@ final class NodeWatcher implements AutoCloseable {
   /** The time that a node usually needs to store a block after its precommit. */
   private static final long STORE_MILLIS = 30;
 
+  private static final int STATUSES_PER_HEALTH_REPORT = 3;
+
   private final RunContext run;
   private final NodeHome node;
   private final NodeRecord record;
@@ -43,6 +47,7 @@ final class NodeWatcher implements AutoCloseable {
   private final Semaphore news = new Semaphore(0);
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean closed;
+  private long statuses;
 
   /** {@code responds} is called at each status that the node sends after it has started. */
   NodeWatcher(RunContext run, NodeHome node, NodeRecord record, Runnable responds) {
@@ -85,8 +90,25 @@ final class NodeWatcher implements AutoCloseable {
   }
 
   private void read(StatusJson status) {
-    if (!status.chains().isEmpty() || node.node().part() == Roster.Part.JOINER) {
+    if (!status.chains().isEmpty()
+        || node.node().part() == Roster.Part.JOINER
+        || (run.scenario().isLife() && fetched.isEmpty())) {
       post(responds);
+    }
+    if (statuses++ % STATUSES_PER_HEALTH_REPORT == 0) {
+      post(
+          () ->
+              run.record(
+                  new Event.HealthReported(
+                      node.name(),
+                      status.conditions().stream().map(ConditionJson::code).distinct().toList())));
+    }
+    for (ChainName chain : List.copyOf(listed)) {
+      if (status.chains().stream()
+          .noneMatch(json -> json.genesisHash().equals(run.homes().id(chain).genesis()))) {
+        fetch(chain, Long.MAX_VALUE, false); // the last blocks of a chain that the node has left
+        listed.remove(chain);
+      }
     }
     for (ChainStatusJson json : status.chains()) {
       run.homes()
@@ -132,7 +154,8 @@ final class NodeWatcher implements AutoCloseable {
   }
 
   private boolean mayLackFirstBlocks(ChainName chain) {
-    return node.node().part() == Roster.Part.JOINER && fetched.getOrDefault(chain, 0L) == 0;
+    return run.homes().isPruned(node.name())
+        || (node.node().part() == Roster.Part.JOINER && fetched.getOrDefault(chain, 0L) == 0);
   }
 
   private void followJournal() {

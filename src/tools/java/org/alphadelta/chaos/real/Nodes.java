@@ -20,6 +20,8 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * All nodes of a real run, and the faults of their machines. It also does what a service manager
@@ -175,10 +177,7 @@ final class Nodes implements Machines {
   }
 
   private void flipBit(Rule rule, NodeProcess node, Draws draws) {
-    ChainName chain =
-        node.record().heights().containsKey(ChainName.NEW_ALPHA)
-            ? ChainName.NEW_ALPHA
-            : ChainName.ALPHA;
+    ChainName chain = ChainName.of(node.record().newestPair(), ChainKind.ALPHA);
     node.holdDown(rule.id());
     node.kill();
     node.whenDown(
@@ -223,6 +222,11 @@ final class Nodes implements Machines {
   }
 
   private StopCause explain(NodeProcess node, int exitCode) {
+    if (exitCode == ExitCode.OTHER_BUILD
+        && run.scenario().isLife()
+        && node.home().build() == NetworkId.MAINNET) {
+      return StopCause.PLANNED;
+    }
     if (over && (exitCode == ExitCode.DONE || exitCode > SIGNALLED)) {
       return StopCause.PLANNED;
     }

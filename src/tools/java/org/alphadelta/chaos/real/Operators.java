@@ -199,7 +199,7 @@ final class Operators {
   }
 
   private boolean propose(NodeHome node) {
-    Path parameters = GenesisFiles.folder(run.homes().directory(), PairName.TARGET);
+    Path parameters = run.homes().genesis().folder(PairName.TARGET);
     Path terms = parameters.resolve("upgrade.terms");
     Path home = node.member().home();
     if (!Files.exists(terms)) {

@@ -8,18 +8,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Terminal;
 
 /**
  * Runs a scenario on real node processes and records its history. Honest nodes are the unchanged
@@ -38,7 +50,11 @@ public final class RealRun {
    * @param progress receives lines for the user
    */
   public record Options(
-      Path directory, List<Path> jars, BooleanSupplier stop, Consumer<String> progress) {
+      Path directory,
+      List<Path> jars,
+      BooleanSupplier stop,
+      Consumer<String> progress,
+      Narrator narrator) {
     public Options {
       jars = List.copyOf(jars);
     }
@@ -49,18 +65,10 @@ public final class RealRun {
   /** Returns one sentence for each part of the scenario that real processes cannot run. */
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
-    if (!scenario.network().signers().nodes().isEmpty()) {
-      refusals.add(
-          "'network.remote-signers' runs only in the simulator. Remove it, or use --on sim.");
-    }
-    if (!scenario.network().clustered().isEmpty()) {
-      refusals.add(
-          "'network.clustered' runs only in the simulator. 'adn chaos cluster' tests a clustered"
-              + " validator on real processes.");
-    }
+    refusals.addAll(ofDeployment(scenario));
     if (scenario.changes().stream().anyMatch(change -> change.kind() == Change.Kind.ROTATE)) {
       refusals.add(
-          "A change that rotates a key runs only in the simulator. Use 'replace', or rehearse a rotation with 'adn testnet run --change-validators'.");
+          "A change that rotates a key runs only in the simulator. Use 'replace', or rotate it in a 'life'.");
     }
     for (Rule rule : scenario.faults()) {
       if (Labeled.of(HostFault.class, rule.does())
@@ -80,8 +88,64 @@ public final class RealRun {
                     "This build cannot run an upgrade to "
                         + target
                         + " on real processes. Remove"
-                        + " 'upgrade.target', or rehearse the handover with 'adn testnet run'."));
+                        + " 'upgrade.target', or upgrade in a 'life'."));
     return List.copyOf(refusals);
+  }
+
+  private static List<String> ofDeployment(Scenario scenario) {
+    List<String> refusals = new ArrayList<>();
+    Stage first = scenario.stageAfter(0);
+    Predicate<String> deployed = node -> first.hasSigner(node) || first.isClustered(node);
+    if (!scenario.isLife()
+        && (scenario.validators().stream().anyMatch(deployed)
+            || !scenario.deployment().equals(Deployment.DEFAULT))) {
+      refusals.add(
+          "A cluster, a signer or another deployment needs operators. Add 'life = [{ does = wait }]'.");
+    }
+    scenario.byzantine().stream()
+        .filter(deployed)
+        .forEach(
+            node ->
+                refusals.add(
+                    node
+                        + " lies with a key of its own, so it cannot have a cluster or a signer. Let another node lie."));
+    scenario.rules().stream()
+        .filter(
+            rule ->
+                !scenario.deployment().relays()
+                    && (Labeled.of(NetworkFault.class, rule.does()).isPresent()
+                        || rule.at()
+                            .filter(at -> at.signs().isPresent() || at.round().isPresent())
+                            .isPresent()))
+        .forEach(
+            rule ->
+                refusals.add(
+                    rule.id()
+                        + ": only relays see and disturb messages. Remove 'network.relays'."));
+    return refusals;
+  }
+
+  /** Returns one sentence for each thing that this machine or this build lacks for a scenario. */
+  public static List<String> lacks(Scenario scenario) {
+    List<String> lacks = new ArrayList<>();
+    if (!scenario.network().clustered().isEmpty() && Postgres.programs().isEmpty()) {
+      lacks.add(
+          "A cluster needs PostgreSQL in /usr/lib/postgresql. Install the Debian package postgresql.");
+    }
+    if (!scenario.deployment().tokens().isEmpty() && SignerSetup.softHsm().isEmpty()) {
+      lacks.add("A token needs SoftHSM. Install the Debian package softhsm2.");
+    }
+    if (networks(scenario).anyMatch(network -> network != NetworkId.DEVNET)
+        && OtherBuilds.isNeededFor(NetworkId.TESTNET)) {
+      lacks.add("This build cannot run the scenario's networks. Unset ADN_BUILD.");
+    }
+    return lacks;
+  }
+
+  private static Stream<NetworkId> networks(Scenario scenario) {
+    return Stream.concat(
+        Stream.of(scenario.deployment().startsAs()),
+        scenario.life().stream().flatMap(one -> one.target().stream()));
   }
 
   /**
@@ -90,11 +154,15 @@ public final class RealRun {
    * @throws OperatorError if the scenario has {@link #refusals}, or a node does not start
    */
   public static void run(Scenario scenario, History history, Options options) {
-    if (!refusals(scenario).isEmpty()) {
-      throw new OperatorError(ExitCode.USAGE, refusals(scenario));
+    List<String> reasons =
+        Stream.concat(refusals(scenario).stream(), lacks(scenario).stream()).toList();
+    if (!reasons.isEmpty()) {
+      throw new OperatorError(ExitCode.USAGE, reasons);
     }
     try {
       supervise(scenario, history, options);
+    } catch (MissionFailed e) {
+      throw new OperatorError(ExitCode.CANNOT_TELL, "Cannot set the network up: " + e.getMessage());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -108,15 +176,33 @@ public final class RealRun {
     Path directory = options.directory().toAbsolutePath();
     EventLoop loop = new EventLoop();
     history.timeBy(loop);
-    try (Relays relays = new Relays(Homes.names(scenario))) {
+    Files.createDirectories(directory.resolve("logs"));
+    Terminal terminal = Terminal.open(directory.resolve("commands.sh"), options.narrator()::typed);
+    if (networks(scenario).anyMatch(NetworkId.MAINNET::equals)) {
+      terminal.on(NetworkId.MAINNET).type("version").orThrow(); // builds it now, if need be
+    }
+    List<String> relayed = scenario.deployment().relays() ? Homes.names(scenario) : List.of();
+    try (Relays relays = new Relays(relayed);
+        Processes processes =
+            new Processes(
+                directory.resolve("processes.json"),
+                OperatorCommands.environment(System.getenv()),
+                List.of())) {
       Homes homes =
-          Homes.create(
-              scenario, Files.createDirectories(directory.resolve("homes")), relays.addresses());
-      RunContext run = new RunContext(scenario, homes, loop, history, options.progress());
-      try (Launcher launcher = new Launcher(run, directory.resolve("logs"), options.jars());
-          Supervisor supervisor = new Supervisor(run, launcher)) {
-        relays.serve(homes.nodes().stream().map(NodeHome::backend).toList(), supervisor.traffic());
-        supervisor.run(options.stop());
+          new Homes(
+              scenario, Files.createDirectories(directory.resolve("homes")), relays, terminal);
+      RunContext run =
+          new RunContext(scenario, homes, loop, history, options.progress(), processes);
+      run.subscribe(homes::follow);
+      try (Services services = new Services(run)) {
+        services.deploy();
+        try (Launcher launcher = new Launcher(run, options.jars());
+            Supervisor supervisor = new Supervisor(run, launcher, services, options.narrator())) {
+          relays.serve(
+              relayed.parallelStream().map(name -> homes.node(name).backend()).toList(),
+              supervisor.traffic());
+          supervisor.run(options.stop());
+        }
       }
     }
   }

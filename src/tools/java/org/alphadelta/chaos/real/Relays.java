@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLSocket;
@@ -37,6 +37,7 @@ final class Relays implements AutoCloseable {
 
   private final Map<String, ServerSocket> listeners = new LinkedHashMap<>();
   private final Map<PublicKey, Door> doors = new ConcurrentHashMap<>();
+  private final Map<String, Door> newest = new ConcurrentHashMap<>();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
   /** Opens a port for each of these nodes. Connections wait until {@link #serve} is called. */
@@ -66,20 +67,27 @@ final class Relays implements AutoCloseable {
   }
 
   void serve(List<Backend> backends, Link.Listener frames) {
-    for (Backend backend : backends) {
-      ServerSocket listener = Optional.ofNullable(listeners.get(backend.name())).orElseThrow();
-      doors.put(
-          backend.nodeKey().publicKey(),
-          new Door(backend, NodeTls.of(backend.nodeKey()), listener));
-    }
-    doors.values().forEach(door -> Thread.startVirtualThread(() -> accept(door, frames)));
+    backends.forEach(this::admit);
+    newest.values().forEach(door -> Thread.startVirtualThread(() -> accept(door, frames)));
+  }
+
+  /** Lets a relay speak with its node's key, which is new if the node was rebuilt. */
+  void admit(Backend backend) {
+    Door door =
+        new Door(
+            backend,
+            NodeTls.of(backend.nodeKey()),
+            Objects.requireNonNull(listeners.get(backend.name())));
+    doors.put(backend.nodeKey().publicKey(), door);
+    newest.put(backend.name(), door);
   }
 
   private void accept(Door door, Link.Listener frames) {
     while (!door.listener().isClosed()) {
       try {
         Socket caller = door.listener().accept();
-        Thread.startVirtualThread(() -> relay(door, caller, frames));
+        Thread.startVirtualThread(
+            () -> relay(newest.getOrDefault(door.backend().name(), door), caller, frames));
       } catch (IOException e) {
         // Either the run is over, or the caller has already hung up.
       }

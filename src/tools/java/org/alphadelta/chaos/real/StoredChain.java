@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -33,12 +34,16 @@ record StoredChain(ChainName chain, long height, Optional<OwnMessage> lastSigned
    */
   static Optional<StoredChain> read(
       Homes homes, NodeHome node, ChainName chain, long from, Consumer<CertifiedBlock> blocks) {
-    Path original = node.layout().blocks(homes.pair(chain.pair()), chain.kind());
-    if (!Files.isDirectory(original)) {
+    Optional<Path> original =
+        Stream.of(node.layout(), node.layout().archive())
+            .map(home -> home.blocks(homes.pair(chain.pair()), chain.kind()))
+            .filter(Files::isDirectory)
+            .findFirst();
+    if (original.isEmpty()) {
       return Optional.empty();
     }
     Path copy = homes.scratch(node.name() + ".blocks");
-    Directories.copy(original, copy);
+    Directories.copy(original.get(), copy);
     try (LevelBlockStore store = LevelBlockStore.open(copy)) {
       long height = Math.min(from - 1, store.height());
       for (long next = from; next <= store.height(); next++) {
@@ -46,7 +51,9 @@ record StoredChain(ChainName chain, long height, Optional<OwnMessage> lastSigned
         if (block.isPresent()) {
           blocks.accept(block.get());
           height = next;
-        } else if (from > 1 || height > 0 || node.node().part() != Roster.Part.JOINER) {
+        } else if (height >= from
+            || !(homes.isPruned(node.name())
+                || (from == 1 && node.node().part() == Roster.Part.JOINER))) {
           break;
         }
       }
@@ -67,7 +74,7 @@ record StoredChain(ChainName chain, long height, Optional<OwnMessage> lastSigned
   }
 
   private static Optional<OwnMessage> lastSigned(Homes homes, NodeHome node, ChainName chain) {
-    if (!Files.isDirectory(node.layout().signing())) {
+    if (!Files.isDirectory(node.layout().signing()) || !homes.ownsSigningState(node.name())) {
       return Optional.empty();
     }
     HomeLayout copy = new HomeLayout(homes.scratch(node.name() + ".signing"));

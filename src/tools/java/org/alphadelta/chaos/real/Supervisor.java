@@ -3,12 +3,12 @@ package org.alphadelta.chaos.real;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.chaos.fault.FaultPlan;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
-import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.ExitCode;
@@ -32,6 +32,9 @@ final class Supervisor implements AutoCloseable {
   private final Arrivals arrivals;
   private final FinishLine finishLine;
   private final Overload overload;
+  private final Clients clients;
+  private final Crew crew;
+  private final Life life;
   private final Optional<ChangeOperators> changes;
 
   /**
@@ -43,7 +46,7 @@ final class Supervisor implements AutoCloseable {
   private long tickedMillis;
   private Optional<EndCause> end = Optional.empty();
 
-  Supervisor(RunContext run, Launcher launcher) {
+  Supervisor(RunContext run, Launcher launcher, Services services, Narrator narrator) {
     this.run = run;
     this.loop = run.loop();
     this.nodes = new Nodes(run, launcher);
@@ -51,6 +54,9 @@ final class Supervisor implements AutoCloseable {
     this.traffic = new Traffic(run, plan, brake, nodes);
     this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
     this.overload = new Overload(run);
+    this.clients = new Clients(run, nodes);
+    this.crew = new Crew(run, nodes, services);
+    this.life = new Life(run, crew, clients, narrator);
     this.changes =
         run.scenario().changes().isEmpty()
             ? Optional.empty()
@@ -81,11 +87,14 @@ final class Supervisor implements AutoCloseable {
     loop.stopClock();
     stopNodes();
     audit();
+    if (cause == EndCause.FINISHED && run.scenario().isLife()) {
+      life.verifyJournals();
+    }
     run.record(new Event.RunEnded(cause));
   }
 
   private void play(BooleanSupplier stop) throws InterruptedException {
-    try (Clients clients = new Clients(run, nodes)) {
+    try (clients) {
       loop.startClock();
       plan.begin(() -> waitedMillis);
       if (run.scenario().upgrade().isPresent()) {
@@ -96,15 +105,30 @@ final class Supervisor implements AutoCloseable {
       overload.measure();
       clients.begin();
       tick();
-      loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
+      Thread operators = loop.inBackground("operators", this::operate);
+      try {
+        loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
+      } finally {
+        operators.interrupt();
+      }
+      loop.runUntil(STOP_PATIENCE, () -> !operators.isAlive());
+    }
+  }
+
+  private void operate() {
+    try {
+      if (run.scenario().isLife()) {
+        EndCause cause = life.live(plan::calm) ? EndCause.FINISHED : EndCause.TIME_LIMIT;
+        loop.execute(() -> end = end.or(() -> Optional.of(cause)));
+      }
+    } catch (CancellationException runIsOver) {
+      // A violation, the time limit or the user has ended the life.
     }
   }
 
   private void startNodes(BooleanSupplier cancelled) throws InterruptedException {
     List<NodeProcess> first =
-        nodes.all().stream()
-            .filter(node -> node.home().node().part() != Roster.Part.JOINER)
-            .toList();
+        nodes.all().stream().filter(node -> run.homes().isFirst(node.home().name())).toList();
 
     first.forEach(node -> node.release(Nodes.UNBORN));
     loop.runUntil(
@@ -138,7 +162,15 @@ final class Supervisor implements AutoCloseable {
         starting || brake.isHolding() ? now - tickedMillis : overload.excuse(now - tickedMillis);
     tickedMillis = now;
     arrivals.update();
-    if (finishLine.isReached()) {
+    if (starting
+        || run.scenario().rules().stream()
+            .anyMatch(rule -> rule.duration().isPresent() && plan.schedule().isOn(rule))) {
+      crew.excuse();
+    }
+    nodes.all().stream()
+        .filter(node -> node.isUp() && !node.home().node().byzantine())
+        .forEach(node -> crew.services().serveArchive(node.home()));
+    if (!run.scenario().isLife() && finishLine.isReached()) {
       end = Optional.of(EndCause.FINISHED);
     } else if (now - waitedMillis >= run.scenario().end().atMost().toMillis()) {
       end = Optional.of(EndCause.TIME_LIMIT);

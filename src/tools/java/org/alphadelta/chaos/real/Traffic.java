@@ -15,7 +15,6 @@ import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.Position;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Hello;
 import org.alphadelta.wire.PeerMessage;
@@ -33,8 +32,7 @@ final class Traffic implements Link.Listener {
   private final FaultPlan plan;
   private final Brake brake;
   private final Nodes nodes;
-  private final Roster roster;
-  private final Optional<GenesisPairId> target;
+
   private final MessageKeys keys = new MessageKeys();
   private final List<Runnable> early = new ArrayList<>();
   private final HeadStart headStart;
@@ -48,8 +46,6 @@ final class Traffic implements Link.Listener {
     this.brake = brake;
     this.nodes = nodes;
     this.headStart = new HeadStart(run, plan.schedule());
-    this.roster = run.homes().roster();
-    this.target = run.scenario().upgrade().map(upgrade -> run.homes().pair(PairName.TARGET));
   }
 
   /** Lets messages flow. Until now, the nodes could only connect. */
@@ -81,7 +77,10 @@ final class Traffic implements Link.Listener {
       early.add(() -> read(link, frame));
     } else if (message instanceof PeerMessage content) {
       PairName pair =
-          target.isPresent() && target.equals(link.pair()) ? PairName.TARGET : PairName.SOURCE;
+          link.pair()
+              .flatMap(id -> run.homes().chain(id.alpha()))
+              .map(ChainName::pair)
+              .orElse(PairName.SOURCE);
       send(new Transmission(link.from(), link.to(), pair, content), link, frame);
     } else if (message instanceof Hello hello) {
       nodes.get(link.from()).greets();
@@ -128,6 +127,7 @@ final class Traffic implements Link.Listener {
 
   /** Learns from a node's own proposals and votes where it is, sooner than its blocks can tell. */
   private void observe(Transmission message) {
+    Roster roster = run.homes().roster();
     Optional<Position> position = message.position().filter(at -> roster.isSigner(message));
     if (position.isPresent()) {
       ChainName chain = message.chain().orElseThrow();

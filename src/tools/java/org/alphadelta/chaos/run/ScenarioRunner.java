@@ -14,6 +14,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.real.Narrator;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.report.Report;
 import org.alphadelta.chaos.scenario.Mode;
@@ -100,7 +101,9 @@ public record ScenarioRunner(
     History history = new History();
     history.subscribe(reader.andThen(checker));
     RealRun.run(
-        scenario, history, new RealRun.Options(directory.path(), catalog.jars(), stop, notes));
+        scenario,
+        history,
+        new RealRun.Options(directory.path(), catalog.jars(), stop, notes, Narrator.SILENT));
     return checker.result();
   }
 

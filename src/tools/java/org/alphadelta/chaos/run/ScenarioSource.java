@@ -44,7 +44,8 @@ public record ScenarioSource(String name, String text) {
           "kills-around-changes",
           "rejected-upgrade",
           "crash-during-an-upgrade",
-          "liar-during-an-upgrade");
+          "liar-during-an-upgrade",
+          "whole-life");
 
   private static final int MOST_BYTES_PER_CHARACTER = 4;
 

@@ -23,6 +23,7 @@ import org.alphadelta.governance.Progression;
  * @param committee the validators of the newest chains
  * @param places the chains of each node that has been started. A cluster is one node here.
  * @param observers the joiners that follow upgrades, as far as their build can
+ * @param stayers the validators of older chains
  * @param backups the nodes that have a backup
  * @param proposed the upgrade that awaits its activation height
  * @param rejected whether an upgrade has failed, which must be the last one
@@ -34,6 +35,7 @@ public record Stage(
     Deployment deployment,
     Map<String, PairName> places,
     Set<String> observers,
+    Set<String> stayers,
     Set<String> stopped,
     Set<String> backups,
     Optional<Proposal> proposed,
@@ -49,6 +51,7 @@ public record Stage(
         founders,
         deployment,
         Maps.toMap(founders.members(), any -> PairName.SOURCE),
+        Set.of(),
         Set.of(),
         Set.of(),
         Set.of(),
@@ -99,6 +102,7 @@ public record Stage(
         deployment,
         places,
         observers,
+        stayers,
         Set.copyOf(nowStopped),
         Set.copyOf(saved),
         pending,
@@ -118,6 +122,7 @@ public record Stage(
             deployment,
             places,
             following,
+            stayers,
             stopped,
             backups,
             proposed,
@@ -132,7 +137,17 @@ public record Stage(
     Map<String, PairName> next = new LinkedHashMap<>(places);
     nodes.forEach(node -> next.put(node, place));
     return new Stage(
-        pair, network, members, deployment, next, observers, stopped, backups, proposed, rejected);
+        pair,
+        network,
+        members,
+        deployment,
+        next,
+        observers,
+        stayers,
+        stopped,
+        backups,
+        proposed,
+        rejected);
   }
 
   /** Returns the stage after the votes on an upgrade. */
@@ -172,7 +187,8 @@ public record Stage(
             committee.signers());
   }
 
-  private Stage activated() {
+  /** Returns the stage after the activation height of the {@link #proposed} upgrade. */
+  public Stage activated() {
     Proposal upgrade = proposed.orElseThrow();
     if (!upgrade.passes()) {
       return new Stage(
@@ -182,6 +198,7 @@ public record Stage(
           deployment,
           places,
           observers,
+          stayers,
           stopped,
           backups,
           Optional.empty(),
@@ -194,6 +211,10 @@ public record Stage(
                 upgrade.yes().stream(),
                 observers.stream().filter(any -> target != NetworkId.MAINNET))
             .toList();
+    Set<String> left =
+        Set.copyOf(
+            Sets.union(
+                stayers, Sets.difference(Set.copyOf(committee.members()), Set.copyOf(moving))));
     return new Stage(
             next,
             target,
@@ -201,6 +222,7 @@ public record Stage(
             deployment,
             places,
             observers,
+            left,
             stopped,
             backups,
             Optional.empty(),

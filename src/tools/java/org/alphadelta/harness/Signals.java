@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.real;
+package org.alphadelta.harness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,12 +27,16 @@ final class Signals implements AutoCloseable {
   private final Writer commands;
   private final Set<Long> alive = new LinkedHashSet<>();
 
-  Signals() throws IOException {
-    shell =
-        new ProcessBuilder("sh", "-c", SCRIPT)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
+  Signals() {
+    try {
+      shell =
+          new ProcessBuilder("sh", "-c", SCRIPT)
+              .redirectErrorStream(true)
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     commands = shell.outputWriter(StandardCharsets.US_ASCII);
   }
 
@@ -44,6 +48,12 @@ final class Signals implements AutoCloseable {
   /** Forgets a process, because the system may give its id to another one. */
   void exited(Process process) {
     alive.remove(process.pid());
+    listAlive();
+  }
+
+  /** Lets all processes outlive this one. */
+  void release() {
+    alive.clear();
     listAlive();
   }
 

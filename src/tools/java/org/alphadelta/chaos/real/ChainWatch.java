@@ -1,0 +1,106 @@
+package org.alphadelta.chaos.real;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/** What the blocks of the honest nodes tell the operators of a life. Thread-safe. */
+final class ChainWatch {
+
+  private record Signer(ChainName chain, String node) {}
+
+  private final RunContext run;
+  private final Map<ChainName, Header> heads = new EnumMap<>(ChainName.class);
+  private final Map<ChainName, Long> changed = new EnumMap<>(ChainName.class);
+  private final Map<Signer, Long> signed = new HashMap<>();
+  private final Set<PairName> upgraded = EnumSet.noneOf(PairName.class);
+  private final List<Transaction> ofValidators = new ArrayList<>();
+
+  ChainWatch(RunContext run) {
+    this.run = run;
+    run.subscribe(this::follow);
+  }
+
+  private synchronized void follow(Event event) {
+    Roster roster = run.homes().roster();
+    if (event instanceof Event.OperationStarted) {
+      ofValidators.clear();
+    } else if (event
+            instanceof Event.BlockStored(String node, ChainName chain, CertifiedBlock stored)
+        && roster.isHonest(node)) {
+      Header header = stored.block().header();
+      Stream.concat(
+              Stream.of(header.proposer()),
+              stored.certificate().signatures().stream().map(VoteSignature::validator))
+          .forEach(
+              key ->
+                  signed.merge(new Signer(chain, roster.nameOf(key)), header.height(), Math::max));
+      if (header.height() > height(chain)) {
+        advance(chain, stored.block(), roster);
+      }
+    }
+  }
+
+  private void advance(ChainName chain, Block block, Roster roster) {
+    Header header = block.header();
+    heads.put(chain, header);
+    header.upgrade().ifPresent(any -> upgraded.add(chain.pair()));
+    if (!header.committee().equals(header.nextCommittee())) {
+      changed.put(chain, header.height());
+    }
+    for (SignedTransaction included : block.transactions()) {
+      Transaction sent = included.transaction();
+      roster.find(sent.sender()).ifPresent(any -> ofValidators.add(sent));
+      if (sent.payload() instanceof Payload.ProposeChange(ValidatorChange.Rotate rotate)
+          && roster.find(rotate.application().key()).isEmpty()) {
+        run.record(new Event.KeyAdded(roster.nameOf(sent.sender()), rotate.application().key()));
+      }
+    }
+  }
+
+  synchronized long height(ChainName chain) {
+    return Optional.ofNullable(heads.get(chain)).map(Header::height).orElse(0L);
+  }
+
+  /** Returns the last block of the committee before the present one, or 0. */
+  synchronized long lastChange(ChainName chain) {
+    return changed.getOrDefault(chain, 0L);
+  }
+
+  /** Returns the newest block that a validator has proposed or certified, or 0. */
+  synchronized long signed(ChainName chain, String node) {
+    return signed.getOrDefault(new Signer(chain, node), 0L);
+  }
+
+  synchronized boolean isUpgraded(PairName pair) {
+    return upgraded.contains(pair);
+  }
+
+  /** Returns a validator's newest final transaction of this kind during the present operation. */
+  synchronized Optional<Transaction> included(String node, Class<? extends Payload> kind) {
+    return ofValidators.reversed().stream()
+        .filter(
+            sent ->
+                kind.isInstance(sent.payload())
+                    && run.homes().roster().nameOf(sent.sender()).equals(node))
+        .findFirst();
+  }
+}

@@ -1,0 +1,326 @@
+package org.alphadelta.chaos.real;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.ObjectArrays;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The hands and eyes of a life's operators: they start and stop machines, type commands until a
+ * node takes them, and wait for the result. All methods block, and throw {@link MissionFailed} when
+ * the patience is used up.
+ */
+final class Crew {
+
+  /** How long a wait may last after the last start of a node and the last timed fault. */
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  private static final Duration POLL = Duration.ofMillis(150);
+  private static final long RETYPE_MILLIS = 1_500;
+
+  /**
+   * A transaction that a node has taken may be lost with that node, and is sent again after this
+   * time.
+   */
+  private static final long RESEND_MILLIS = 30_000;
+
+  private static final String OPERATOR = "(operator)";
+
+  private final RunContext run;
+  private final Nodes nodes;
+  private final Services services;
+  private final ChainWatch chains;
+  private volatile Stage stage;
+  private volatile long excusedMillis;
+  private String lastRefusal = "";
+  private long nextTryMillis;
+
+  Crew(RunContext run, Nodes nodes, Services services) {
+    this.run = run;
+    this.nodes = nodes;
+    this.services = services;
+    this.chains = new ChainWatch(run);
+    this.stage = run.scenario().stageAfter(0);
+  }
+
+  ChainWatch chains() {
+    return chains;
+  }
+
+  Services services() {
+    return services;
+  }
+
+  Stage stage() {
+    return stage;
+  }
+
+  void enter(Stage next) {
+    stage = next;
+  }
+
+  /** Lets the present wait begin anew. Any thread may call this. */
+  void excuse() {
+    excusedMillis = run.loop().nowMillis();
+  }
+
+  /** Adds an event to the history, and returns when all readers have seen it. */
+  void record(Event event) {
+    onLoop(() -> run.record(event));
+  }
+
+  private void onLoop(Runnable action) {
+    run.loop()
+        .ask(
+            () -> {
+              action.run();
+              return true;
+            });
+  }
+
+  /** Waits for a condition. {@code what} completes "waiting for". */
+  void await(String what, BooleanSupplier condition) {
+    excuse();
+    lastRefusal = "";
+    nextTryMillis = 0;
+    while (!Waiting.until(POLL, POLL, condition)) {
+      if (Thread.interrupted()) {
+        throw new CancellationException();
+      }
+      if (run.loop().nowMillis() - excusedMillis > PATIENCE.toMillis()) {
+        throw new MissionFailed(
+            "wait",
+            "gave up waiting for " + what + " after " + PATIENCE.toSeconds() + " s" + lastRefusal);
+      }
+    }
+  }
+
+  /** Types a command until it succeeds. A fault may take its node or its peers away for a while. */
+  void insist(String what, Supplier<Terminal.Outcome> command) {
+    await(what, () -> attempt(command));
+  }
+
+  private boolean attempt(Supplier<Terminal.Outcome> command) {
+    if (run.loop().nowMillis() < nextTryMillis) {
+      return false;
+    }
+    Terminal.Outcome outcome = command.get();
+    boolean done = outcome.exitCode() == ExitCode.DONE;
+    String refusal = done ? "" : "; " + outcome.complaint();
+    if (!done && !refusal.equals(lastRefusal)) {
+      run.terminal().comment(outcome.complaint());
+    }
+    lastRefusal = refusal;
+    nextTryMillis = run.loop().nowMillis() + (done ? RESEND_MILLIS : RETYPE_MILLIS);
+    return done;
+  }
+
+  /** Types a command whenever it is due again, until it has had its effect. */
+  void bringAbout(String what, BooleanSupplier effect, Supplier<Terminal.Outcome> command) {
+    await(what, () -> effect.getAsBoolean() || (attempt(command) && effect.getAsBoolean()));
+  }
+
+  /** Types a command of a validator until a block holds its transaction, and returns that. */
+  Transaction send(String node, Class<? extends Payload> kind, Supplier<Terminal.Outcome> command) {
+    bringAbout(
+        "a block with the transaction of " + node,
+        () -> chains.included(node, kind).isPresent(),
+        command);
+    return chains.included(node, kind).orElseThrow();
+  }
+
+  /**
+   * Types a command on a node's signing machine. Its signer's operator approves each request that
+   * the command names.
+   */
+  Terminal.Outcome type(String node, String line, Object... values) {
+    Object[] all = ObjectArrays.concat(values, (Object) holder(node).path());
+    Set<String> approved = new HashSet<>();
+    while (true) {
+      Terminal.Outcome outcome = run.terminal().type(line + " --home %s", all);
+      Optional<String> request =
+          SignerSetup.request(outcome.out() + outcome.err()).filter(approved::add);
+      if (outcome.exitCode() == ExitCode.DONE || request.isEmpty()) {
+        return outcome;
+      }
+      services.signer(node).orElseThrow().approve(request.get());
+    }
+  }
+
+  List<NodeHome> machines(String node) {
+    return stage.deployment().machinesOf(node, stage.committee()).stream()
+        .map(run.homes()::node)
+        .toList();
+  }
+
+  /** Returns the machine that has a cluster's seat, or else the node's first machine. */
+  NodeHome holder(String node) {
+    return machines(node).stream()
+        .skip(1)
+        .filter(Cluster::holdsSeat)
+        .findFirst()
+        .orElse(run.homes().node(node));
+  }
+
+  /** Passes the seat to a machine, if it belongs to a cluster. */
+  void seat(NodeHome machine) {
+    if (stage.isClustered(run.scenario().nodeOf(machine.name()))) {
+      bringAbout(
+          "the seat on " + machine.name(),
+          () -> Cluster.holdsSeat(machine),
+          () ->
+              run.terminal()
+                  .type("cluster seat move %s --home %s", machine.name(), machine.path()));
+    }
+  }
+
+  /** Returns the honest running validators of some chains that respond now. */
+  Stream<NodeHome> witnesses(PairName pair) {
+    return stage.running().stream()
+        .filter(
+            node -> place(node) == pair && isMember(node) && run.homes().roster().isHonest(node))
+        .map(this::holder)
+        .filter(node -> node.member().status().isPresent());
+  }
+
+  /** Returns the chains on which a node belongs now. */
+  PairName place(String node) {
+    return present().places().getOrDefault(node, stage.pair());
+  }
+
+  /** An upgrade may reach its activation height before its operation has begun. */
+  private Stage present() {
+    return stage.proposed().isPresent() && chains.isUpgraded(stage.pair())
+        ? stage.activated()
+        : stage;
+  }
+
+  /** Returns whether a node is a validator of the chains on which it belongs. */
+  boolean isMember(String node) {
+    return stage.committee().members().contains(node) || stage.stayers().contains(node);
+  }
+
+  void start(NodeHome machine) {
+    NodeProcess process = nodes.get(machine.name());
+    onLoop(() -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::release));
+  }
+
+  void stop(NodeHome machine) {
+    end(machine, NodeProcess::stop);
+  }
+
+  void kill(NodeHome machine) {
+    end(machine, NodeProcess::kill);
+  }
+
+  private void end(NodeHome machine, Consumer<NodeProcess> signal) {
+    NodeProcess process = nodes.get(machine.name());
+    onLoop(
+        () -> {
+          process.holdDown(OPERATOR);
+          signal.accept(process);
+        });
+    await("the exit of " + machine.name(), () -> run.loop().ask(process::isDown));
+    services.killArchive(machine.name());
+  }
+
+  /** Kills a machine and destroys its home. */
+  void wipe(NodeHome machine) {
+    kill(machine);
+    run.terminal().shell("rm -r %s", machine.path());
+    onLoop(nodes.get(machine.name()).record()::rebuilt);
+  }
+
+  void awaitHeight(ChainName chain, long height) {
+    while (chains.height(chain) < height) {
+      long next = chains.height(chain) + 1;
+      await(chain.words() + " block " + next, () -> chains.height(chain) >= next);
+    }
+  }
+
+  /**
+   * Waits until all machines of these nodes have new blocks of both their chains, and the
+   * validators among them have signed some. Chains whose honest running validators are too few need
+   * not advance.
+   */
+  void awaitWorking(List<String> some) {
+    Map<ChainName, Long> before = Maps.toMap(List.of(ChainName.values()), chains::height);
+    for (String node : some.stream().filter(run.homes().roster()::isHonest).toList()) {
+      for (ChainKind kind : ChainKind.values()) {
+        await(
+            node
+                + (isMember(node) ? " to sign" : " to follow")
+                + " new blocks of "
+                + ChainName.of(place(node), kind).words(),
+            () -> {
+              ChainName chain = ChainName.of(place(node), kind);
+              return !canDecide(chain.pair(), "")
+                  || works(node, chain, before.getOrDefault(chain, 0L) + 2);
+            });
+      }
+    }
+  }
+
+  /**
+   * Returns whether the running validators of some chains are a quorum without one node. Liars
+   * count only on the newest chains.
+   */
+  boolean canDecide(PairName pair, String without) {
+    Stage now = present();
+    List<String> members =
+        pair == now.pair()
+            ? now.committee().members()
+            : now.stayers().stream().filter(node -> place(node) == pair).toList();
+    long running =
+        members.stream()
+            .filter(
+                node ->
+                    now.running().contains(node)
+                        && !node.equals(without)
+                        && (pair == now.pair() || run.homes().roster().isHonest(node)))
+            .count();
+    return 3 * running > 2L * members.size();
+  }
+
+  private boolean works(String node, ChainName chain, long height) {
+    services.signer(node).filter(any -> needsApproval(node)).ifPresent(SignerHost::approveAll);
+    return (!isMember(node) || chains.signed(chain, node) >= height)
+        && run.loop()
+            .ask(
+                () ->
+                    machines(node).stream()
+                        .map(machine -> nodes.get(machine.name()))
+                        .allMatch(
+                            one ->
+                                one.isUp()
+                                    && one.record().heights().getOrDefault(chain, 0L) >= height));
+  }
+
+  private boolean needsApproval(String node) {
+    return holder(node).member().status().stream()
+        .flatMap(status -> status.conditions().stream())
+        .anyMatch(one -> one.code().equals(ConditionCode.APPROVAL_NEEDED.label()));
+  }
+}

@@ -1,0 +1,220 @@
+package org.alphadelta.chaos.real;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.ledger.Payload;
+
+/**
+ * Carries out the operations of a scenario's life, one after the other, on a thread of its own. An
+ * operation is over when the nodes that it concerns work again.
+ */
+public final class Life {
+
+  /**
+   * The Alpha blocks, and about the seconds, that each operation between a proposal and its
+   * activation gets.
+   */
+  private static final long BLOCKS_PER_OPERATION = 15;
+
+  private static final long WAIT_BLOCKS = 10;
+  private static final long TRANSFER_CREDITS = 500;
+
+  private final RunContext run;
+  private final Crew crew;
+  private final Governance governance;
+  private final Narrator narrator;
+
+  Life(RunContext run, Crew crew, Clients clients, Narrator narrator) {
+    this.run = run;
+    this.crew = crew;
+    this.governance = new Governance(run, crew, clients);
+    this.narrator = narrator;
+  }
+
+  /**
+   * Returns whether all operations have succeeded, and all nodes have worked in the calm period,
+   * which {@code calm} begins.
+   */
+  boolean live(Runnable calm) {
+    for (int number = 1; number <= run.scenario().life().size(); number++) {
+      int next = number;
+      Optional<String> failure = failure(() -> operate(next));
+      crew.record(new Event.OperationEnded(number, failure));
+      if (failure.isPresent()) {
+        return false;
+      }
+    }
+    run.loop().execute(calm);
+    return failure(() -> crew.awaitWorking(crew.stage().running())).isEmpty();
+  }
+
+  private Optional<String> failure(Runnable work) {
+    try {
+      work.run();
+      return Optional.empty();
+    } catch (MissionFailed failed) {
+      run.say(String.valueOf(failed.getMessage()));
+      return Optional.of(String.valueOf(failed.getMessage()));
+    }
+  }
+
+  private void operate(int number) {
+    if (number == 1) {
+      crew.stage().running().forEach(this::start);
+      crew.awaitWorking(crew.stage().running());
+    }
+    Operation operation = run.scenario().life().get(number - 1);
+    narrator.before(operation, this);
+    run.say(number + "/" + run.scenario().life().size() + " " + operation.describe());
+    run.terminal().comment(operation.describe());
+    crew.record(new Event.OperationStarted(number));
+    perform(operation, number);
+    crew.enter(run.scenario().stageAfter(number));
+    if (operation.kind() != Operation.Kind.PROPOSE && operation.kind() != Operation.Kind.BACKUP) {
+      crew.awaitWorking(
+          crew.stage().running().stream()
+              .filter(
+                  node ->
+                      operation.node().isEmpty()
+                          || operation.node().equals(node)
+                          || operation.newcomers().contains(node))
+              .toList());
+    }
+    narrator.after(operation, this);
+  }
+
+  private void perform(Operation operation, int number) {
+    String node = operation.node();
+    switch (operation.kind()) {
+      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE -> change(operation.change().orElseThrow());
+      case UPGRADE -> {
+        governance.propose(operation, 0);
+        governance.activate();
+      }
+      case PROPOSE ->
+          governance.propose(
+              operation,
+              BLOCKS_PER_OPERATION
+                  * run.scenario().life().stream()
+                      .skip(number)
+                      .takeWhile(later -> later.kind() != Operation.Kind.ACTIVATE)
+                      .count());
+      case ACTIVATE -> governance.activate();
+      case JOIN -> join(node, pins(operation));
+      case TRANSFER -> transfer(operation);
+      case BACKUP -> maintenance(node).backUp();
+      case RESTORE -> maintenance(node).restore();
+      case LOSE_DISK -> maintenance(node).loseDisk();
+      case LOSE_SIGNER -> maintenance(node).loseSigner();
+      case MOVE -> maintenance(node).move();
+      case FAIL_OVER -> maintenance(node).failOver();
+      case STOP -> crew.machines(node).reversed().forEach(crew::stop);
+      case START -> crew.machines(node).forEach(crew::start);
+      case WAIT -> {
+        ChainName alpha = ChainName.of(crew.stage().pair(), ChainKind.ALPHA);
+        crew.awaitHeight(
+            alpha,
+            crew.chains().height(alpha)
+                + operation.arguments().number("blocks").orElse(WAIT_BLOCKS));
+      }
+    }
+  }
+
+  private Maintenance maintenance(String node) {
+    return new Maintenance(run, crew, run.homes().node(node));
+  }
+
+  private void start(String node) {
+    maintenance(node).saveKeys();
+    crew.machines(node).forEach(crew::start);
+  }
+
+  private void change(Change change) {
+    change
+        .newcomer()
+        .ifPresent(
+            node -> {
+              join(node, run.homes().pins(crew.stage().pair()));
+              crew.awaitWorking(List.of(node));
+            });
+    governance.change(change);
+    if (change.kind() == Change.Kind.ROTATE) {
+      maintenance(change.node()).saveKeys();
+    }
+  }
+
+  private void join(String node, Path pins) {
+    run.homes().pin(run.homes().node(node), pins);
+    start(node);
+  }
+
+  private Path pins(Operation join) {
+    PairName pair = crew.stage().pair();
+    if (!join.pins().equals("recent")) {
+      return run.homes().pins(join.pins().equals("first") ? PairName.SOURCE : pair);
+    }
+    Path file = run.homes().node(join.node()).beside("pins.json");
+    crew.insist(
+        "a recent pin",
+        () ->
+            run.terminal()
+                .type(
+                    "genesis pin %s --pins %s --node %s",
+                    file,
+                    run.homes().pins(pair),
+                    crew.witnesses(crew.place(join.node())).limit(1).map(NodeHome::rest).toList()));
+    return file;
+  }
+
+  private void transfer(Operation transfer) {
+    String node = transfer.node();
+    NetworkId network = crew.stage().network();
+    Address from = new Address(network, run.homes().node(node).node().key());
+    Address to =
+        transfer
+            .arguments()
+            .text("to")
+            .map(name -> run.homes().addressOf(name, network))
+            .orElse(new Address(network, Roster.keysOf("payee of " + node).publicKey()));
+    crew.send(
+        node,
+        Payload.TransferPublic.class,
+        () ->
+            crew.type(
+                node,
+                "tx transfer --chain alpha --from %s --to %s --amount %s",
+                from,
+                to,
+                TRANSFER_CREDITS));
+  }
+
+  /** Verifies the journals of the honest nodes, on the loop's thread and after the life. */
+  void verifyJournals() {
+    for (String node :
+        crew.stage().places().keySet().stream().filter(run.homes().roster()::isHonest).toList()) {
+      for (NodeHome machine : crew.machines(node)) {
+        Terminal.Outcome outcome = run.terminal().type("journal verify --home %s", machine.path());
+        boolean ok = outcome.exitCode() == ExitCode.DONE;
+        run.record(
+            new Event.Inspected(
+                machine.name(),
+                "journals.verified",
+                ok,
+                ok ? "the journal is verified" : outcome.complaint()));
+      }
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package org.alphadelta.chaos.real;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.harness.Terminal;
+
+/**
+ * The operations on one node's machines. Each follows its page in docs/runbooks, and returns once
+ * the node has been started again.
+ */
+record Maintenance(RunContext run, Crew crew, NodeHome node) {
+
+  private Terminal build() {
+    return run.terminal().on(node.build());
+  }
+
+  private Optional<SignerHost> signer() {
+    return crew.services().signer(node.name());
+  }
+
+  private boolean isClustered() {
+    return crew.stage().isClustered(node.name());
+  }
+
+  private boolean ownsSigningState() {
+    return node.node().part() != Roster.Part.JOINER && signer().isEmpty() && !isClustered();
+  }
+
+  /** Copies the keys to a safe place. That is due again whenever they change. */
+  void saveKeys() {
+    run.terminal().shell("cp -pRT %s %s", node.path().resolve("keys"), node.beside("saved-keys"));
+  }
+
+  private void copyKeys() {
+    run.terminal().shell("cp -pRT %s %s", node.beside("saved-keys"), node.path().resolve("keys"));
+  }
+
+  void backUp() {
+    backUp(node.beside("zip"));
+    build().adn("backup verify %s", node.beside("zip"));
+  }
+
+  private void backUp(Path file) {
+    run.terminal().shell("rm -f %s", file);
+    build().adn("backup create %s --home %s", file, node.path());
+  }
+
+  void restore() {
+    restore(node.beside("zip"));
+    if (ownsSigningState()) {
+      recover();
+    }
+    resume();
+  }
+
+  private void restore(Path file) {
+    Terminal build = build();
+    crew.wipe(node);
+    build.adn("backup restore %s --home %s", file, node.path());
+    copyKeys();
+  }
+
+  void loseDisk() {
+    crew.seat(node);
+    rebuild();
+  }
+
+  private void rebuild() {
+    crew.wipe(node);
+    signer().filter(SignerHost::isLocal).ifPresent(this::recover);
+    if (isClustered()) {
+      crew.services().cluster(node.name()).add(node, crew.machines(node.name()).get(1));
+    } else {
+      init();
+    }
+    if (ownsSigningState()) {
+      copyKeys();
+      recover();
+    }
+    saveKeys();
+    run.homes().rebuilt(node);
+    signer().ifPresent(SignerHost::serve);
+    resume();
+  }
+
+  private void init() {
+    List<String> options =
+        new ArrayList<>(List.of("--pins", run.homes().pins(crew.stage().pair()).toString()));
+    signer()
+        .ifPresent(
+            host ->
+                options.addAll(
+                    List.of(
+                        "--signer",
+                        host.linkKey(),
+                        "--validator-key",
+                        node.node().key().hex(),
+                        "--set",
+                        "adn.signer.host=127.0.0.1",
+                        "--set",
+                        host.port(node))));
+    run.homes().init(node.name(), crew.stage().network(), options);
+  }
+
+  void loseSigner() {
+    SignerHost host = signer().orElseThrow();
+    recover(host);
+    host.serve();
+  }
+
+  void move() {
+    crew.stop(node);
+    if (isClustered()) {
+      rebuild();
+      return;
+    }
+    Path file = node.beside("move.zip");
+    if (ownsSigningState()) {
+      moveWithTicket(file);
+    } else {
+      backUp(file);
+      restore(file);
+      signer().filter(SignerHost::isLocal).ifPresent(any -> loseSigner());
+    }
+    resume();
+  }
+
+  /** The new machine has the old one's path and address, so the old home is set aside first. */
+  private void moveWithTicket(Path file) {
+    Terminal build = build();
+    Path old = node.beside("old");
+    run.terminal().shell("rm -rf %s %s; mv %s %s", old, file, node.path(), old);
+    String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asText();
+    copyKeys();
+    build.adn("backup create %s --home %s --move-to %s", file, old, ticket);
+    build.adn("backup restore %s --home %s", file, node.path());
+  }
+
+  void failOver() {
+    NodeHome holder = crew.holder(node.name());
+    crew.kill(holder);
+    crew.await(
+        "another machine of " + node.name() + " to take the seat",
+        () -> crew.machines(node.name()).stream().anyMatch(Cluster::holdsSeat));
+    crew.start(holder);
+  }
+
+  /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */
+  private void resume() {
+    crew.start(node);
+    if (isClustered()) {
+      crew.awaitWorking(List.of(node.name()));
+      crew.seat(node);
+    }
+  }
+
+  private void recover() {
+    crew.insist(
+        "the recovery of " + node.name(),
+        () -> build().type("signer recover --home %s %s --yes", node.path(), evidence()));
+  }
+
+  private void recover(SignerHost host) {
+    host.loseDisk();
+    crew.insist(
+        "the recovery of the signer of " + node.name(),
+        () -> host.recover(run.homes().pins(crew.stage().pair()), evidence()));
+  }
+
+  /**
+   * Names another validator. If the chains wait for this one, no position is provably safe, and the
+   * operator accepts the risk.
+   */
+  private List<String> evidence() {
+    PairName pair = crew.place(node.name());
+    List<String> options =
+        new ArrayList<>(
+            crew.canDecide(pair, node.name()) ? List.of() : List.of("--accept-double-signing"));
+    crew.witnesses(pair)
+        .filter(other -> !other.node().key().equals(node.node().key()))
+        .findFirst()
+        .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
+    return options;
+  }
+}

@@ -1,0 +1,103 @@
+package org.alphadelta.chaos.real;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Ports;
+
+/**
+ * What runs beside the nodes: signers, the databases of clusters, and archives after a handover.
+ */
+final class Services implements AutoCloseable {
+
+  private final RunContext run;
+  private final Map<String, SignerHost> signers = new HashMap<>();
+  private final Map<String, Cluster> clusters = new HashMap<>();
+  private final Map<String, LiveMember> archives = new LinkedHashMap<>();
+
+  Services(RunContext run) {
+    this.run = run;
+  }
+
+  /** Gives the founders their signers and clusters, before any node starts. */
+  void deploy() throws IOException {
+    Stage first = run.scenario().stageAfter(0);
+    for (String node : first.committee().members()) {
+      if (first.hasSigner(node)) {
+        signers.put(node, new SignerHost(run, run.homes().node(node)));
+      }
+      if (first.isClustered(node)) {
+        Cluster cluster =
+            new Cluster(
+                run,
+                first.deployment().machinesOf(node, first.committee()).stream()
+                    .map(run.homes()::node)
+                    .toList(),
+                signer(node));
+        clusters.put(node, cluster);
+        cluster.form();
+      }
+    }
+    signers.values().forEach(SignerHost::serve);
+  }
+
+  Optional<SignerHost> signer(String node) {
+    return Optional.ofNullable(signers.get(node));
+  }
+
+  Cluster cluster(String node) {
+    return Objects.requireNonNull(clusters.get(node), node);
+  }
+
+  /**
+   * Starts a node's archive once it is complete, as {@code adn-archive.path} does, unless enough
+   * archives run.
+   */
+  synchronized void serveArchive(NodeHome node) {
+    Path home = node.layout().archive().home();
+    if (archives.containsKey(node.name())
+        || archives.size() >= run.scenario().deployment().archives()
+        || !Files.exists(home.resolve("chains/current"))) {
+      return;
+    }
+    List<Integer> ports = Ports.free(2, node.member().p2pPort());
+    LiveMember archive =
+        LiveMember.of(node.name() + "-archive", home, ports.getFirst(), ports.getLast(), "");
+    archives.put(node.name(), archive);
+    // All archives share one host, so late nodes cannot find them at the usual port.
+    String peers =
+        run.homes().nodes().stream()
+            .map(other -> "127.0.0.1:" + other.member().p2pPort())
+            .collect(Collectors.joining(","));
+    run.terminal()
+        .with("ADN_P2P_PORT", archive.p2pPort())
+        .with("ADN_REST_PORT", archive.restPort())
+        .with("ADN_P2P_PEERS", peers)
+        .start(
+            run.processes(),
+            archive.name(),
+            run.log(archive.name()),
+            "start --archive --home %s",
+            home);
+  }
+
+  synchronized void killArchive(String node) {
+    Optional.ofNullable(archives.remove(node))
+        .map(LiveMember::name)
+        .ifPresent(run.processes()::kill);
+  }
+
+  @Override
+  public void close() {
+    clusters.values().forEach(Cluster::close);
+  }
+}

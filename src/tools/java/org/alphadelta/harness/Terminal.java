@@ -1,0 +1,228 @@
+package org.alphadelta.harness;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Splitter;
+import com.google.common.io.CharStreams;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Types the commands of a test network's operators, and appends each to a shell script. An adn
+ * command runs inside this process, which saves a JVM start, unless it needs another build or
+ * environment. Thread-safe.
+ *
+ * <p>In a command line, each word {@code %s} stands for the next value. A collection becomes
+ * several words.
+ */
+public final class Terminal {
+
+  /** The launcher may first have to build the mainnet jar. */
+  private static final Duration PATIENCE = Duration.ofMinutes(15);
+
+  /** A finished command, with its standard output and error. */
+  public record Outcome(String line, int exitCode, String out, String err) {
+
+    /** Returns a sentence with the command and its last line of error. */
+    public String complaint() {
+      String said = (err.isBlank() ? out : err).strip().lines().reduce("", (one, later) -> later);
+      return "'" + line + "' exited with code " + exitCode + ": " + said;
+    }
+
+    /** Returns this outcome, or throws {@link MissionFailed} if the exit code is not 0. */
+    public Outcome orThrow() {
+      if (exitCode != 0) {
+        throw new MissionFailed("command", complaint());
+      }
+      return this;
+    }
+  }
+
+  private final Path script;
+  private final Consumer<String> echo;
+  private final Launch launch;
+  private final List<String> variables;
+
+  private Terminal(Path script, Consumer<String> echo, Launch launch, List<String> variables) {
+    this.script = script;
+    this.echo = echo;
+    this.launch = launch;
+    this.variables = variables;
+  }
+
+  /** Creates the script, or continues it if it exists. {@code echo} receives each command. */
+  public static Terminal open(Path script, Consumer<String> echo) throws IOException {
+    Terminal terminal = new Terminal(script, echo, Launch.ofBuiltJar(), List.of());
+    if (!Files.exists(script)) {
+      Files.createFile(
+          script,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
+      terminal.append(
+          "#!/bin/sh",
+          "# The commands of this run, in order. Ids and addresses are specific to it.",
+          "cd " + SystemCommand.quoted(Path.of("").toAbsolutePath().toString()) + " || exit 1",
+          "adn() { command " + SystemCommand.quoted(terminal.launch.launcher()) + " \"$@\"; }",
+          "");
+    }
+    return terminal;
+  }
+
+  /** Returns a terminal whose commands also have this environment variable. */
+  public Terminal with(String variable, Object value) {
+    return new Terminal(
+        script,
+        echo,
+        launch,
+        Stream.concat(variables.stream(), Stream.of(variable + "=" + value)).toList());
+  }
+
+  /** Returns a terminal with the build that runs this network. */
+  public Terminal on(NetworkId network) {
+    return network == NetworkId.MAINNET ? with("ADN_BUILD", network) : this;
+  }
+
+  /** Runs an adn command, which may fail. */
+  public Outcome type(String line, Object... values) {
+    List<String> words = words(line, values);
+    String typed = typed("adn " + SystemCommand.quoted(words));
+    echo.accept(typed);
+    Outcome outcome =
+        variables.isEmpty() ? OperatorCommands.attempt(words) : execute(typed, command(words));
+    append((outcome.exitCode() == 0 ? "" : "! ") + typed);
+    return outcome;
+  }
+
+  /** Runs an adn command, and returns its JSON. Throws {@link MissionFailed} if it fails. */
+  public JsonNode adn(String line, Object... values) {
+    return Json.parse(type(line + " -o json", values).orThrow().out());
+  }
+
+  public HomeSetup setup() {
+    return new HomeSetup(words -> adn("%s", words));
+  }
+
+  /** Starts an adn command in the background, under a name and with a log. */
+  public Process start(Processes processes, String name, Path log, String line, Object... values) {
+    List<String> words = words(line, values);
+    started(words, log);
+    return processes.start(name, command(words), log);
+  }
+
+  /** Notes an adn command that the caller starts in the background itself. */
+  public void started(List<String> words, Path log) {
+    note(
+        typed(
+            "adn "
+                + SystemCommand.quoted(words)
+                + " >>"
+                + SystemCommand.quoted(log.toString())
+                + " 2>&1 &"));
+  }
+
+  /**
+   * Runs a line of shell, in which each {@code %s} becomes a quoted value. Throws {@link
+   * MissionFailed} if it fails.
+   */
+  public void shell(String line, Object... values) {
+    String typed =
+        typed(
+            line.formatted(
+                Stream.of(values)
+                    .map(value -> SystemCommand.quoted(words("%s", value)))
+                    .toArray()));
+    note(typed);
+    execute(typed, List.of("sh", "-ec", typed)).orThrow();
+  }
+
+  /** Appends settings to a node's configuration, where they override earlier lines. */
+  public void configure(Path home, List<String> settings) {
+    shell("printf '%%s\\n' %s >>%s", settings, new HomeLayout(home).config());
+  }
+
+  /** Notes a command whose effect the caller brings about itself. */
+  public void note(String typed) {
+    echo.accept(typed);
+    append(typed);
+  }
+
+  public void comment(String sentence) {
+    append("", "# " + sentence);
+  }
+
+  private String typed(String command) {
+    return variables.stream()
+            .map(one -> one.split("=", 2))
+            .map(one -> one[0] + "=" + SystemCommand.quoted(one[1]) + " ")
+            .collect(Collectors.joining())
+        + command;
+  }
+
+  private List<String> command(List<String> words) {
+    List<String> adn =
+        variables.contains("ADN_BUILD=mainnet")
+            ? OtherBuilds.of(launch).mainnet(words.toArray(String[]::new))
+            : launch.adn(words, false);
+    return Stream.of(List.of("env"), variables, adn).flatMap(List::stream).toList();
+  }
+
+  private static List<String> words(String line, Object... values) {
+    Iterator<Object> next = List.of(values).iterator();
+    List<String> words = new ArrayList<>();
+    for (String word : Splitter.on(' ').split(line)) {
+      Object value = word.equals("%s") ? next.next() : word;
+      (value instanceof Collection<?> several ? several : List.of(value))
+          .forEach(one -> words.add(one.toString()));
+    }
+    return words;
+  }
+
+  private static Outcome execute(String typed, List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectInput(new File("/dev/null"));
+    builder
+        .environment()
+        .keySet()
+        .retainAll(OperatorCommands.environment(System.getenv()).keySet());
+    try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
+      Process process = builder.start();
+      Future<String> out = readers.submit(() -> CharStreams.toString(process.inputReader()));
+      Future<String> err = readers.submit(() -> CharStreams.toString(process.errorReader()));
+      try {
+        int exitCode = process.onExit().get(PATIENCE.toSeconds(), TimeUnit.SECONDS).exitValue();
+        return new Outcome(typed, exitCode, out.get(), err.get());
+      } finally {
+        process.destroyForcibly();
+      }
+    } catch (IOException | ExecutionException | TimeoutException | InterruptedException e) {
+      throw new MissionFailed("command", "'" + typed + "' did not finish: " + e);
+    }
+  }
+
+  private void append(String... lines) {
+    try {
+      Files.writeString(script, String.join("\n", lines) + "\n", StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
