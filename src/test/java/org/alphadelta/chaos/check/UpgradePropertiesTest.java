@@ -170,11 +170,11 @@ class UpgradePropertiesTest {
   }
 
   @Test
-  void theNewCommitteeSignsAloneAndNeverChanges() {
+  void theNewCommitteeSignsAloneAndChangesOnlyByTheRules() {
     run.grow(NEW_ALPHA, 1);
     run.store(NEW_ALPHA, run.certify(NEW_ALPHA, run.next(NEW_ALPHA), 0, EVERYBODY), "v1");
     run.decide(NEW_ALPHA, with(run.next(NEW_ALPHA), "nextCommittee", STAYERS));
-    assertThat(run.violatedAt(SUCCESSOR)).containsExactly(2L, 3L);
+    assertThat(run.violatedAt("committee-rules")).contains(2L, 3L);
   }
 
   private void signForPassingBlock(String node) {

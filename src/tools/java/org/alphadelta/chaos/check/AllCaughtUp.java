@@ -6,6 +6,7 @@ import java.util.List;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
 
 /**
  * The expectation {@code after-calm.all-caught-up}. A node has caught up when it has the blocks
@@ -61,7 +62,10 @@ final class AllCaughtUp extends NamedProperty {
             && (source || run.hasDeparted(node, run.chain(ChainName.ALPHA)));
     // A joiner may leave the source chains at any time to follow an upgrade.
     boolean follower = chain.isFollowedBy(node) && (!source || run.scenario().upgrade().isEmpty());
-    if (member || follower) {
+    Stage stage = run.scenario().stageAfter(run.scenario().life().size());
+    boolean placed =
+        stage.running().contains(node) && stage.places().get(node) == chain.name().pair();
+    if (run.scenario().isLife() ? placed : member || follower) {
       findings.checked();
       long last = run.hasDeparted(node, chain) ? chain.split().orElseThrow() : chain.height();
       debts.add(new Debt(node, chain, last));

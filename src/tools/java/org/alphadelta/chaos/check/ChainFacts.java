@@ -132,6 +132,10 @@ public final class ChainFacts {
     frontier = Math.max(frontier, height);
   }
 
+  void forget(String node) {
+    stored.remove(node);
+  }
+
   void honestNodeStored(Event.BlockStored event, long millis) {
     firstStoredMillis.putIfAbsent(event.block().block().height(), millis);
     replay.offer(event.node(), event.block());

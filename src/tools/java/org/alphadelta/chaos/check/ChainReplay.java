@@ -20,6 +20,7 @@ import org.alphadelta.ledger.BlockRules;
 import org.alphadelta.ledger.BlockVerdict;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
 
 /**
  * Executes the final blocks of one chain again, each of them once. Blocks may arrive in any order.
@@ -29,6 +30,7 @@ final class ChainReplay implements AlphaView {
   private record Waiting(String node, CertifiedBlock block) {}
 
   private final ChainName name;
+  private final Genesis genesis;
   private final SignatureVerifier verifier;
   private final SortedMap<Long, Waiting> waiting = new TreeMap<>();
   private final List<CertifiedBlock> blocks = new ArrayList<>();
@@ -38,14 +40,31 @@ final class ChainReplay implements AlphaView {
 
   private Optional<ChainHead> head = Optional.empty();
   private OptionalLong split = OptionalLong.empty();
+  private Optional<ChainState> atSplit = Optional.empty();
 
   ChainReplay(ChainName name, Genesis genesis, SignatureVerifier verifier) {
     this.name = name;
+    this.genesis = genesis;
     this.verifier = verifier;
     steps.add(
         new AlphaBlock(0, genesis.hash(), genesis.parameters().committee(), Optional.empty()));
-    if (genesis.parameters().stored().isEmpty()) {
+    if (genesis.parameters().stored().isEmpty() && !genesis.header().inherits()) {
       head = Optional.of(ChainHead.genesis(GenesisGenerator.origin(genesis)));
+    }
+  }
+
+  /** Returns whether the chain inherits its accounts, and these are not known yet. */
+  boolean awaitsAccounts() {
+    return genesis.header().inherits() && head.isEmpty() && blocks.isEmpty();
+  }
+
+  /** Takes the accounts after the predecessor's activation or closing block, once it has them. */
+  void inheritFrom(ChainReplay predecessor) {
+    if (awaitsAccounts()) {
+      head =
+          predecessor.atSplit.map(
+              state ->
+                  ChainHead.genesis(GenesisGenerator.origin(genesis, state.trees().getFirst())));
     }
   }
 
@@ -60,6 +79,7 @@ final class ChainReplay implements AlphaView {
   void advance(ChainReplay alpha, Consumer<FinalBlock> executed) {
     Waiting next = waiting.get(height() + 1);
     while (next != null
+        && !awaitsAccounts()
         && next.block().block().header().anchor().map(Anchor::height).orElse(0L)
             <= alpha.height()) {
       waiting.remove(height() + 1);
@@ -85,6 +105,7 @@ final class ChainReplay implements AlphaView {
     Committee following = head.map(ChainHead::committee).orElse(committee);
     if (split.isEmpty() && head.filter(after -> after.split().isPresent()).isPresent()) {
       split = OptionalLong.of(block.height());
+      atSplit = head.map(ChainHead::state);
     }
     blocks.add(next.block());
     steps.add(new AlphaBlock(block.height(), block.hash(), following, block.header().upgrade()));

@@ -65,6 +65,7 @@ public final class Checker implements Consumer<Entry> {
     properties.stream()
         .flatMap(List::stream)
         .forEach(property -> watches.add(new Watch(property, new Findings(run))));
+    watches.forEach(watch -> watch.active = run.hasMessages() || !watch.property.needsMessages());
   }
 
   /**
@@ -96,10 +97,10 @@ public final class Checker implements Consumer<Entry> {
         new RightGenesis(),
         new OneDecisionPerProposal(),
         new GovernanceRules(),
-        new CommitteeRules(),
+        new EachPair(pair -> new CommitteeRules()),
         new DepartedKeysSilent(),
         new DeltaGated(),
-        new SplitRules(),
+        new EachPair(SplitRules::new),
         new SuccessorRules(),
         new NoFalseAccusation(),
         new NoCrash(),

@@ -12,12 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
@@ -30,9 +29,9 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * Works out the committee of every height of the source chains, from the genesis and the
- * transactions alone. It shares no rule with the node's governance code. From the activation of an
- * upgrade on, {@link SplitRules} takes over.
+ * Works out the committee of every height of one chain pair, from the genesis and the transactions
+ * alone. It shares no rule with the node's governance code. From the activation of an upgrade on,
+ * {@link SplitRules} takes over.
  */
 final class CommitteeRules extends NamedProperty {
   private static final int GOVERNANCE_PERCENT = 67;
@@ -87,24 +86,16 @@ final class CommitteeRules extends NamedProperty {
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
-    if (block.chain().pair() != PairName.SOURCE) {
-      return;
-    }
-    committees.putIfAbsent(0L, run.chain(ChainName.ALPHA).founders());
-    Consumer<String> wrong =
-        what ->
-            findings.violation(
-                block.chain(),
-                block.height(),
-                "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
-                block.node());
-    long before = block.chain() == ChainName.ALPHA ? block.height() - 1 : anchored;
+
+    committees.putIfAbsent(0L, run.alphaOf(block.chain()).founders());
+    Consumer<String> wrong = findings.about(block);
+    long before = block.chain().kind() == ChainKind.ALPHA ? block.height() - 1 : anchored;
     if (before >= split) {
       return;
     }
     findings.checked();
     checkSigners(block, after(before), run, wrong);
-    if (block.chain() == ChainName.DELTA) {
+    if (block.chain().kind() == ChainKind.DELTA) {
       onDelta(block, wrong);
     } else if (block.header().upgrade().isPresent()) {
       split = block.height();
@@ -159,7 +150,7 @@ final class CommitteeRules extends NamedProperty {
 
   private void onAlpha(FinalBlock block, RunFacts run, Consumer<String> wrong) {
     long height = block.height();
-    long period = run.chain(ChainName.ALPHA).genesis().parameters().chain().votingPeriod();
+    long period = run.alphaOf(block.chain()).genesis().parameters().chain().votingPeriod();
     Committee signing = current();
     Hash named = block.header().nextCommittee();
     approve(height);

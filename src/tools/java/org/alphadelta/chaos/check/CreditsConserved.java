@@ -20,6 +20,9 @@ import org.alphadelta.ledger.SignedTransaction;
 final class CreditsConserved extends NamedProperty {
   private final Map<ChainName, Map<PublicKey, Long>> balances = new EnumMap<>(ChainName.class);
 
+  /** The books after each activation block and closing block. */
+  private final Map<ChainName, Map<PublicKey, Long>> passedOn = new EnumMap<>(ChainName.class);
+
   CreditsConserved() {
     super("credits-conserved", "Credits move only by transfers, and only the fees disappear.");
   }
@@ -31,7 +34,8 @@ final class CreditsConserved extends NamedProperty {
     }
     findings.checked();
     GenesisParameters genesis = run.chain(block.chain()).genesis().parameters();
-    Map<PublicKey, Long> books = balances.computeIfAbsent(block.chain(), any -> opening(genesis));
+    Map<PublicKey, Long> books =
+        balances.computeIfAbsent(block.chain(), any -> opening(block.chain(), genesis));
     Set<PublicKey> touched = new LinkedHashSet<>();
     for (SignedTransaction signed : block.certified().block().transactions()) {
       PublicKey sender = signed.transaction().sender();
@@ -45,6 +49,7 @@ final class CreditsConserved extends NamedProperty {
         books.putIfAbsent(sender, 0L);
       }
     }
+    block.header().upgrade().ifPresent(any -> passedOn.put(block.chain(), Map.copyOf(books)));
     for (PublicKey owner : touched) {
       long found = block.change().get().after().account(owner).balance();
       long expected = books.getOrDefault(owner, 0L);
@@ -65,8 +70,9 @@ final class CreditsConserved extends NamedProperty {
     }
   }
 
-  private static Map<PublicKey, Long> opening(GenesisParameters genesis) {
+  private Map<PublicKey, Long> opening(ChainName chain, GenesisParameters genesis) {
     Map<PublicKey, Long> books = new HashMap<>();
+    chain.previous().filter(any -> genesis.inherits()).map(passedOn::get).ifPresent(books::putAll);
     genesis.accounts().forEach(account -> books.put(account.owner(), account.balance()));
     return books;
   }

@@ -44,6 +44,11 @@ final class DecidesWithinRounds extends NamedProperty {
   }
 
   @Override
+  public boolean needsMessages() {
+    return true;
+  }
+
+  @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.ChainOpened opened) {
       open.add(new Copy(opened.node(), opened.chain()));

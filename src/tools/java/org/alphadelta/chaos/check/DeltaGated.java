@@ -5,7 +5,7 @@ import java.util.Map;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.chain.ChainKind;
 
-/** Checks the anchors of both Delta chains, and when honest validators begin to sign on them. */
+/** Checks the anchors of all Delta chains, and when honest validators begin to sign on them. */
 final class DeltaGated extends NamedProperty {
   private final Map<ChainName, Long> anchors = new EnumMap<>(ChainName.class);
 
@@ -26,7 +26,7 @@ final class DeltaGated extends NamedProperty {
     ChainFacts alpha = run.alphaOf(sighting.chain());
     // A real node's blocks are reported late, but the votes that decide them are not.
     long reached = run.isSimulated() ? alpha.stored(node) : alpha.frontier();
-    boolean visible = run.isSimulated() || alpha.founders().size() > 1;
+    boolean visible = run.isSimulated() || (run.hasMessages() && alpha.founders().size() > 1);
     long gate = gate(sighting.chain(), run);
     findings.checked();
     if (visible && reached < gate && !run.isDamaged(node)) {

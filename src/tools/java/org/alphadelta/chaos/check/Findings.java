@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -42,6 +43,16 @@ public final class Findings {
             Optional.of(chain),
             OptionalLong.of(height),
             run.entry()));
+  }
+
+  /** Returns a reporter of a block's defects. Each completes "The block at height 7 of Alpha". */
+  Consumer<String> about(FinalBlock block) {
+    return what ->
+        violation(
+            block.chain(),
+            block.height(),
+            "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
+            block.node());
   }
 
   public void violation(Result.Finding finding) {

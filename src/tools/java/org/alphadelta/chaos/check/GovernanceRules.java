@@ -57,13 +57,7 @@ final class GovernanceRules extends NamedProperty {
     if (block.chain().kind() != ChainKind.ALPHA) {
       return;
     }
-    Consumer<String> wrong =
-        what ->
-            findings.violation(
-                block.chain(),
-                block.height(),
-                "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
-                block.node());
+    Consumer<String> wrong = findings.about(block);
     if (block.header().upgrade().isPresent()) {
       findings.checked();
       Count count = proposals.get(block.header().upgrade().get());

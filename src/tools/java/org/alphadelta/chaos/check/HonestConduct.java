@@ -41,6 +41,11 @@ final class HonestConduct extends NamedProperty {
   }
 
   @Override
+  public boolean needsMessages() {
+    return true;
+  }
+
+  @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
     switch (event) {
       case Event.MessageSent e -> sent(e.transmission(), run, findings);

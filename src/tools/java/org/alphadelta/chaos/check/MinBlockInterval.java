@@ -27,6 +27,11 @@ final class MinBlockInterval extends NamedProperty {
   }
 
   @Override
+  public boolean needsMessages() {
+    return true;
+  }
+
+  @Override
   public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
     ChainFacts chain = run.chain(block.chain());
     if (run.isSimulated()
@@ -70,7 +75,7 @@ final class MinBlockInterval extends NamedProperty {
    * may disturb a node's timers.
    */
   private static boolean isUndisturbed(ChainFacts chain, long height, RunFacts run) {
-    return (chain.name() == ChainName.NEW_ALPHA || height <= SplitRules.activation(run))
+    return height <= run.activation(chain.name().pair())
         && chain.founders().size() > 1
         && chain.committee(height - 1).size() > 1
         && run.isSound(chain.committee(height))

@@ -135,6 +135,9 @@ final class Progress extends NamedProperty {
   /** Returns the last heights of the running honest nodes that have a sound disk and a genesis. */
   private static List<Duty> duties(RunFacts run) {
     List<Duty> duties = new ArrayList<>();
+    if (run.scenario().isLife()) {
+      return duties;
+    }
     Scenario.End end = run.scenario().end();
     ChainFacts alpha = run.chain(ChainName.ALPHA);
     run.honestNodes()

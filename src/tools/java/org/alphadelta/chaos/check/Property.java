@@ -25,6 +25,11 @@ public interface Property {
     return false;
   }
 
+  /** Returns whether this property cannot be checked in a run without relays. */
+  default boolean needsMessages() {
+    return false;
+  }
+
   default void onEvent(Event event, RunFacts run, Findings findings) {}
 
   /** Is called for each new valid signature, and whenever an honest node shows one of its own. */

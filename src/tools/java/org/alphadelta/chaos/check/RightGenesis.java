@@ -1,7 +1,8 @@
 package org.alphadelta.chaos.check;
 
-import java.util.ArrayList;
-import java.util.List;
+import com.google.common.collect.Comparators;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -11,7 +12,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 
 /** Compares the genesis that a joiner accepts with the true ones. */
 final class RightGenesis extends NamedProperty {
-  private final List<String> onTarget = new ArrayList<>();
+  private final Map<String, PairName> newest = new TreeMap<>();
 
   RightGenesis() {
     super(
@@ -26,11 +27,12 @@ final class RightGenesis extends NamedProperty {
       return;
     }
     findings.checked();
-    if (is(accepted, PairName.TARGET, run)) {
-      onTarget.add(node);
-    } else if (!is(accepted, PairName.SOURCE, run)) {
-      findings.violation(node + " accepted a false genesis: " + accepted + ".", node);
-    }
+    Stream.of(PairName.values())
+        .filter(pair -> is(accepted, pair, run))
+        .findFirst()
+        .ifPresentOrElse(
+            pair -> newest.merge(node, pair, Comparators::max),
+            () -> findings.violation(node + " accepted a false genesis: " + accepted + ".", node));
   }
 
   private static boolean is(GenesisPairId id, PairName pair, RunFacts run) {
@@ -43,11 +45,12 @@ final class RightGenesis extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, Findings findings) {
-    if (!onTarget.isEmpty() && SplitRules.isNotApproved(run)) {
-      onTarget.forEach(
-          node ->
-              findings.violation(
-                  node + " accepted the genesis of an upgrade that was not approved.", node));
-    }
+    newest.forEach(
+        (node, pair) -> {
+          if (run.lacksApproval(pair)) {
+            findings.violation(
+                node + " accepted the genesis of an upgrade that was not approved.", node);
+          }
+        });
   }
 }

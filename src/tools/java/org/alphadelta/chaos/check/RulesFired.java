@@ -52,7 +52,7 @@ final class RulesFired extends NamedProperty {
     for (Rule rule : idle) {
       long first = firstHeight(rule);
       long last = run.scenario().end().height();
-      if (rule.window().counted() == ChainName.ALPHA && first > last) {
+      if (rule.window().counted() == ChainName.ALPHA && first > last && !run.scenario().isLife()) {
         findings.unknown(
             "The rule "
                 + rule.id()

@@ -18,6 +18,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -25,6 +26,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +48,7 @@ public final class RunFacts {
   private final Set<String> starting = new HashSet<>();
   private final Set<String> damaged = new HashSet<>();
   private final Map<String, Long> fired = new HashMap<>();
+  private final Map<PairName, Long> activations = new EnumMap<>(PairName.class);
   private Roster roster = new Roster(List.of());
   private Mode mode = Mode.REAL;
   private OptionalLong calmSinceMillis = OptionalLong.empty();
@@ -57,6 +62,7 @@ public final class RunFacts {
   RunFacts(Scenario scenario, SignatureVerifier verifier) {
     this.scenario = scenario;
     this.verifier = verifier;
+    scenario.upgrade().ifPresent(one -> activations.put(PairName.SOURCE, one.activationHeight()));
   }
 
   public Scenario scenario() {
@@ -73,6 +79,34 @@ public final class RunFacts {
    */
   public boolean isSimulated() {
     return mode == Mode.SIM;
+  }
+
+  /** Returns whether the history has the messages between the nodes, which only relays see. */
+  public boolean hasMessages() {
+    return scenario.deployment().relays();
+  }
+
+  /** Returns the activation height of a pair's upgrade, or the greatest number if it has none. */
+  long activation(PairName pair) {
+    return activations.getOrDefault(pair, Long.MAX_VALUE);
+  }
+
+  /** Returns whether the history shows for certain that no approved upgrade leads to a pair. */
+  boolean lacksApproval(PairName target) {
+    if (target.previous().isEmpty()) {
+      return false;
+    }
+    ChainFacts alpha = chain(ChainName.of(target.previous().get(), ChainKind.ALPHA));
+    long activation = activation(alpha.name().pair());
+    return alpha
+        .block(activation)
+        .map(block -> block.block().header().upgrade().isEmpty())
+        .orElse(
+            alpha.frontier() < activation
+                && alpha.replay().firstWaiting().isEmpty()
+                && (isSimulated()
+                    || isFinished()
+                    || (hasMessages() && alpha.lastBeforeSplit().size() > 1)));
   }
 
   /** Returns the index of the current entry. */
@@ -236,6 +270,9 @@ public final class RunFacts {
       case Event.Overloaded e -> lastReadyMillis = millis;
       case Event.CalmStarted e -> calmSinceMillis = OptionalLong.of(millis);
       case Event.RunStarted e -> begin(e);
+      case Event.KeyAdded e -> enrol(roster.after(e));
+      case Event.NodeRebuilt e when !isSimulated() -> chains().forEach(one -> one.forget(e.node()));
+      case Event.HealthReported e when !hasMessages() -> heardFrom(e.node());
       case Event.GenesisCreated e -> create(e);
       case Event.RunEnded e -> end = Optional.of(e.cause());
       default -> {}
@@ -245,7 +282,11 @@ public final class RunFacts {
 
   private void begin(Event.RunStarted run) {
     mode = run.mode();
-    roster = run.roster();
+    enrol(run.roster());
+  }
+
+  private void enrol(Roster next) {
+    roster = next;
     for (Roster.Node node : roster.nodes()) {
       if (roster.nodes().stream().noneMatch(n -> n.byzantine() && n.key().equals(node.key()))) {
         honest.put(node.name(), node.key());
@@ -280,11 +321,15 @@ public final class RunFacts {
     }
   }
 
-  private void sent(Transmission sent, News news) {
+  private void heardFrom(String node) {
     lastSentMillis = millis;
-    if (starting.remove(sent.from())) {
+    if (starting.remove(node)) {
       lastReadyMillis = millis;
     }
+  }
+
+  private void sent(Transmission sent, News news) {
+    heardFrom(sent.from());
     if (!(sent.message() instanceof PeerMessage.ConsensusFrame frame)) {
       return;
     }
@@ -318,11 +363,27 @@ public final class RunFacts {
     see(stored.chain(), Signatures.in(stored.block().certificate()), Optional.empty(), news);
     if (isHonest(stored.node())) {
       chain.honestNodeStored(stored, millis);
-      ChainReplay alpha = alphaOf(stored.chain()).replay();
-      for (ChainKind kind : List.of(ChainKind.ALPHA, ChainKind.DELTA)) {
-        chain(ChainName.of(stored.chain().pair(), kind))
-            .replay()
-            .advance(alpha, news.blocks()::add);
+      for (ChainFacts one : chains.values()) {
+        one.name()
+            .previous()
+            .map(chains::get)
+            .ifPresent(old -> one.replay().inheritFrom(old.replay()));
+        one.replay().advance(alphaOf(one.name()).replay(), news.blocks()::add);
+      }
+      if (scenario.isLife()) {
+        news.blocks().forEach(this::findActivation);
+      }
+    }
+  }
+
+  /** The operators of a life choose an activation height when they propose the next genesis. */
+  private void findActivation(FinalBlock block) {
+    PairName pair = block.chain().pair();
+    for (SignedTransaction signed : block.certified().block().transactions()) {
+      if (signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
+          && chains().stream()
+              .anyMatch(one -> one.id().genesis().equals(terms.alphaExpectedHash()))) {
+        activations.putIfAbsent(pair, terms.activationHeight());
       }
     }
   }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
-import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.PeerMessage;
 
 /** The situations that a scenario can expect. */
@@ -93,7 +93,7 @@ final class Situations {
             (event, run) ->
                 event instanceof Event.BlockStored e
                     && run.isHonest(e.node())
-                    && e.chain() == ChainName.DELTA
+                    && e.chain().kind() == ChainKind.DELTA
                     && e.block().block().header().upgrade().isEmpty()
                     && !e.block()
                         .block()

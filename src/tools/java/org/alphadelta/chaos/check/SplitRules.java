@@ -13,12 +13,12 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
@@ -27,8 +27,8 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Checks the source chains during an upgrade, from headers, ballots and signers alone. The first
- * Delta block that refers to the activation height is called the closing block.
+ * Checks one chain pair during an upgrade, from headers, ballots and signers alone. The first Delta
+ * block that refers to the activation height is called the closing block.
  *
  * <p>Exactly the Yes voters leave the committee: on Alpha after the activation height, and on Delta
  * after the closing block. There is exactly one closing block, and no earlier Delta block refers to
@@ -41,6 +41,8 @@ final class SplitRules extends NamedProperty {
   private final Map<Hash, Set<PublicKey>> yes = new HashMap<>();
   private final Set<Hash> passing = new HashSet<>();
   private final List<Suspicion> suspicions = new ArrayList<>();
+  private final PairName pair;
+  private final ChainName delta;
   private Committee voters = Committee.EMPTY;
   private Optional<Committee> stayers = Optional.empty();
   private OptionalLong closing = OptionalLong.empty();
@@ -48,55 +50,46 @@ final class SplitRules extends NamedProperty {
   private long deltaSeen;
   private long anchored;
 
-  SplitRules() {
+  SplitRules(PairName pair) {
     super(
         "split-rules",
         "An approved upgrade removes exactly its Yes voters: from Alpha after the activation height, and from Delta after the one block that refers to that height.");
-  }
-
-  static long activation(RunFacts run) {
-    return run.scenario().upgrade().map(Scenario.Upgrade::activationHeight).orElse(Long.MAX_VALUE);
-  }
-
-  /** Returns whether the history shows for certain that no upgrade has been approved. */
-  static boolean isNotApproved(RunFacts run) {
-    ChainFacts alpha = run.chain(ChainName.ALPHA);
-    return alpha
-        .block(activation(run))
-        .map(block -> block.block().header().upgrade().isEmpty())
-        .orElse(
-            alpha.frontier() < activation(run)
-                && (run.isSimulated() || alpha.lastBeforeSplit().size() > 1));
+    this.pair = pair;
+    this.delta = ChainName.of(pair, ChainKind.DELTA);
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
-    if (run.scenario().upgrade().isEmpty()) {
+    if (run.activation(pair) == Long.MAX_VALUE) {
       return;
     }
     if (event instanceof Event.MessageSent(long id, Transmission sent)
         && sent.message() instanceof PeerMessage.ConsensusFrame frame
         && frame.message() instanceof ConsensusMessage.ProposalMessage proposal
-        && ChainName.of(sent.pair(), frame.chain()) == ChainName.DELTA
+        && ChainName.of(sent.pair(), frame.chain()) == delta
         && mayPrecedeClosing(proposal.height(), run)) {
       proposal
           .body()
           .flatMap(body -> Block.CODEC.decode(body).toOptional())
           .filter(
               block ->
-                  block.header().anchor().filter(a -> a.height() > activation(run)).isPresent())
+                  block
+                      .header()
+                      .anchor()
+                      .filter(a -> a.height() > run.activation(pair))
+                      .isPresent())
           .ifPresent(block -> passing.add(block.hash()));
     }
   }
 
   private boolean mayPrecedeClosing(long deltaHeight, RunFacts run) {
     return deltaHeight <= closing.orElse(Long.MAX_VALUE)
-        && (stayers.isPresent() || alphaSeen < activation(run));
+        && (stayers.isPresent() || alphaSeen < run.activation(pair));
   }
 
   @Override
   public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
-    if (sighting.chain() == ChainName.DELTA
+    if (sighting.chain() == delta
         && sighting.shownBy().isPresent()
         && sighting.value().filter(passing::contains).isPresent()) {
       suspicions.add(new Suspicion(sighting.shownBy().get(), sighting.message()));
@@ -107,18 +100,18 @@ final class SplitRules extends NamedProperty {
   /** Judges a suspicion, or returns false if the blocks that decide it are not known yet. */
   private boolean settle(Suspicion suspicion, RunFacts run, Findings findings) {
     long height = suspicion.message().position().height();
-    if (alphaSeen < activation(run) || deltaSeen < height - 1) {
+    if (alphaSeen < run.activation(pair) || deltaSeen < height - 1) {
       return false;
     }
     if (mayPrecedeClosing(height, run)) {
       findings.violation(
-          ChainName.DELTA,
+          delta,
           height,
           suspicion.node()
               + " signed "
-              + Words.of(ChainName.DELTA, suspicion.message())
+              + Words.of(delta, suspicion.message())
               + ", although that block skips the activation height "
-              + activation(run)
+              + run.activation(pair)
               + ".",
           suspicion.node());
     }
@@ -127,21 +120,13 @@ final class SplitRules extends NamedProperty {
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
-    if (block.chain().pair() != PairName.SOURCE) {
-      return;
-    }
+
     findings.checked();
-    Consumer<String> wrong =
-        what ->
-            findings.violation(
-                block.chain(),
-                block.height(),
-                "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
-                block.node());
-    if (block.chain() == ChainName.ALPHA && stayers.isEmpty()) {
+    Consumer<String> wrong = findings.about(block);
+    if (block.chain().kind() == ChainKind.ALPHA && stayers.isEmpty()) {
       voters = block.committee();
     }
-    boolean split = block.chain() == ChainName.ALPHA || closing.isPresent();
+    boolean split = block.chain().kind() == ChainKind.ALPHA || closing.isPresent();
     Committee signing = split ? stayers.orElse(voters) : voters;
     List<String> departed =
         block.certified().certificate().signatures().stream()
@@ -153,10 +138,10 @@ final class SplitRules extends NamedProperty {
     if (!departed.isEmpty()) {
       wrong.accept("is signed by " + Words.list(departed) + ", who had left");
     }
-    if (block.chain() == ChainName.ALPHA) {
-      onAlpha(block, activation(run), wrong);
+    if (block.chain().kind() == ChainKind.ALPHA) {
+      onAlpha(block, run.activation(pair), wrong);
     } else {
-      onDelta(block, activation(run), wrong);
+      onDelta(block, run.activation(pair), wrong);
     }
     suspicions.removeIf(suspicion -> settle(suspicion, run, findings));
   }
@@ -203,20 +188,20 @@ final class SplitRules extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, Findings findings) {
-    if (!run.isFinished() || run.scenario().upgrade().isEmpty()) {
+    if (!run.isFinished() || pair != PairName.SOURCE || run.scenario().upgrade().isEmpty()) {
       return;
     }
-    if (alphaSeen < activation(run)) {
+    if (alphaSeen < run.activation(pair)) {
       findings.unknown(
           "The run ended at height "
               + alphaSeen
               + ", before the upgrade's activation height "
-              + activation(run)
+              + run.activation(pair)
               + "; raise end.height.");
     }
     if (stayers.isPresent() && run.isSimulated()) {
-      checkLeavers(ChainName.ALPHA, activation(run), run, findings);
-      closing.ifPresent(last -> checkLeavers(ChainName.DELTA, last, run, findings));
+      checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activation(pair), run, findings);
+      closing.ifPresent(last -> checkLeavers(delta, last, run, findings));
     }
   }
 

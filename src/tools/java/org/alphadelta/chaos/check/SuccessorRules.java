@@ -7,11 +7,14 @@ import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.core.chain.Committee;
 
-/** Checks the target chains of an upgrade, from signatures and headers alone. */
+/**
+ * Checks how the target chains of each upgrade begin. {@link CommitteeRules} checks their blocks.
+ */
 final class SuccessorRules extends NamedProperty {
-  private final Set<String> begun = new HashSet<>();
+  private record Seat(String node, PairName pair) {}
+
+  private final Set<Seat> begun = new HashSet<>();
   private final Map<String, Long> leftAlphaAfter = new HashMap<>();
   private final Set<String> leftDelta = new HashSet<>();
 
@@ -34,18 +37,20 @@ final class SuccessorRules extends NamedProperty {
 
   @Override
   public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
-    if (sighting.chain().pair() != PairName.TARGET
+    if (sighting.chain().pair() == PairName.SOURCE
         || sighting.shownBy().isEmpty()
-        || !begun.add(sighting.shownBy().get())) {
+        || !begun.add(new Seat(sighting.shownBy().get(), sighting.chain().pair()))) {
       return;
     }
     findings.checked();
     String node = sighting.shownBy().get();
     String signed = node + " signed on " + Words.of(sighting.chain());
-    if (!run.chain(sighting.chain()).founders().contains(sighting.message().author())) {
+    ChainFacts chain = run.chain(sighting.chain());
+    boolean known = !run.scenario().isLife() || sighting.height() <= chain.height() + 1;
+    if (known && !chain.committee(sighting.height()).contains(sighting.message().author())) {
       findings.violation(
           sighting.chain(), sighting.height(), signed + ", but is not in its committee.", node);
-    } else if (SplitRules.isNotApproved(run)) {
+    } else if (run.lacksApproval(sighting.chain().pair())) {
       findings.violation(
           sighting.chain(), sighting.height(), signed + " without an approved upgrade.", node);
     } else if (run.isSimulated() && !hasLeft(node, run)) {
@@ -61,30 +66,24 @@ final class SuccessorRules extends NamedProperty {
   private boolean hasLeft(String node, RunFacts run) {
     boolean handover =
         run.chain(ChainName.NEW_ALPHA).id().network() != run.chain(ChainName.ALPHA).id().network();
-    return leftAlphaAfter.getOrDefault(node, -1L) == SplitRules.activation(run)
+    return leftAlphaAfter.getOrDefault(node, -1L) == run.activation(PairName.SOURCE)
         && (!handover || leftDelta.contains(node));
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
-    if (block.chain().pair() != PairName.TARGET) {
-      return;
-    }
-    findings.checked();
-    Committee members = run.chain(block.chain()).founders();
-    String which = "The block at " + Words.at(block.chain(), block.height());
-    if (!block.certified().certificate().signatures().stream()
-        .allMatch(s -> members.contains(s.validator()))) {
-      findings.violation(
-          block.chain(),
-          block.height(),
-          which + " is signed by a validator that is not a member.",
-          block.node());
-    }
-    if (!block.header().nextCommittee().equals(members.hash())
-        || block.header().upgrade().isPresent()) {
-      findings.violation(
-          block.chain(), block.height(), which + " changes the new committee.", block.node());
+  public void atEnd(RunFacts run, Findings findings) {
+    for (ChainFacts chain : run.chains()) {
+      if (chain.name().pair() != PairName.SOURCE && chain.firstStoredMillis(1).isPresent()) {
+        findings.checked();
+        if (run.lacksApproval(chain.name().pair())) {
+          findings.violation(
+              chain.name(),
+              1,
+              "An honest node stored a block of "
+                  + Words.of(chain.name())
+                  + " without an approved upgrade.");
+        }
+      }
     }
   }
 }

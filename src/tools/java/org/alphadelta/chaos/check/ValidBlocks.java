@@ -98,7 +98,12 @@ final class ValidBlocks extends NamedProperty {
    */
   private static void stranded(Block block, ChainFacts chain, RunFacts run, Findings findings) {
     String where = Words.at(chain.name(), block.height());
-    if (block.height() > chain.height() + 1) {
+    if (chain.replay().awaitsAccounts()) {
+      findings.unknown(
+          "The block at "
+              + where
+              + " was not executed, because no honest node reported the block whose accounts it inherits.");
+    } else if (block.height() > chain.height() + 1) {
       findings.unknown(
           "The block at "
               + where

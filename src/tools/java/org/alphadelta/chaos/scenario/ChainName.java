@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.scenario;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
 
@@ -41,6 +42,11 @@ public enum ChainName implements Labeled {
 
   public ChainKind kind() {
     return kind;
+  }
+
+  /** Returns the chain whose upgrade creates this one, or empty for the first chains. */
+  public Optional<ChainName> previous() {
+    return pair.previous().map(source -> of(source, kind));
   }
 
   /** Returns the name in words, such as "Alpha" or "new Delta". */

@@ -1,0 +1,46 @@
+package org.alphadelta.chaos.check;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+
+/** Checks a property of one chain pair on all pairs of a run, with an instance for each. */
+final class EachPair extends NamedProperty {
+  private final List<Property> instances;
+
+  EachPair(Function<PairName, Property> property) {
+    this(Stream.of(PairName.values()).map(property).toList());
+  }
+
+  private EachPair(List<Property> instances) {
+    super(instances.getFirst().name(), instances.getFirst().description());
+    this.instances = instances;
+  }
+
+  private Property of(ChainName chain) {
+    return instances.get(List.of(PairName.values()).indexOf(chain.pair()));
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    instances.forEach(one -> one.onEvent(event, run, findings));
+  }
+
+  @Override
+  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+    of(sighting.chain()).onSignature(sighting, run, findings);
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    of(block.chain()).onBlock(block, run, findings);
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    instances.forEach(one -> one.atEnd(run, findings));
+  }
+}
