@@ -189,7 +189,8 @@ class UpgradeAttacksTest {
   void earlySwapSignsForTheNewChainAndForgesOneCertificateForEachPeer() {
     FakeHost host = host(EarlySwap::new, ALL);
     host.says(FakeHost.vote("v4", VoteType.PREVOTE, 1));
-    ChainId next = Forgeries.successor(GENESIS, same -> same).id().chain(ChainKind.ALPHA);
+    ChainId next =
+        Forgeries.successor(GENESIS, GENESIS.committee(), same -> same).id().chain(ChainKind.ALPHA);
     assertThat(host.sentTo("v1"))
         .anyMatch(
             message ->

@@ -12,9 +12,12 @@ import org.alphadelta.chaos.behavior.Host;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Payload;
@@ -68,7 +71,13 @@ final class CostlyProposal extends GovernanceAttack {
     }
     if (own(turn).isEmpty() && !isToPropose(turn)) {
       GenesisPair source = turn.genesis();
-      GenesisPair huge = Forgeries.successor(source, parameters -> parameters.with(ACCOUNTS));
+      Committee committee =
+          turn.context()
+              .chain(ChainName.of(turn.pair(), ChainKind.ALPHA))
+              .orElseThrow()
+              .committee();
+      GenesisPair huge =
+          Forgeries.successor(source, committee, parameters -> parameters.with(ACCOUNTS));
       target = Optional.of(huge);
       ChainParameters chain = source.alpha().parameters().chain();
       // In the middle of the permitted heights, so that it is valid in earlier and later blocks.

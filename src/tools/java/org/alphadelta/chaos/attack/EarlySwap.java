@@ -13,7 +13,6 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
@@ -43,7 +42,7 @@ final class EarlySwap extends Attack {
   /** The peers that were shown a forged certificate. They would ask again on each connection. */
   private final Set<String> shown = new HashSet<>();
 
-  private long nextHeight;
+  private long lastHeight = -HEIGHTS_BETWEEN_LIES;
   private int lies;
 
   EarlySwap() {
@@ -58,21 +57,31 @@ final class EarlySwap extends Attack {
 
   @Override
   public void sending(Message message, Context context) {
-    long height = context.chain(ChainName.ALPHA).map(Chain::height).orElse(0L);
-    long activation =
-        context.scenario().upgrade().map(Scenario.Upgrade::activationHeight).orElse(0L);
-    if (height == 0 || height >= activation || message.transmission().pair() != PairName.SOURCE) {
+    PairName pair = context.pair();
+    long height = context.chain(ChainName.of(pair, ChainKind.ALPHA)).map(Chain::height).orElse(0L);
+    if (height == 0 || message.transmission().pair() != pair || !isPending(context, height)) {
       return;
     }
-    if (message.content() instanceof GenesisMessage.Certificates && shown.add(message.peer())) {
+    if (message.content() instanceof GenesisMessage.Certificates
+        && shown.add(pair + message.peer())) {
       message.replace(new GenesisMessage.Certificates(List.of(certificate(context, height))));
-    } else if (message.vote().isPresent() && height >= nextHeight) {
-      List<String> peers = context.host().peers(PairName.SOURCE);
+    } else if (message.vote().isPresent()
+        && Math.abs(height - lastHeight) >= HEIGHTS_BETWEEN_LIES) {
+      List<String> peers = context.host().peers(context.pair());
       if (!peers.isEmpty()) {
-        nextHeight = height + HEIGHTS_BETWEEN_LIES;
+        lastHeight = height;
         startEarly(context, peers.get(lies++ % peers.size()), height);
       }
     }
+  }
+
+  /** In a life, an upgrade is pending from the creation of its genesis until this node moves. */
+  private static boolean isPending(Context context, long height) {
+    return context
+        .scenario()
+        .upgrade()
+        .map(upgrade -> context.pair() == PairName.SOURCE && height < upgrade.activationHeight())
+        .orElseGet(() -> context.pair().next().flatMap(context.host()::genesis).isPresent());
   }
 
   private static void startEarly(Context context, String peer, long height) {
@@ -85,7 +94,7 @@ final class EarlySwap extends Attack {
     lie(
         context,
         peer,
-        PairName.SOURCE,
+        context.pair(),
         new PeerMessage.UpgradeScheduled(height),
         "announces the upgrade for height " + height);
     for (long at : List.of(1L, height)) {
@@ -93,7 +102,7 @@ final class EarlySwap extends Attack {
       lie(
           context,
           peer,
-          PairName.SOURCE,
+          context.pair(),
           new PeerMessage.ConsensusFrame(ChainKind.ALPHA, vote),
           "signs for the new Alpha before the activation height");
     }
@@ -102,16 +111,19 @@ final class EarlySwap extends Attack {
   /** Until the real target is known, any successor will do. */
   private static GenesisPair target(Context context) {
     Host host = context.host();
-    return host.genesis(PairName.TARGET)
-        .orElseGet(
-            () -> Forgeries.successor(host.genesis(PairName.SOURCE).orElseThrow(), same -> same));
+    GenesisPair source = host.genesis(context.pair()).orElseThrow();
+    return context
+        .pair()
+        .next()
+        .flatMap(host::genesis)
+        .orElseGet(() -> Forgeries.successor(source, source.committee(), same -> same));
   }
 
   /** Returns a certificate in which only the attacker's own signatures are valid. */
   private static UpgradeCertificate certificate(Context context, long height) {
     Signer signer = context.host().signer();
     PublicKey self = signer.publicKey();
-    GenesisPair source = context.host().genesis(PairName.SOURCE).orElseThrow();
+    GenesisPair source = context.host().genesis(context.pair()).orElseThrow();
     GenesisHeader genesis = source.alpha().header();
     ProposalTerms terms = Forgeries.terms(source, target(context), height);
     Hash id = terms.id(genesis.chain(), self, 0);

@@ -64,7 +64,7 @@ final class Flood extends Attack {
     if (!(context.host() instanceof ProcessHost host) || context.chains().isEmpty()) {
       return;
     }
-    PairName pair = context.chains().getLast().name().pair();
+    PairName pair = context.pair();
     for (ChainKind chain : ChainKind.values()) {
       context
           .chain(ChainName.of(pair, chain))
@@ -108,7 +108,11 @@ final class Flood extends Attack {
   private static boolean isVictim(String node, Context context) {
     List<String> named = context.arguments().list(TO);
     return named.isEmpty()
-        ? context.roster().find(node).filter(Roster.Node::byzantine).isEmpty()
+        ? context
+                .roster()
+                .find(node)
+                .filter(one -> one.byzantine() || one.part() == Roster.Part.JOINER)
+                .isEmpty()
             && context.scenario().joiners().stream().noneMatch(joiner -> joiner.name().equals(node))
         : named.contains(node);
   }

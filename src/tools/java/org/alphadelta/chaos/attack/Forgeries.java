@@ -56,6 +56,7 @@ final class Forgeries {
     return with(
         real,
         real.generation(),
+        real.committee(),
         new ChainParameters(
             c.blockIntervalMillis(),
             c.votingPeriod(),
@@ -70,23 +71,24 @@ final class Forgeries {
   }
 
   private static GenesisParameters with(
-      GenesisParameters real, int generation, ChainParameters chain) {
+      GenesisParameters real, int generation, Committee committee, ChainParameters chain) {
     return new GenesisParameters(
         real.network(),
         generation,
         real.kind(),
         chain,
         real.deltaMinAlphaBlocks(),
-        real.committee(),
+        committee,
         real.accounts(),
         real.stored(),
         real.inherits());
   }
 
   /** Returns the next generation of a pair, with parameters that {@code change} has altered. */
-  static GenesisPair successor(GenesisPair source, UnaryOperator<GenesisParameters> change) {
+  static GenesisPair successor(
+      GenesisPair source, Committee committee, UnaryOperator<GenesisParameters> change) {
     UnaryOperator<GenesisParameters> next =
-        old -> change.apply(with(old, old.generation() + 1, old.chain()));
+        old -> change.apply(with(old, old.generation() + 1, committee, old.chain()));
     return GenesisGenerator.pair(
         next.apply(source.alpha().parameters()),
         next.apply(source.delta().parameters()),

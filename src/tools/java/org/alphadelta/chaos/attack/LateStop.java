@@ -18,6 +18,7 @@ import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.wire.PeerMessage;
 
@@ -45,24 +46,26 @@ final class LateStop extends Attack {
   @Override
   public void sending(Message message, Context context) {
     Optional<Long> activation = activation(message);
-    if (activation.isPresent() && warned.add(message.peer())) {
-      signed.merge(ChainName.ALPHA, activation.get() + 1, Math::max);
+    if (activation.isPresent() && warned.add(message.chain().name() + message.peer())) {
+      signed.merge(message.chain().name(), activation.get() + 1, Math::max);
       sign(message.chain(), List.of(message.peer()), activation.get() + 1, Forger.wrongHash());
-    } else if (message.transmission().chain().equals(Optional.of(ChainName.NEW_DELTA))) {
+    } else if (message.hasChain() && message.chain().name().kind() == ChainKind.DELTA) {
       // The old Delta closes a little later than the old Alpha.
-      context
-          .scenario()
-          .upgrade()
-          .ifPresent(upgrade -> signed.putIfAbsent(ChainName.ALPHA, upgrade.activationHeight()));
-      context
-          .chain(ChainName.DELTA)
-          .ifPresent(delta -> signed.putIfAbsent(ChainName.DELTA, delta.height()));
+      for (ChainKind kind : ChainKind.values()) {
+        message
+            .chain()
+            .name()
+            .pair()
+            .previous()
+            .flatMap(left -> context.chain(ChainName.of(left, kind)))
+            .ifPresent(old -> signed.putIfAbsent(old.name(), old.height()));
+      }
     }
   }
 
   /** Returns the activation height if the node precommits or announces the activation block. */
   private static Optional<Long> activation(Message message) {
-    if (!message.hasChain() || message.chain().name() != ChainName.ALPHA) {
+    if (!message.hasChain() || message.chain().name().kind() != ChainKind.ALPHA) {
       return Optional.empty();
     }
     Sightings seen = message.chain().seen();

@@ -10,9 +10,9 @@ import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.wire.GenesisMessage;
@@ -44,12 +44,18 @@ final class SecondAttestation extends Attack {
 
   @Override
   public void tick(Context context) {
-    Optional<GenesisPair> real = context.host().genesis(PairName.SOURCE);
+    Optional<GenesisPair> real = context.host().genesis(context.pair());
     if (ticks++ % TICKS_BETWEEN_LIES != 0 || real.isEmpty()) {
       return;
     }
-    if (both.isEmpty()) {
-      Signer signer = context.host().signer();
+    if (both.isEmpty() || !both.getFirst().attestation().pair().equals(real.get().id())) {
+      answers.clear();
+      judged.clear();
+      // Only the key that the genesis names can attest it.
+      Signer signer =
+          new ValidatorKeys(context.host().keys())
+              .in(real.get().committee())
+              .orElse(context.host().signer());
       both =
           List.of(
               Forgeries.attest(real.get(), signer),
@@ -58,12 +64,12 @@ final class SecondAttestation extends Attack {
     GenesisPairId pair = real.get().id();
     PeerMessage question =
         new GenesisMessage.AttestationsRequest(pair.network(), pair.generation());
-    for (String peer : context.host().peers(PairName.SOURCE)) {
+    for (String peer : context.host().peers(context.pair())) {
       if (!judged.contains(peer)) {
         for (PeerMessage lie : GenesisMessage.Attestations.batches(both)) {
-          lie(context, peer, PairName.SOURCE, lie, "attests two different genesis pairs");
+          lie(context, peer, context.pair(), lie, "attests two different genesis pairs");
         }
-        context.host().transmit(new Transmission(context.self(), peer, PairName.SOURCE, question));
+        context.host().transmit(new Transmission(context.self(), peer, context.pair(), question));
       }
     }
   }

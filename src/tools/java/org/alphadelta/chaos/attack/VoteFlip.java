@@ -43,12 +43,13 @@ final class VoteFlip extends GovernanceAttack {
 
   /** The vote that the scenario asks for must reach the chain first. */
   private static boolean isToVote(Context context) {
-    return context
-        .scenario()
-        .upgrade()
-        .filter(
-            upgrade ->
-                upgrade.yes().contains(context.self()) || upgrade.no().contains(context.self()))
-        .isPresent();
+    return context.scenario().isLife()
+        || context
+            .scenario()
+            .upgrade()
+            .filter(
+                upgrade ->
+                    upgrade.yes().contains(context.self()) || upgrade.no().contains(context.self()))
+            .isPresent();
   }
 }

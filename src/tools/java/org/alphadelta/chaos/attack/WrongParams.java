@@ -3,7 +3,6 @@ package org.alphadelta.chaos.attack;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.genesis.GenesisParameters;
@@ -27,7 +26,7 @@ final class WrongParams extends Attack {
       GenesisParameters.CODEC
           .decode(content)
           .toOptional()
-          .or(() -> context.host().genesis(PairName.SOURCE).map(pair -> pair.alpha().parameters()))
+          .or(() -> context.host().genesis(context.pair()).map(pair -> pair.alpha().parameters()))
           .map(real -> Forgeries.parameters(real, 0).canonical())
           .filter(forged -> forged.length() <= Limits.PARAMETERS_BYTES)
           .ifPresent(forged -> message.replace(new GenesisMessage.ParametersResponse(cid, forged)));

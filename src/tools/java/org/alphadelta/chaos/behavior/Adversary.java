@@ -307,7 +307,10 @@ public final class Adversary implements Interceptor {
     }
     Optional<ChainMemory> memory = Optional.ofNullable(memories.get(chain));
     memory.ifPresent(known -> known.reached(schedule.height(chain)));
-    if (changing) {
+    if (scenario.isLife() && memory.isPresent()) {
+      host.keys().forEach(memory.get()::hold);
+      host.committees(chain).ifPresent(all -> memory.get().follow(all.at(memory.get().height())));
+    } else if (changing) {
       host.head(chain)
           .filter(head -> !head.concluded())
           .ifPresent(head -> memory.ifPresent(known -> known.follow(head.committee())));
@@ -317,7 +320,7 @@ public final class Adversary implements Interceptor {
 
   private ChainMemory newMemory(ChainName chain, GenesisPair pair) {
     List<Forger> forgers =
-        Stream.concat(Stream.of(host.signer()), Roster.keysOf(actor, scenario).stream().skip(1))
+        Stream.concat(host.keys().stream(), Roster.keysOf(actor, scenario).stream().skip(1))
             .map(key -> new Forger(pair.id().chain(chain.kind()), key))
             .toList();
     return new ChainMemory(

@@ -1,9 +1,12 @@
 package org.alphadelta.chaos.behavior;
 
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
 
 /** What a Byzantine node remembers about one chain. All of its rules share this memory. */
@@ -24,10 +27,10 @@ final class ChainMemory {
    */
   ChainMemory(List<Forger> forgers, Committee committee, List<Committee> expected) {
     this.expected = expected;
-    this.forgers = forgers;
+    this.forgers = new ArrayList<>(forgers);
     this.forger = forgers.getFirst();
     this.committee = committee;
-    this.filter = new SelfFilter(forgers.stream().map(Forger::key).toList());
+    this.filter = new SelfFilter(Lists.transform(this.forgers, Forger::key));
     follow(committee);
   }
 
@@ -38,6 +41,13 @@ final class ChainMemory {
 
   List<Forger> forgers() {
     return forgers;
+  }
+
+  /** Adds a key of the node, unless it is known. */
+  void hold(Signer key) {
+    if (forgers.stream().noneMatch(one -> one.key().equals(key.publicKey()))) {
+      forgers.add(new Forger(forger.chain(), key));
+    }
   }
 
   void follow(Committee next) {

@@ -86,6 +86,11 @@ public final class Context {
         .toList();
   }
 
+  /** Returns the newest pair on which the rule affects a running chain. */
+  public PairName pair() {
+    return chains().isEmpty() ? PairName.SOURCE : chains().getLast().name().pair();
+  }
+
   /** Returns any chain, or empty if the node does not know its genesis yet. */
   public Optional<Chain> chain(ChainName name) {
     return adversary

@@ -10,6 +10,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.ChainHead;
 
@@ -24,8 +25,18 @@ public interface Host {
   /** Returns all nodes of the run. In a user's own network, peers are named after their keys. */
   Roster roster();
 
-  /** Returns the validator key, without any protection against double signing. */
+  /** Returns the validator key in force, without any protection against double signing. */
   Signer signer();
+
+  /** Returns the validator keys that the node has held so far, oldest first. */
+  default List<Signer> keys() {
+    return List.of(signer());
+  }
+
+  /** Returns the committees of a chain in a life, as the honest nodes had them a moment ago. */
+  default Optional<CommitteeHistory> committees(ChainName chain) {
+    return Optional.empty();
+  }
 
   Scheduler scheduler();
 

@@ -24,6 +24,7 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Launch;
+import org.alphadelta.ledger.Block;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,10 +163,25 @@ public final class NodeAgent implements AutoCloseable {
     } else if (event instanceof Event.GenesisCreated created) {
       tell("genesis " + created.pair(), Signal.Happened.of(event));
       brief();
+    } else if (event instanceof Event.KeyAdded added) {
+      tell("key " + added.key(), Signal.Happened.of(event));
+    } else if (event instanceof Event.BlockStored stored && setup.scenario().isLife()) {
+      followBlock(stored);
     } else if (event instanceof Event.RunStarted
+        || event instanceof Event.OperationStarted
         || event instanceof Event.CalmStarted
         || event instanceof Event.RunEnded) {
       tell(event.getClass().getName(), Signal.Happened.of(event));
+    }
+  }
+
+  /** Tells once of each block that proposes or makes a change of the committee. */
+  private synchronized void followBlock(Event.BlockStored stored) {
+    Block block = stored.block().block();
+    String subject = stored.chain() + " " + block.height();
+    if ((block.header().endsEpoch() || !NodeHost.changesIn(block).isEmpty())
+        && !briefing.containsKey(subject)) {
+      tell(subject, Signal.Happened.of(stored));
     }
   }
 

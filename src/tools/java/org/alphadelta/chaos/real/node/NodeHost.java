@@ -1,11 +1,14 @@
 package org.alphadelta.chaos.real.node;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.chaos.behavior.ProcessHost;
@@ -17,10 +20,17 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -36,24 +46,61 @@ final class NodeHost implements ProcessHost {
   private final Consumer<Event> history;
   private final Connections connections = new Connections(this::nameOf, this::pairOf);
   private final Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
-  private Optional<GenesisPairId> source = Optional.empty();
+  private final Map<ChainName, CommitteeHistory> committees = new EnumMap<>(ChainName.class);
+  private final List<ValidatorChange> proposed = new ArrayList<>();
+  private final ValidatorKeys keys;
   private Consumer<Transmission> watcher = sent -> {};
   private Roster roster = new Roster(List.of());
 
   NodeHost(Signal.Setup setup, Identity identity, Scheduler scheduler, Consumer<Event> history) {
     this.setup = setup;
     this.identity = identity;
+    this.keys = ValidatorKeys.of(identity.signer());
     this.scheduler = scheduler;
     this.history = history;
   }
 
   void follow(Event event) {
-    if (event instanceof Event.RunStarted started) {
-      roster = started.roster();
-    } else if (event instanceof Event.GenesisCreated(PairName name, GenesisPair genesis)) {
+    roster = roster.after(event);
+    if (event instanceof Event.GenesisCreated(PairName name, GenesisPair genesis)) {
       pairs.put(name, genesis);
-      source = genesis(PairName.SOURCE).map(GenesisPair::id);
+    } else if (event instanceof Event.KeyAdded(String node, PublicKey key) && node.equals(name())) {
+      KeyFiles.find(home(), key).ifPresent(keys::add);
+    } else if (event instanceof Event.BlockStored stored) {
+      proposed.addAll(changesIn(stored.block().block()));
+      follow(stored.chain(), stored.block().block().header());
     }
+  }
+
+  /** Finds the committee that a header names, among the results of all proposals. */
+  private void follow(ChainName chain, Header header) {
+    CommitteeHistory known = committees(chain).orElseThrow();
+    Committee now = known.current();
+    Stream.concat(
+            chain.pair().next().flatMap(this::genesis).stream()
+                .map(next -> now.without(Set.copyOf(next.committee().keys()))),
+            proposed.stream()
+                .filter(change -> change.member().stream().allMatch(now::contains))
+                .filter(
+                    change -> change.incoming().stream().noneMatch(one -> now.contains(one.key())))
+                .map(change -> change.applyTo(now)))
+        .filter(next -> header.endsEpoch() && next.hash().equals(header.nextCommittee()))
+        .findFirst()
+        .ifPresent(
+            next -> {
+              committees.put(chain, known.after(header.height(), next));
+              keys.follow(next);
+            });
+  }
+
+  static List<ValidatorChange> changesIn(Block block) {
+    return block.transactions().stream()
+        .flatMap(
+            signed ->
+                signed.transaction().payload() instanceof Payload.ProposeChange(var change)
+                    ? Stream.of(change)
+                    : Stream.empty())
+        .toList();
   }
 
   /** Reads the target genesis from the home if the node has upgraded before the run noticed. */
@@ -84,9 +131,11 @@ final class NodeHost implements ProcessHost {
   }
 
   PairName pairOf(PeerConnection connection) {
-    return connection.pair().isEmpty() || connection.pair().equals(source)
-        ? PairName.SOURCE
-        : PairName.TARGET;
+    return pairs.entrySet().stream()
+        .filter(known -> connection.pair().stream().allMatch(known.getValue().id()::equals))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(PairName.TARGET);
   }
 
   @Override
@@ -101,7 +150,18 @@ final class NodeHost implements ProcessHost {
 
   @Override
   public Signer signer() {
-    return identity.signer();
+    return keys.current();
+  }
+
+  @Override
+  public List<Signer> keys() {
+    return keys.all();
+  }
+
+  @Override
+  public Optional<CommitteeHistory> committees(ChainName chain) {
+    return genesis(chain.pair())
+        .map(pair -> committees.getOrDefault(chain, CommitteeHistory.of(pair.committee())));
   }
 
   @Override

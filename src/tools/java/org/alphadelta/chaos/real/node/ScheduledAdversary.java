@@ -67,6 +67,8 @@ final class ScheduledAdversary implements Interceptor {
       schedule.reached(ChainName.ALPHA, 1);
     } else if (event instanceof Event.RuleEnded(String id)) {
       rule(id).ifPresent(schedule::finish);
+    } else if (event instanceof Event.OperationStarted(int number)) {
+      schedule.operating(number);
     } else if (event instanceof Event.CalmStarted) {
       schedule.calm();
     } else if (event instanceof Event.RunEnded) {
