@@ -47,6 +47,10 @@ final class Cluster implements AutoCloseable {
     List<String> settings = new ArrayList<>(run.homes().advertised(machine.name()));
     settings.add("adn.p2p.port=" + machine.member().p2pPort());
     settings.add("adn.rest.port=" + machine.member().restPort());
+    if (run.scenario().deployment().relays()) {
+      // The default would include the other machine, past its relay.
+      settings.add("adn.p2p.peers=" + String.join(",", run.homes().peers(machine.name())));
+    }
     signer.ifPresent(host -> settings.add(host.port(machine)));
     run.terminal()
         .on(from.build())

@@ -198,9 +198,7 @@ final class Homes {
     }
     Stream.concat(advertised(name).stream(), settings(name).stream())
         .forEach(one -> options.addAll(List.of("--set", one)));
-    names.stream()
-        .filter(other -> dials(name, other))
-        .forEach(other -> options.addAll(List.of("--peer", address(other).toString())));
+    peers(name).forEach(peer -> options.addAll(List.of("--peer", peer)));
     terminal
         .setup()
         .init(
@@ -210,6 +208,13 @@ final class Homes {
             restPort(name),
             List.of(),
             options);
+  }
+
+  List<String> peers(String name) {
+    return names.stream()
+        .filter(other -> dials(name, other))
+        .map(other -> address(other).toString())
+        .toList();
   }
 
   private ListenAddress address(String name) {
