@@ -21,6 +21,7 @@ class RealFaultsIT {
                     fault.label() + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
         Stream.of(HostFault.values())
             .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
+            .filter(fault -> !fault.needsCluster() && !fault.needsSigner())
             .map(fault -> fault.label() + ", node = v2"));
   }
 

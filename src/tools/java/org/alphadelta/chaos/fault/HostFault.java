@@ -95,7 +95,8 @@ public enum HostFault implements Labeled {
     parameters.addAll(List.of(own));
     // A real power loss cannot be injected into a process: the kernel keeps what was written.
     Set<Mode> modes =
-        name().equals("POWER_LOSS") || needsCluster() || needsSigner()
+        (name().equals("POWER_LOSS") || needsCluster() || needsSigner())
+                && !Set.of("DATABASE_RESTART", "SIGNER_KILL").contains(name())
             ? Set.of(Mode.SIM)
             : CatalogEntry.BOTH;
     entry =

@@ -43,7 +43,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Creates a machine's home from that of another one. */
-  void add(NodeHome machine, NodeHome from) {
+  synchronized void add(NodeHome machine, NodeHome from) {
     List<String> settings = new ArrayList<>(run.homes().advertised(machine.name()));
     settings.add("adn.p2p.port=" + machine.member().p2pPort());
     settings.add("adn.rest.port=" + machine.member().restPort());
@@ -61,6 +61,11 @@ final class Cluster implements AutoCloseable {
             machine.path(),
             address(machine),
             settings.stream().flatMap(one -> Stream.of("--set", one)).toList());
+  }
+
+  synchronized void restartDatabase() {
+    database.kill();
+    database.begin();
   }
 
   private String address(NodeHome machine) {

@@ -48,6 +48,7 @@ final class Nodes implements Machines {
 
   private final RunContext run;
   private final Launcher launcher;
+  private final Services services;
   private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
   private final Map<Rule, HostFault> active = new LinkedHashMap<>();
   private final Map<Rule, CompletableFuture<Path>> images = new HashMap<>();
@@ -61,7 +62,8 @@ final class Nodes implements Machines {
 
   private boolean over;
 
-  Nodes(RunContext run, Launcher launcher) {
+  Nodes(RunContext run, Launcher launcher, Services services) {
+    this.services = services;
     this.run = run;
     this.launcher = launcher;
     for (NodeHome home : run.homes().nodes()) {
@@ -118,13 +120,11 @@ final class Nodes implements Machines {
     active.put(rule, fault);
     switch (fault) {
       case POWER_LOSS,
-          DATABASE_RESTART,
           DATABASE_ROLLBACK,
           DATABASE_WRITE_ERROR,
           DATABASE_RESTORE,
           STANDBY_POWER_LOSS,
           LOST_DISK,
-          SIGNER_KILL,
           SIGNER_POWER_LOSS,
           SIGNER_CUT ->
           throw new IllegalStateException(fault.label() + " runs only in the simulator");
@@ -136,6 +136,15 @@ final class Nodes implements Machines {
       case PAUSE -> {
         node.freeze(rule.id());
         fired(rule, "freezes the process");
+      }
+      case SIGNER_KILL -> {
+        services.inBackground(
+            () -> services.signer(node.home().name()).orElseThrow().holdDown(rule.id()));
+        fired(rule, "kills the signer");
+      }
+      case DATABASE_RESTART -> {
+        services.inBackground(services.cluster(node.home().name())::restartDatabase);
+        fired(rule, "restarts the database");
       }
       case RESTART_STORM -> storm(rule, node);
       case FLIPPED_BIT -> flipBit(rule, node, draws);
@@ -156,6 +165,9 @@ final class Nodes implements Machines {
       launcher.agent(node.home().name()).orElseThrow().lift(fault, rule);
     } else if (fault == HostFault.RESTORED_DISK) {
       restoreDisk(rule, node);
+    } else if (fault == HostFault.SIGNER_KILL) {
+      services.inBackground(
+          () -> services.signer(node.home().name()).orElseThrow().release(rule.id()));
     }
     node.thaw(rule.id());
     node.release(rule.id());

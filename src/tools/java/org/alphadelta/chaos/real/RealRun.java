@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -71,13 +72,10 @@ public final class RealRun {
           "A change that rotates a key runs only in the simulator. Use 'replace', or rotate it in a 'life'.");
     }
     for (Rule rule : scenario.faults()) {
-      if (Labeled.of(HostFault.class, rule.does())
-          .filter(fault -> !fault.entry().runsOn().contains(Mode.REAL))
-          .isPresent()) {
-        refusals.add("'" + rule.id() + "' runs only in the simulator. Remove it, or use --on sim.");
-      }
+      Labeled.of(HostFault.class, rule.does())
+          .flatMap(fault -> ofFault(fault, rule.node().orElseThrow(), scenario.stageAfter(0)))
+          .ifPresent(why -> refusals.add("'" + rule.id() + "' " + why));
     }
-
     scenario
         .upgrade()
         .flatMap(Scenario.Upgrade::target)
@@ -90,6 +88,17 @@ public final class RealRun {
                         + " on real processes. Remove"
                         + " 'upgrade.target', or upgrade in a 'life'."));
     return List.copyOf(refusals);
+  }
+
+  private static Optional<String> ofFault(HostFault fault, String node, Stage first) {
+    if (!fault.entry().runsOn().contains(Mode.REAL)) {
+      return Optional.of("runs only in the simulator. Remove it, or use --on sim.");
+    }
+    if (fault.needsSigner() && !first.hasSigner(node)) {
+      return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
+    }
+    return Optional.of("needs a cluster. Add " + node + " to 'network.clustered'.")
+        .filter(any -> fault.needsCluster() && !first.isClustered(node));
   }
 
   private static List<String> ofDeployment(Scenario scenario) {

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ final class Services implements AutoCloseable {
   private final Map<String, SignerHost> signers = new HashMap<>();
   private final Map<String, Cluster> clusters = new HashMap<>();
   private final Map<String, LiveMember> archives = new LinkedHashMap<>();
+  private Optional<Thread> lastWork = Optional.empty();
 
   Services(RunContext run) {
     this.run = run;
@@ -48,6 +50,20 @@ final class Services implements AutoCloseable {
       }
     }
     signers.values().forEach(SignerHost::serve);
+  }
+
+  /** Does blocking work for the loop's thread, after all earlier such work. */
+  void inBackground(Runnable work) {
+    Optional<Thread> earlier = lastWork;
+    lastWork =
+        Optional.of(
+            run.loop()
+                .inBackground(
+                    "fault of a service",
+                    () -> {
+                      earlier.ifPresent(Uninterruptibles::joinUninterruptibly);
+                      work.run();
+                    }));
   }
 
   Optional<SignerHost> signer(String node) {
@@ -98,6 +114,7 @@ final class Services implements AutoCloseable {
 
   @Override
   public void close() {
+    lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
     clusters.values().forEach(Cluster::close);
   }
 }

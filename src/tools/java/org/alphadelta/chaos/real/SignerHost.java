@@ -1,10 +1,12 @@
 package org.alphadelta.chaos.real;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
@@ -33,6 +35,11 @@ final class SignerHost {
 
   /** The port on which each machine listens for the signer. */
   private final Map<String, Integer> ports = new LinkedHashMap<>();
+
+  private final Set<String> heldDownBy = new HashSet<>();
+
+  /** Whether the operator wants the signer to run. */
+  private boolean serving;
 
   private int keys;
 
@@ -114,6 +121,10 @@ final class SignerHost {
    */
   synchronized void serve() {
     kill();
+    serving = true;
+    if (!heldDownBy.isEmpty()) {
+      return;
+    }
     String nodes =
         ports.entrySet().stream()
             .map(
@@ -122,6 +133,18 @@ final class SignerHost {
             .collect(Collectors.joining(","));
     terminal.start(
         run.processes(), name(), run.log(name()), "signer serve --home %s --node %s", home, nodes);
+  }
+
+  /** Kills the signer, and keeps it from starting until {@link #release}. */
+  synchronized void holdDown(String reason) {
+    heldDownBy.add(reason);
+    kill();
+  }
+
+  synchronized void release(String reason) {
+    if (heldDownBy.remove(reason) && serving) {
+      serve();
+    }
   }
 
   synchronized void kill() {
@@ -159,7 +182,8 @@ final class SignerHost {
   }
 
   /** Destroys the signer's directory, and puts the saved keys into a new one. Tokens survive. */
-  void loseDisk() {
+  synchronized void loseDisk() {
+    serving = false;
     kill();
     run.terminal()
         .shell(

@@ -49,7 +49,7 @@ final class Supervisor implements AutoCloseable {
   Supervisor(RunContext run, Launcher launcher, Services services, Narrator narrator) {
     this.run = run;
     this.loop = run.loop();
-    this.nodes = new Nodes(run, launcher);
+    this.nodes = new Nodes(run, launcher, services);
     this.plan = new FaultPlan(run.scenario(), loop, run.history(), nodes);
     this.traffic = new Traffic(run, plan, brake, nodes);
     this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
