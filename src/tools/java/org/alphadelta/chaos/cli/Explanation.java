@@ -1,11 +1,14 @@
 package org.alphadelta.chaos.cli;
 
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -30,6 +33,7 @@ final class Explanation {
     }
     explanation.network(scenario.network());
     explanation.changes(scenario.changes());
+    explanation.life(scenario.deployment());
     scenario.upgrade().ifPresent(explanation::upgrade);
     scenario.joiners().forEach(explanation::joiner);
     explanation.attackers();
@@ -77,6 +81,32 @@ final class Explanation {
         .ifPresentOrElse(
             gate -> add("Delta starts at Alpha height ", gate), () -> add("Delta never starts"));
     add("Clients send ", scenario.transfersPerSecond(), " transfers per second");
+  }
+
+  private void life(Deployment deployment) {
+    if (scenario.isLife()) {
+      add(
+          "The network starts as ",
+          deployment.startsAs(),
+          deployment.relays() ? ", with" : ", without",
+          " relays");
+    }
+    if (!deployment.tokens().isEmpty()) {
+      add("These validators keep their keys in a token: ", deployment.tokens());
+    }
+    if (!deployment.pruned().isEmpty()) {
+      add("These nodes prune their blocks: ", deployment.pruned());
+    }
+    int number = 0;
+    for (Operation operation : scenario.life()) {
+      lines.add(
+          "  "
+              + ++number
+              + ". "
+              + operation.describe()
+              + ": "
+              + operation.kind().entry().description());
+    }
   }
 
   private void changes(List<Change> changes) {
@@ -134,14 +164,14 @@ final class Explanation {
     if (!window.rounds().equals(Span.ALL)) {
       parts.add("in rounds " + window.rounds());
     }
+    rule.during().ifPresent(span -> parts.add("during operation " + span));
     if (parts.isEmpty()) {
       parts.add("from the start");
     }
     if (rule.chance() < 1) {
       parts.add("with a chance of " + rule.chance());
     }
-    rule.arguments()
-        .values()
+    Maps.filterKeys(rule.arguments().values(), name -> !name.equals(Rule.DURING))
         .forEach((name, value) -> parts.add("with " + name + " = " + ScenarioWriter.text(value)));
     add("    It acts ", parts);
   }
@@ -169,6 +199,12 @@ final class Explanation {
   }
 
   private void ending(Scenario.End end) {
+    if (scenario.isLife()) {
+      add(
+          "Attacks and faults stop after the last operation. The run ends when all nodes work, or after ",
+          end.atMost());
+      return;
+    }
     scenario
         .calm()
         .ifPresent(

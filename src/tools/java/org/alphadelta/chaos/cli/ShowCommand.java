@@ -90,8 +90,10 @@ public final class ShowCommand extends ChaosCommand {
                 + "): "
                 + Entries.describe(parameter));
       }
-      lines.add(
-          "  Every rule accepts at, for, heights, rounds, chain, chance, name and through-calm.");
+      if (entry.category() != CatalogEntry.Category.OPERATION) {
+        lines.add(
+            "  Every rule accepts at, for, during, heights, rounds, chain, chance, name and through-calm.");
+      }
     }
     lines.addAll(List.of("", "In a scenario file"));
     Entries.example(entry).forEach(line -> lines.add("  " + line));

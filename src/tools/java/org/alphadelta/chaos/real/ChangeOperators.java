@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.ChangePlan;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -21,7 +20,7 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.Ledger;
@@ -113,7 +112,7 @@ final class ChangeOperators {
                 accepted.add(step);
                 run.say(step.node() + " runs adn validator " + command.getFirst());
               });
-    } catch (IllegalStateException refused) {
+    } catch (MissionFailed refused) {
       run.loop().execute(() -> refused(step.node(), String.valueOf(refused.getMessage())));
     }
   }
@@ -160,12 +159,6 @@ final class ChangeOperators {
   }
 
   private void adn(String node, List<Object> command) {
-    ProposedUpgrade.adn(
-        Stream.of(
-                List.of("validator"),
-                command,
-                List.of("--home", run.homes().node(node).member().home()))
-            .flatMap(List::stream)
-            .toArray());
+    run.terminal().adn("validator %s --home %s", command, run.homes().node(node).path());
   }
 }

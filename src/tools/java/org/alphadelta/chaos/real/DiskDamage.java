@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -13,9 +12,10 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.harness.Directories;
-import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.FileSignState;
@@ -79,16 +79,12 @@ record DiskDamage(Homes homes, NodeHome node) {
     Stream.of(ChainName.values())
         .filter(chain -> homes.pairs().containsKey(chain.pair()))
         .forEach(this::removeIfDamaged);
-    List<String> command =
-        new ArrayList<>(
-            List.of("signer", "recover", "--yes", "--home", node.member().home().toString()));
-    others.forEach(other -> command.addAll(List.of("--node", other.rest().toString())));
-    try {
-      OperatorCommands.run(command);
-      return Optional.empty();
-    } catch (IllegalStateException refused) {
-      return Optional.of(String.valueOf(refused.getMessage()).strip());
-    }
+    List<String> nodes =
+        others.stream().flatMap(other -> Stream.of("--node", other.rest().toString())).toList();
+    return Optional.of(
+            homes.terminal().type("signer recover --yes --home %s %s", node.path(), nodes))
+        .filter(outcome -> outcome.exitCode() != ExitCode.DONE)
+        .map(Terminal.Outcome::complaint);
   }
 
   private void removeIfDamaged(ChainName chain) {

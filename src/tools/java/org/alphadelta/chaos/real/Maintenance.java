@@ -136,7 +136,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     run.terminal().shell("rm -rf %s %s; mv %s %s", old, file, node.path(), old);
     String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asText();
     copyKeys();
-    build.adn("backup create %s --home %s --move-to %s", file, old, ticket);
+    build.adn("backup create %s --home %s --move-to %s --yes", file, old, ticket);
     build.adn("backup restore %s --home %s", file, node.path());
   }
 

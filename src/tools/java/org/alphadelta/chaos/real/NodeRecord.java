@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.CertifiedBlock;
 
@@ -25,7 +27,7 @@ final class NodeRecord {
   private final String name;
   private final Map<ChainName, NavigableMap<Long, Hash>> blocks = new EnumMap<>(ChainName.class);
   private final Set<ChainName> open = EnumSet.noneOf(ChainName.class);
-  private final Set<Event> journaled = new HashSet<>();
+  private final Set<List<Object>> journaled = new HashSet<>();
 
   NodeRecord(RunContext run, String name) {
     this.run = run;
@@ -81,8 +83,13 @@ final class NodeRecord {
     }
   }
 
-  void journaled(Event event) {
-    if (journaled.add(event)) {
+  /**
+   * Records an event of the journal. Only its {@code payload} tells the same step of two upgrades
+   * apart.
+   */
+  void journaled(Event event, Bytes payload) {
+    if (journaled.add(
+        event instanceof Event.UpgradeStepReached ? List.of(event, payload) : List.of(event))) {
       run.record(event);
     }
   }

@@ -167,9 +167,10 @@ final class NodeWatcher implements AutoCloseable {
           EventReader.Message message = events.next();
           cursor = message.id().isEmpty() ? cursor : message.id();
           if (message.type().equals("journal")) {
+            EventJson json = Json.read(message.data(), EventJson.class);
             facts
-                .event(Json.read(message.data(), EventJson.class))
-                .ifPresent(event -> post(() -> record.journaled(event)));
+                .event(json)
+                .ifPresent(event -> post(() -> record.journaled(event, json.payload())));
           }
         }
       } catch (IOException | OperatorError unreachable) {

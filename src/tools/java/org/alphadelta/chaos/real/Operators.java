@@ -18,7 +18,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -167,7 +167,7 @@ final class Operators {
             case GET_READY, DONE -> node.member().has(Streams.GOVERNOR, "readiness-attested");
           };
       outcome = () -> worked(step, node.name(), complete);
-    } catch (IllegalStateException refused) {
+    } catch (MissionFailed refused) {
       outcome = () -> refused(node.name(), String.valueOf(refused.getMessage()));
     }
     run.loop().execute(outcome);
@@ -203,19 +203,12 @@ final class Operators {
     Path terms = parameters.resolve("upgrade.terms");
     Path home = node.member().home();
     if (!Files.exists(terms)) {
-      ProposedUpgrade.adn(
-          "proposal",
-          "draft",
-          terms,
-          "--params",
-          parameters,
-          "--home",
-          home,
-          "--activation-height",
-          upgrade.activationHeight(),
-          "--readiness-required");
+      run.terminal()
+          .adn(
+              "proposal draft %s --params %s --home %s --activation-height %s --readiness-required",
+              terms, parameters, home, upgrade.activationHeight());
     }
-    ProposedUpgrade.adn("proposal", "submit", terms, "--params", parameters, "--home", home);
+    run.terminal().adn("proposal submit %s --home %s", terms, home);
     return true;
   }
 
@@ -223,8 +216,8 @@ final class Operators {
     if (node.member().ask("/v1/proposals/" + id.hex()).isEmpty()) {
       return false;
     }
-    ProposedUpgrade.adn(
-        "proposal", "vote", id.hex(), ballot(node.name()), "--home", node.member().home(), "--yes");
+    run.terminal()
+        .adn("proposal vote %s %s --home %s --yes", id.hex(), ballot(node.name()), node.path());
     return true;
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -191,6 +192,8 @@ final class Supervisor implements AutoCloseable {
   private void audit() throws InterruptedException {
     nodes.all().stream()
         .filter(node -> node.isDown() && !node.home().node().byzantine())
+        .filter(
+            node -> Files.exists(node.home().layout().config())) // else an operation was cut short
         .forEach(NodeProcess::audit);
     AtomicBoolean recorded = new AtomicBoolean();
     loop.execute(() -> recorded.set(true));
