@@ -88,6 +88,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void operationsMatrixHasAScenarioInEveryCell() throws Exception {
+    same("operations-matrix.md", OperationsMatrixPage.text(DOCS.resolveSibling(".ci/lives")));
+  }
+
+  @Test
   void logCodesPageListsEveryCode() throws Exception {
     StringBuilder page =
         new StringBuilder(

@@ -11,6 +11,8 @@ import org.alphadelta.core.ExitCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class SearchCommandsTest {
@@ -76,5 +78,20 @@ class SearchCommandsTest {
         .extracting(Map.Entry::getKey)
         .containsExactlyInAnyOrderElementsOf(found::fieldNames);
     terminal.type("explore", "--for", "10").exitsWith(ExitCode.USAGE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--on real",
+        "--lives --on sim",
+        "--lives twins",
+        "--runs 2",
+        "--lives --runs 0",
+        "--lives --runs 2 --for 1m",
+        "--lives --shrink-for 5"
+      })
+  void exploreRefusesOptionsThatDoNotFit(String options) {
+    terminal.type((Object[]) ("explore " + options).split(" ", -1)).exitsWith(ExitCode.USAGE);
   }
 }

@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
+import org.alphadelta.chaos.run.LifeSearch;
 import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.run.RealRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -22,25 +25,28 @@ import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.ScenarioGenerator;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn chaos explore}: searches the simulator for a scenario that violates a property. */
+/** {@code adn chaos explore}: searches for a scenario that violates a property. */
 @Command(
     name = "explore",
     description = {
-      "Search for a failing scenario in the simulator, and shrink it.",
+      "Search for a failing scenario in the simulator or on real processes, and shrink it.",
       "Runs that reach a new state of consensus are kept and varied. Fewer than a third of the "
           + "validators are faulty, unless FILE has more. Exits with 0 if nothing fails, and with 3 "
           + "after writing the smallest failing scenario and its report."
     },
     footer = {
       "  adn chaos explore --for 10m",
+      "  adn chaos explore --lives --on real --for 30m",
       "  adn chaos explore my-scenario.conf --for 2m --with my-behaviours.jar"
     })
 public final class ExploreCommand extends SearchCommand {
   private static final Duration NOTE_EVERY = Duration.ofSeconds(10);
+  private static final int SURVEYED_LIVES = 5_000;
 
   @Parameters(
       paramLabel = "FILE",
@@ -54,9 +60,29 @@ public final class ExploreCommand extends SearchCommand {
       names = "--for",
       paramLabel = "TIME",
       converter = TimeLimit.class,
-      description =
-          "How long to search (default: 1m). Shrinking a failure may take another minute.")
-  private Duration limit = Duration.ofMinutes(1);
+      description = "How long to search (default: 1m). A life that has begun runs to its end.")
+  private Optional<Duration> time = Optional.empty();
+
+  @Option(
+      names = "--lives",
+      description = "Draw whole lives of a network. The same --out continues an earlier search.")
+  private boolean lives;
+
+  @Option(
+      names = "--on",
+      paramLabel = "sim|real",
+      description = "Lives run on real processes, and all else in the simulator.")
+  private Optional<String> on = Optional.empty();
+
+  @Option(names = "--runs", paramLabel = "N", description = "Run N lives, in place of --for.")
+  private Optional<Integer> runs = Optional.empty();
+
+  @Option(
+      names = "--shrink-for",
+      paramLabel = "TIME",
+      converter = Budget.class,
+      description = "How long to shrink a failure, or 0 (default: 1m, and 10m for a life).")
+  private Optional<Duration> shrinkFor = Optional.empty();
 
   @Option(
       names = "--seed",
@@ -68,7 +94,39 @@ public final class ExploreCommand extends SearchCommand {
 
   @Override
   public Integer call() throws IOException {
-    ChaosCatalog catalog = catalog();
+    String mode = lives ? "real" : "sim";
+    require(on.orElse(mode).equals(mode), "Use --on real with --lives, and --on sim without it.");
+    require(!lives || name.isEmpty(), "--lives draws its own scenarios. Leave out the file.");
+    require(runs.isEmpty() || lives, "--runs counts lives. Add --lives, or use --for.");
+    require(runs.isEmpty() || time.isEmpty(), "Give either --runs or --for.");
+    require(runs.orElse(1) > 0, "--runs must be at least 1.");
+    Duration limit = time.orElse(Duration.ofMinutes(1));
+    return lives ? exploreLives(catalog(), limit) : simulate(catalog(), limit);
+  }
+
+  private static void require(boolean holds, String sentence) {
+    if (!holds) {
+      throw OperatorError.usage(sentence);
+    }
+  }
+
+  private int exploreLives(ChaosCatalog catalog, Duration limit) throws IOException {
+    try (Interruption interruption = new Interruption()) {
+      LifeSearch search = new LifeSearch(catalog, out("lives"), RealRun::lacks, SURVEYED_LIVES);
+      say("Exploring lives with seed " + seed + ". Ctrl-C ends the search with its report.");
+      Duration budget = shrinkFor.orElse(Shrinker.LIFE_TIME_LIMIT);
+      BooleanSupplier timeUp = runs.isPresent() ? () -> false : Shrinker.after(limit);
+      int left = runs.orElse(Integer.MAX_VALUE);
+      while (left-- > 0 && !timeUp.getAsBoolean() && !interruption.getAsBoolean()) {
+        search.live(seed, path -> new RealRunner(catalog, path, this::say), budget, interruption);
+        say(search.summary());
+      }
+      print(search.lines(), search.json());
+      return Outcome.exitCode(search.verdict());
+    }
+  }
+
+  private int simulate(ChaosCatalog catalog, Duration limit) throws IOException {
     Optional<Scenario> given =
         name.map(file -> catalog.read(ScenarioSource.find(file), Set.of(Mode.SIM)));
     checkOut();
@@ -94,7 +152,7 @@ public final class ExploreCommand extends SearchCommand {
               + " after "
               + text(explorer.progress())
               + ".");
-      BooleanSupplier shrunkLongEnough = Shrinker.after(Shrinker.TIME_LIMIT);
+      BooleanSupplier shrunkLongEnough = Shrinker.after(shrinkFor.orElse(Shrinker.TIME_LIMIT));
       ObjectNode json =
           shrinkAndRecord(
               found.get(),

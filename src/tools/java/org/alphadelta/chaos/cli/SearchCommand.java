@@ -47,12 +47,25 @@ abstract class SearchCommand extends ChaosCommand {
     }
   }
 
+  /** Reads a time that may also be 0. */
+  static final class Budget implements CommandLine.ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return text.matches("0[smh]?") ? Duration.ZERO : new TimeLimit().convert(text);
+    }
+  }
+
   @Option(
       names = "--out",
       paramLabel = "DIR",
       description =
           "New or empty directory for the smallest scenario and its report (default: adn-chaos/NAME-NUMBER).")
   private Optional<Path> out = Optional.empty();
+
+  /** Returns {@code --out}, or else a new directory with this name and a number. */
+  final Path out(String name) throws IOException {
+    return out.isPresent() ? out.get() : RunDirectory.createNumbered(name).path();
+  }
 
   /** Refuses an unusable {@code --out} now, rather than after a long search. */
   final void checkOut() throws IOException {
@@ -80,10 +93,7 @@ abstract class SearchCommand extends ChaosCommand {
             + (shrunk.complete()
                 ? ""
                 : " The search was cut short, so 'adn chaos shrink' may get further."));
-    RunDirectory directory =
-        out.isPresent()
-            ? RunDirectory.create(out.get())
-            : RunDirectory.createNumbered(smallest.name());
+    RunDirectory directory = RunDirectory.create(out(smallest.name()));
     String text = ScenarioWriter.write(smallest);
     Files.writeString(directory.smallest(), text);
     Files.writeString(

@@ -10,13 +10,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
+import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.run.RealRunner;
+import org.alphadelta.chaos.run.RunDirectory;
+import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.run.ShellLine;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
@@ -30,8 +39,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "shrink",
     description = {
-      "Find the smallest scenario that fails like this one, using the simulator.",
-      "A run on real processes can be shrunk if it also fails in the simulator. Exits with 0 "
+      "Find the smallest scenario that fails like this one.",
+      "A life shrinks on real processes. Any other run must fail in the simulator. Exits with 0 "
           + "after writing the smallest scenario, and with 4 if the scenario does not fail."
     },
     footer = {
@@ -51,8 +60,8 @@ public final class ShrinkCommand extends SearchCommand {
       names = "--for",
       paramLabel = "TIME",
       converter = TimeLimit.class,
-      description = "The longest time to search (default: 1m).")
-  private Duration limit = Shrinker.TIME_LIMIT;
+      description = "The longest time to search (default: 1m, and 10m for a life).")
+  private Optional<Duration> limit = Optional.empty();
 
   @Override
   public Integer call() throws IOException {
@@ -61,18 +70,55 @@ public final class ShrinkCommand extends SearchCommand {
         Files.isDirectory(Path.of(name))
             ? Optional.of(StoredRun.at(Path.of(name)).complete())
             : Optional.empty();
-    Scenario scenario =
-        stored
-            .map(run -> run.scenario(catalog, Set.of(Mode.SIM)))
-            .orElseGet(() -> catalog.read(ScenarioSource.find(name), Set.of(Mode.SIM)));
+    Function<Set<Mode>, Scenario> reader =
+        modes ->
+            stored
+                .map(run -> run.scenario(catalog, modes))
+                .orElseGet(() -> catalog.read(ScenarioSource.find(name), modes));
+    if (reader.apply(Set.of()).isLife()) {
+      return shrinkLife(reader.apply(Set.of(Mode.REAL)), stored, catalog);
+    }
+    Scenario scenario = reader.apply(Set.of(Mode.SIM));
     List<String> violated = stored.map(ShrinkCommand::violated).orElse(List.of());
     checkOut();
     try (Interruption interruption = new Interruption()) {
-      BooleanSupplier timeUp = Shrinker.after(limit);
+      BooleanSupplier timeUp = Shrinker.after(limit.orElse(Shrinker.TIME_LIMIT));
       BooleanSupplier cancelled = () -> interruption.getAsBoolean() || timeUp.getAsBoolean();
       Failure found = reproduce(scenario, catalog.simulator(), violated, cancelled);
       ObjectNode json = shrinkAndRecord(found, catalog, cancelled);
       print(lines(json), json);
+      return ExitCode.DONE;
+    }
+  }
+
+  /** A stored life has its failure in its history, so it need not run again. */
+  private int shrinkLife(Scenario life, Optional<StoredRun> stored, ChaosCatalog catalog)
+      throws IOException {
+    RunDirectory directory = RunDirectory.create(out(life.name()));
+    Runner runner = new RealRunner(catalog, directory.path().resolve("try"), this::say);
+    try (Interruption interruption = new Interruption()) {
+      Failure.Watch watch = new Failure.Watch();
+      stored.ifPresent(run -> HistoryFile.read(run.history(), watch));
+      Result result =
+          stored.isPresent()
+              ? ScenarioRunner.of(catalog).check(life, stored.get().history())
+              : runner.run(life, watch, interruption);
+      Optional<Failure> found = watch.failure(life, result, any -> !interruption.getAsBoolean());
+      if (found.isEmpty()) {
+        throw new OperatorError(
+            ExitCode.CANNOT_TELL, "There is no violation to shrink. " + result.summary());
+      }
+      BooleanSupplier timeUp = Shrinker.after(limit.orElse(Shrinker.LIFE_TIME_LIMIT));
+      BooleanSupplier stop = () -> interruption.getAsBoolean() || timeUp.getAsBoolean();
+      Failure best = Shrinker.shrink(found.get(), runner, stop).smallest();
+      String text = ScenarioWriter.write(best.scenario());
+      Path file = Files.writeString(directory.smallest(), text);
+      String again =
+          ShellLine.chaos(List.of("run", file.toString(), "--on", "real"), catalog.jars());
+      var outcome =
+          new Outcome(best.scenario(), Mode.REAL, best.result(), Optional.of(directory), again);
+      print(
+          (text + "\nNext: " + again).lines().toList(), outcome.json().put("smallest_text", text));
       return ExitCode.DONE;
     }
   }

@@ -58,6 +58,12 @@ public record RunDirectory(Path path) {
     }
   }
 
+  /** Returns the first of {@code SERIES-1}, {@code SERIES-2} and so on that does not exist. */
+  static RunDirectory next(Path series) {
+    Stream<Path> all = Stream.iterate(1, n -> n + 1).map(n -> Path.of(series + "-" + n));
+    return new RunDirectory(all.dropWhile(Files::exists).findFirst().orElseThrow());
+  }
+
   public Path scenario() {
     return path.resolve("scenario.conf");
   }

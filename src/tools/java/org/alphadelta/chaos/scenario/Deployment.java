@@ -44,6 +44,11 @@ public record Deployment(
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
 
+  public Deployment with(
+      NetworkId first, boolean relayed, List<String> held, List<String> pruning) {
+    return new Deployment(first, relayed, held, pruning, machines, archives, settings, parameters);
+  }
+
   /** Returns the machines of a node: itself, and for a clustered v1 also v1b, v1c and so on. */
   public List<String> machinesOf(String node, Scenario.Network network) {
     return IntStream.range(0, network.clustered().contains(node) ? machines : 1)

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 
@@ -21,6 +23,8 @@ final class Draft {
   Optional<Scenario.Calm> calm;
   Scenario.End end;
   Scenario.Expectations expect;
+  Deployment deployment;
+  List<Operation> life;
 
   private Draft(Scenario original) {
     name = original.name();
@@ -35,6 +39,8 @@ final class Draft {
     calm = original.calm();
     end = original.end();
     expect = original.expect();
+    deployment = original.deployment();
+    life = original.life();
   }
 
   /** Returns a changed copy of a scenario. */
@@ -53,6 +59,8 @@ final class Draft {
         d.joiners,
         d.calm,
         d.end,
-        d.expect);
+        d.expect,
+        d.deployment,
+        d.life);
   }
 }

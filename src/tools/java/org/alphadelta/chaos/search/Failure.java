@@ -2,7 +2,6 @@ package org.alphadelta.chaos.search;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -17,8 +16,37 @@ import org.alphadelta.chaos.scenario.Scenario;
  *
  * @param property the name of that property. The result may list other violations too.
  * @param reachedCalm whether the calm period had begun when the run ended
+ * @param operations how many operations of a life had begun by then
  */
-public record Failure(Scenario scenario, Result result, String property, boolean reachedCalm) {
+public record Failure(
+    Scenario scenario, Result result, String property, boolean reachedCalm, int operations) {
+  /** Notes how far a run has come. */
+  public static final class Watch implements Consumer<Entry> {
+    private boolean calm;
+    private boolean finished;
+    private int operations;
+
+    @Override
+    public void accept(Entry entry) {
+      calm |= entry.event() instanceof Event.CalmStarted;
+      finished |= entry.event().equals(new Event.RunEnded(Event.EndCause.FINISHED));
+      operations += entry.event() instanceof Event.OperationStarted ? 1 : 0;
+    }
+
+    public boolean finished() {
+      return finished;
+    }
+
+    /** Returns the run's violation of the first property that {@code counts}. */
+    public Optional<Failure> failure(Scenario scenario, Result result, Predicate<String> counts) {
+      return result.violated().stream()
+          .map(Result.PropertyResult::name)
+          .filter(counts)
+          .findFirst()
+          .map(name -> new Failure(scenario, result, name, calm, operations));
+    }
+  }
+
   /** Runs a scenario, and returns its violation of the first property that {@code counts}. */
   public static Optional<Failure> of(
       Scenario scenario,
@@ -26,20 +54,13 @@ public record Failure(Scenario scenario, Result result, String property, boolean
       Consumer<Entry> reader,
       Predicate<String> counts,
       BooleanSupplier cancelled) {
-    AtomicBoolean calm = new AtomicBoolean();
-    Consumer<Entry> watch =
-        entry -> {
-          if (entry.event() instanceof Event.CalmStarted) {
-            calm.set(true);
-          }
-        };
+    Watch watch = new Watch();
     Result result = runner.run(scenario, watch.andThen(reader), cancelled);
-    return result.violated().stream()
-        .map(Result.PropertyResult::name)
-        .filter(counts)
-        .findFirst()
-        .filter(name -> !cancelled.getAsBoolean())
-        .map(name -> new Failure(scenario, result, name, calm.get()));
+    return watch.failure(scenario, result, counts).filter(any -> !cancelled.getAsBoolean());
+  }
+
+  Failure in(Scenario other) {
+    return new Failure(other, result, property, reachedCalm, operations);
   }
 
   /** Returns the first violation of the property. */

@@ -80,6 +80,10 @@ final class Reductions {
     return candidates;
   }
 
+  static List<Scenario> withoutRules(Failure failure) {
+    return List.of(without(failure.scenario(), any -> true));
+  }
+
   static List<Scenario> withoutOneRule(Failure failure) {
     Scenario scenario = failure.scenario();
     return scenario.rules().stream().map(rule -> without(scenario, rule::equals)).toList();
@@ -224,7 +228,7 @@ final class Reductions {
     return Optional.of(draft.build());
   }
 
-  private static List<String> except(List<String> nodes, String node) {
+  static List<String> except(List<String> nodes, String node) {
     return nodes.stream().filter(other -> !other.equals(node)).toList();
   }
 

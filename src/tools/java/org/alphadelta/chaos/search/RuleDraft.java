@@ -95,6 +95,10 @@ final class RuleDraft {
     return this;
   }
 
+  RuleDraft during(Span operations) {
+    return with(Rule.DURING, new Arguments.Range(operations));
+  }
+
   RuleDraft percent(int percent) {
     chance = percent / 100.0;
     return this;

@@ -6,12 +6,12 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Scenario;
 
-/** Runs and checks scenarios. Several threads call it at once. */
+/** Runs and checks scenarios. Several threads call it at once, except for lives. */
 @FunctionalInterface
 public interface Runner {
   /**
-   * Runs a scenario until it ends or violates a property. The same scenario must always give the
-   * same result.
+   * Runs a scenario until it ends or violates a property. In the simulator, the same scenario must
+   * always give the same result.
    *
    * @param reader receives the history
    * @param cancelled ends the run early. The result then means nothing.

@@ -23,10 +23,15 @@ import org.alphadelta.chaos.sim.Parallel;
  *
  * <p>Candidates run on all cores, and the first in their order wins. The result therefore depends
  * only on the scenario, unless the time runs out.
+ *
+ * <p>A life takes minutes on real processes, so its candidates run one at a time, with one seed.
  */
 public final class Shrinker {
   /** The time that commands allow for shrinking, unless the user says otherwise. */
   public static final Duration TIME_LIMIT = Duration.ofMinutes(1);
+
+  /** The same for a life. */
+  public static final Duration LIFE_TIME_LIMIT = Duration.ofMinutes(10);
 
   /** A scenario with so few rules is easy to read, and is not worth a long search. */
   private static final int FEW_RULES = 5;
@@ -91,6 +96,28 @@ public final class Shrinker {
   }
 
   private Shrunk shrink() {
+    if (best.scenario().isLife()) {
+      shrinkLife();
+    } else {
+      shrinkSimulation();
+    }
+    String about = "A small scenario that violates " + best.property() + ".";
+    Scenario smallest = Draft.of(best.scenario(), d -> d.about = about);
+    return new Shrunk(best.in(smallest), tried.size(), !timeUp.getAsBoolean());
+  }
+
+  private void shrinkLife() {
+    best = Optional.of(LifeReductions.cut(best)).filter(runner::accepts).map(best::in).orElse(best);
+    exhaust(
+        List.of(
+            Reductions::withoutRules,
+            Reductions::withoutRuleGroups,
+            LifeReductions::withoutOperation,
+            Reductions::withoutOneRule,
+            LifeReductions::plainer));
+  }
+
+  private void shrinkSimulation() {
     do {
       exhaust(REMOVALS);
     } while (removeWithOtherSeeds());
@@ -99,14 +126,6 @@ public final class Shrinker {
     }
     withOtherSeeds(Reductions::withoutNames, FEW_SEEDS);
     exhaust(Stream.<Reduction>concat(REMOVALS.stream(), Stream.of(Reductions::narrower)).toList());
-    Scenario smallest =
-        Draft.of(
-            best.scenario(),
-            d -> d.about = "A small scenario that violates " + best.property() + ".");
-    return new Shrunk(
-        new Failure(smallest, best.result(), best.property(), best.reachedCalm()),
-        tried.size(),
-        !timeUp.getAsBoolean());
   }
 
   /** Applies reductions with the current seed until none of them keeps the failure. */
@@ -158,8 +177,8 @@ public final class Shrinker {
 
   private boolean adoptFirstFailing(Stream<Scenario> candidates) {
     List<Scenario> untried = candidates.distinct().filter(c -> !tried.contains(c)).toList();
-    for (List<Scenario> batch :
-        Lists.partition(untried, Runtime.getRuntime().availableProcessors())) {
+    int atOnce = best.scenario().isLife() ? 1 : Runtime.getRuntime().availableProcessors();
+    for (List<Scenario> batch : Lists.partition(untried, atOnce)) {
       if (timeUp.getAsBoolean()) {
         return false;
       }

@@ -1,0 +1,214 @@
+package org.alphadelta.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Comparators;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.search.Features;
+import org.alphadelta.chaos.search.LifeGenerator;
+import org.alphadelta.chaos.search.Runner;
+import org.alphadelta.chaos.search.Shrinker;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LifeSearchTest {
+  private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
+  private static final Scenario NOISY =
+      read(
+          """
+      network { tokens = v1, clustered = v2, pruned = j1 }
+      life = [
+        { does = backup, node = v2 }, { does = rotate, node = v1 }, { does = upgrade, no = v3 }
+        { does = move, node = v1 }, { does = join, node = j1 }
+      ]
+      faults = [
+        { does = pause, node = v2, during = "1-2", for = 1s }
+        { does = drop, during = 2, for = 1s }
+        { does = kill, node = v2, during = 4, for = 1s }
+        { does = delay, during = 5, for = 1s }
+      ]
+      """);
+  private static final List<String> BUG = List.of("token + move", "rotated + move", "kill + move");
+
+  @TempDir Path directory;
+
+  /** Fires every rule but "drop", and fails at the first operation that has the bug. */
+  private record Fake(Path series, BiPredicate<Scenario, Integer> bug, Verdict onBug)
+      implements Runner {
+    @Override
+    public Result run(Scenario life, Consumer<Entry> reader, BooleanSupplier cancelled) {
+      assertThat(RunDirectory.next(series).path().toFile().mkdirs()).isTrue();
+      Consumer<Event> record = event -> reader.accept(new Entry(0, 0, event));
+      for (int n = 1; n <= life.life().size(); n++) {
+        record.accept(new Event.OperationStarted(n));
+        for (Rule rule : life.rules()) {
+          if (rule.during().orElse(Span.ALL).contains(n) && !rule.does().equals("drop")) {
+            record.accept(new Event.RuleFired(rule.id(), "v1", "acts", Optional.empty()));
+          }
+        }
+        if (bug.test(life, n)) {
+          record.accept(new Event.OperationEnded(n, Optional.of("stuck")));
+          return result(onBug);
+        }
+        record.accept(new Event.OperationEnded(n, Optional.empty()));
+      }
+      record.accept(new Event.RunEnded(Event.EndCause.FINISHED));
+      return result(Verdict.VALID);
+    }
+
+    @Override
+    public boolean accepts(Scenario life) {
+      return new RealRunner(CATALOG, series, line -> {}).accepts(life);
+    }
+
+    private static Result result(Verdict progress) {
+      String idle = CATALOG.names().find("every-rule-fired").orElseThrow().name();
+      return new Result(
+          Comparators.max(progress, Verdict.UNKNOWN),
+          "summary",
+          List.of(
+              new Result.PropertyResult("progress", "", progress, 1, List.of()),
+              new Result.PropertyResult(idle, "", Verdict.UNKNOWN, 1, List.of())),
+          List.of());
+    }
+  }
+
+  @Test
+  void featuresMeetOnlyOnTheirNodeWhenFiredAndInCompletedOperations() {
+    Features features = new Features(NOISY);
+    buggy().run(NOISY, features, () -> false);
+
+    assertThat(features.met())
+        .contains(
+            "cluster + backup",
+            "token + rotate",
+            "pause + rotate",
+            "rotated + upgrade",
+            "local + staying")
+        .doesNotContain(
+            "token + backup",
+            "cluster + rotate",
+            "drop + rotate",
+            "pause + upgrade",
+            "token + staying",
+            "token + move",
+            "rotated + rotate");
+  }
+
+  @Test
+  void shrinksALifeToWhatItsFailureNeeds() {
+    Scenario smallest =
+        Shrinker.shrink(NOISY, buggy(), Duration.ofHours(1)).orElseThrow().smallest().scenario();
+
+    assertThat(smallest.life()).map(Operation::describe).containsExactly("rotate v1", "move v1");
+    assertThat(smallest.rules())
+        .map(rule -> rule.id() + " " + rule.during().orElseThrow())
+        .containsExactly("kill 2");
+    assertThat(smallest.network().clustered()).isEmpty();
+    assertThat(smallest.deployment().tokens()).containsExactly("v1");
+  }
+
+  @Test
+  void aLaterSearchKeepsTheFailuresAndDrawsAnotherLife() throws IOException {
+    open()
+        .live(
+            1,
+            path -> new Fake(path, (life, n) -> n == 2, Verdict.INVALID),
+            Duration.ZERO,
+            () -> false);
+    LifeSearch later = open();
+    later.live(1, LifeSearchTest::correct, Duration.ZERO, () -> false);
+
+    assertThat(later.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(later.json().path("lives").findValuesAsText("verdict"))
+        .containsExactly("invalid", "valid");
+    assertThat(later.json().findValuesAsText("seed")).doesNotHaveDuplicates();
+    assertThat(directory.resolve("lives.txt"))
+        .content()
+        .contains("replay " + directory.resolve("life-1"));
+    assertThat(read(Files.readString(directory.resolve("life-1/smallest.conf"))).life()).hasSize(2);
+    assertThat(directory.resolve("life-1/try-1")).doesNotExist();
+  }
+
+  @Test
+  void anInterruptedLifeDoesNotCountAndAnUnfinishedLifeDoesNotPass() throws IOException {
+    LifeSearch search = open();
+    search.live(1, LifeSearchTest::correct, Duration.ZERO, () -> true);
+    search.live(
+        1, path -> new Fake(path, (life, n) -> true, Verdict.VALID), Duration.ZERO, () -> false);
+
+    assertThat(search.json().path("lives").findValuesAsText("verdict")).containsExactly("unknown");
+    assertThat(search.json().path("covered")).isEmpty();
+  }
+
+  @Test
+  void saysWhatTheMachineCannotRun() throws IOException {
+    JsonNode report =
+        new LifeSearch(
+                CATALOG,
+                directory,
+                life -> life.deployment().tokens().isEmpty() ? List.of() : List.of("no SoftHSM"),
+                40)
+            .json();
+
+    assertThat(report.path("left_out")).map(JsonNode::asText).containsExactly("no SoftHSM");
+    assertThat(report.path("not_covered"))
+        .isNotEmpty()
+        .noneMatch(pair -> pair.asText().startsWith("token"));
+  }
+
+  @Test
+  @Tag("full")
+  void coversMorePairsThanUniformDraws() throws IOException {
+    LifeSearch search = open();
+    Set<String> uniform = new HashSet<>();
+    for (int seed = 0; seed < 20; seed++) {
+      search.live(1, LifeSearchTest::correct, Duration.ZERO, () -> false);
+      uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed)));
+    }
+
+    assertThat(search.json().path("covered")).hasSizeGreaterThan(uniform.size() * 5 / 4);
+  }
+
+  private LifeSearch open() throws IOException {
+    return new LifeSearch(CATALOG, directory, life -> List.of(), 0);
+  }
+
+  private static Runner correct(Path series) {
+    return new Fake(series, (life, n) -> false, Verdict.VALID);
+  }
+
+  private Runner buggy() {
+    return new Fake(
+        directory.resolve("try"),
+        (life, n) ->
+            life.life().get(n - 1).kind() == Operation.Kind.MOVE
+                && Features.planned(life).containsAll(BUG),
+        Verdict.INVALID);
+  }
+
+  private static Scenario read(String text) {
+    return CATALOG.read(new ScenarioSource("life", text), Set.of(Mode.REAL));
+  }
+}

@@ -1,0 +1,114 @@
+package org.alphadelta.chaos.search;
+
+import com.google.common.collect.Maps;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.chain.NetworkId;
+
+/**
+ * Tells which features have met which operations in a life. A pair reads "token + rotate".
+ *
+ * <p>A feature of a node meets only the operations that concern this node. A behaviour or fault
+ * meets the operation during which it has fired. Only completed operations count.
+ */
+public final class Features implements Consumer<Entry> {
+  public static final String AND = " + ";
+
+  /** One node's part in an operation, with the features that the node has at that point. */
+  public record Part(String operation, Set<String> features) {}
+
+  private final Scenario scenario;
+  private final Set<String> fired = new HashSet<>();
+  private final Set<String> met = new TreeSet<>();
+
+  public Features(Scenario scenario) {
+    this.scenario = scenario;
+  }
+
+  @Override
+  public void accept(Entry entry) {
+    if (entry.event() instanceof Event.OperationStarted) {
+      fired.clear();
+    } else if (entry.event() instanceof Event.RuleFired rule) {
+      fired.add(rule.rule());
+    } else if (entry.event() instanceof Event.OperationEnded end && end.failure().isEmpty()) {
+      complete(end.number(), rule -> fired.contains(rule.id()));
+    }
+  }
+
+  /** Returns the pairs that have met in the history so far. */
+  public Set<String> met() {
+    return met;
+  }
+
+  /** Returns the pairs that meet if all operations complete and all rules fire. */
+  public static Set<String> planned(Scenario scenario) {
+    Features all = new Features(scenario);
+    IntStream.rangeClosed(1, scenario.life().size())
+        .forEach(n -> all.complete(n, rule -> rule.during().orElse(Span.ALL).contains(n)));
+    return all.met;
+  }
+
+  private void complete(int number, Predicate<Rule> acted) {
+    for (Part part : parts(scenario, number)) {
+      Stream<String> rules = scenario.rules().stream().filter(acted).map(Rule::does);
+      Stream.concat(part.features().stream(), rules)
+          .forEach(feature -> met.add(feature + AND + part.operation()));
+    }
+  }
+
+  /**
+   * Returns the parts of an operation, which counts from 1. An activation is an "upgrade" or a
+   * "handover" for its Yes voters, and "staying" for the other running validators.
+   */
+  public static List<Part> parts(Scenario scenario, int number) {
+    Operation operation = scenario.life().get(number - 1);
+    Stage before = scenario.stageAfter(number - 1);
+    Stage after = before.after(operation);
+    List<Part> parts = new ArrayList<>();
+    for (String node : operation.node().isEmpty() ? before.signing() : List.of(operation.node())) {
+      String name = after.rejected() != before.rejected() ? "rejection" : operation.kind().label();
+      if (after.pair() != before.pair()) {
+        String moving = after.network() == NetworkId.MAINNET ? "handover" : "upgrade";
+        name = after.stayers().contains(node) ? "staying" : moving;
+      }
+      parts.add(new Part(name, of(node, before, scenario.life().subList(0, number))));
+    }
+    return parts;
+  }
+
+  private static Set<String> of(String node, Stage stage, List<Operation> soFar) {
+    Map<String, Boolean> has = new HashMap<>();
+    boolean member = stage.committee().members().contains(node);
+    boolean remote = stage.committee().hasSigner(node);
+    String cluster = remote ? "cluster-with-signer" : "cluster";
+    has.put(stage.isClustered(node) ? cluster : remote ? "signer" : "local", member);
+    has.put(stage.deployment().tokens().contains(node) ? "token" : "key-file", member);
+    has.put("public", stage.committee().validators().contains(node));
+    has.put("pruned", stage.deployment().pruned().contains(node));
+    has.put(stage.network().label(), true);
+    has.put("upgraded", stage.places().getOrDefault(node, stage.pair()) != PairName.SOURCE);
+    has.put("proposed", stage.proposed().isPresent());
+    has.put(soFar.getLast().pins() + "-pins", soFar.getLast().kind() == Operation.Kind.JOIN);
+    List<Operation> past = soFar.subList(0, soFar.size() - 1);
+    has.put("rotated", past.contains(Operation.of(Operation.Kind.ROTATE, node)));
+    return Maps.filterValues(has, present -> present).keySet();
+  }
+}
