@@ -174,6 +174,20 @@ public final class Checker implements Consumer<Entry> {
     return "The check of " + property.name() + " failed: " + e + ".";
   }
 
+  /** Returns whether the property with this name is being checked, and is not violated so far. */
+  public boolean holds(String property) {
+    return watches.stream()
+        .anyMatch(
+            watch ->
+                watch.property.name().equals(property)
+                    && watch.active
+                    && !watch.findings.isViolated());
+  }
+
+  public Readings readings() {
+    return new Readings(run, this::holds);
+  }
+
   /** Returns whether a property is violated, so that running on would only hide the cause. */
   public boolean violated() {
     return violated;

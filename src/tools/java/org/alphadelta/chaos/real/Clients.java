@@ -42,7 +42,7 @@ final class Clients implements AutoCloseable {
 
   private record Account(ChainName chain, PublicKey key) {}
 
-  private record Request(String node, Hash transaction) {}
+  private record Request(String node, ChainName chain, Hash transaction) {}
 
   private final RunContext run;
   private final Nodes nodes;
@@ -67,6 +67,13 @@ final class Clients implements AutoCloseable {
    */
   void pauseAlpha(boolean paused) {
     alphaPaused = paused;
+  }
+
+  List<Hash> waiting(String node, ChainName chain) {
+    return unanswered.keySet().stream()
+        .filter(one -> one.node().equals(node) && one.chain() == chain)
+        .map(Request::transaction)
+        .toList();
   }
 
   void begin() {
@@ -114,7 +121,7 @@ final class Clients implements AutoCloseable {
                 sequence,
                 new Payload.TransferPublic(recipient, 1)),
             sender);
-    Request request = new Request(node.home().name(), transfer.id());
+    Request request = new Request(node.home().name(), chain, transfer.id());
     if (unanswered.putIfAbsent(request, id) == null) {
       run.record(new Event.ClientRequested(id, request.node(), chain, transfer));
       inFlight++;
@@ -190,7 +197,7 @@ final class Clients implements AutoCloseable {
       if (keys.contains(transfer.sender())) {
         nextSequences.merge(
             new Account(stored.chain(), transfer.sender()), transfer.sequence() + 1, Math::max);
-        Long id = unanswered.remove(new Request(stored.node(), included.id()));
+        Long id = unanswered.remove(new Request(stored.node(), stored.chain(), included.id()));
         if (id != null && nodes.get(stored.node()).isUp()) {
           run.record(new Event.ClientAnswered(id, OptionalLong.of(block.height()), "included"));
         }

@@ -85,6 +85,11 @@ final class Cluster implements AutoCloseable {
         .isPresent();
   }
 
+  /** Returns the command of a process that owns the database from now on. */
+  List<String> keeper() {
+    return database.keeper();
+  }
+
   @Override
   public void close() {
     database.close();

@@ -14,8 +14,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -104,6 +106,28 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
                 .toList()));
     terminal.setup().genesis(folder(pair), generation, predecessor, options);
     return read(pair);
+  }
+
+  /** Leaves out a newcomer that has no home, because the life ends before the upgrade. */
+  GenesisPairId listSuccessor(Path folder, Operation upgrade) {
+    Stage voted = scenario.stageAfter(0).proposing(upgrade);
+    Scenario.Network next = voted.successors();
+    NetworkId network = upgrade.target().orElse(voted.network());
+    List<String> options = new ArrayList<>(parameters(next.deltaGate().orElseThrow()));
+    List<PublicKey> keys = new ArrayList<>();
+    for (NodeHome node : nodes) {
+      if (next.members().contains(node.name())) {
+        keys.add(node.node().key());
+        options.add(next.governors().contains(node.name()) ? "--governor" : "--public");
+        options.add(new Address(network, node.node().key()).toString());
+      }
+    }
+    options.addAll(upgrade.inherits() ? List.of("--inherit-accounts") : accounts(network, keys));
+    Generation generation = new Generation(network, network == voted.network() ? 1 : 0);
+    return terminal
+        .setup()
+        .genesis(folder, generation, Optional.of(read(PairName.SOURCE).id()), options)
+        .id();
   }
 
   GenesisPair read(PairName pair) {

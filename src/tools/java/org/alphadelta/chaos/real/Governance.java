@@ -4,9 +4,11 @@ import com.google.common.collect.Maps;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,9 +46,11 @@ final class Governance {
   private final RunContext run;
   private final Crew crew;
   private final Clients clients;
+  private final Narrator narrator;
   private long activation;
 
-  Governance(RunContext run, Crew crew, Clients clients) {
+  Governance(RunContext run, Crew crew, Clients clients, Narrator narrator) {
+    this.narrator = narrator;
     this.run = run;
     this.crew = crew;
     this.clients = clients;
@@ -182,11 +186,16 @@ final class Governance {
     clients.pauseAlpha(true);
     Transaction sent =
         crew.send(
-            proposer, Payload.SubmitProposal.class, () -> submit(proposer, folder, spareBlocks));
+            proposer,
+            Payload.SubmitProposal.class,
+            () -> submit(proposer, upgrade, folder, spareBlocks));
     ProposalTerms terms = ((Payload.SubmitProposal) sent.payload()).terms();
     String id = terms.id(sent.chain(), sent.sender(), sent.sequence()).hex();
     activation = terms.activationHeight();
-    for (String node : voted.signing()) {
+    narrator.submitted(upgrade, Hash.ofHex(id), activation, new Scene(run, crew, clients));
+    List<String> voters = new ArrayList<>(voted.signing());
+    Collections.shuffle(voters, new Random(run.scenario().seed()));
+    for (String node : voters) {
       crew.send(
           node,
           Payload.CastVote.class,
@@ -230,7 +239,8 @@ final class Governance {
     return options;
   }
 
-  private Terminal.Outcome submit(String proposer, Path folder, long spareBlocks) {
+  private Terminal.Outcome submit(
+      String proposer, Operation upgrade, Path folder, long spareBlocks) {
     ChainParameters periods =
         run.homes().genesis().read(crew.stage().pair()).alpha().parameters().chain();
     long height =
@@ -246,10 +256,13 @@ final class Governance {
     Terminal.Outcome drafted =
         crew.type(
             proposer,
-            "proposal draft %s --params %s --activation-height %s --readiness-required",
+            "proposal draft %s --params %s --activation-height %s --readiness-required"
+                + " --min-governors %s --min-public %s",
             terms,
             folder,
-            height);
+            height,
+            upgrade.arguments().number("min-governors").orElse(1),
+            upgrade.arguments().number("min-public").orElse(0));
     return drafted.exitCode() == ExitCode.DONE
         ? crew.type(proposer, "proposal submit %s", terms)
         : drafted;
@@ -277,5 +290,17 @@ final class Governance {
               + activation
               + ", against the votes");
     }
+  }
+
+  /** Returns the activation height of the proposed upgrade. */
+  long activation() {
+    return activation;
+  }
+
+  /** Runs Alpha at full speed until about so many blocks before the activation height. */
+  void approach(long blocks) {
+    clients.pauseAlpha(false);
+    crew.awaitHeight(chain(ChainKind.ALPHA), activation - blocks);
+    clients.pauseAlpha(true);
   }
 }

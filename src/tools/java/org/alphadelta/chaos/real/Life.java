@@ -21,7 +21,7 @@ import org.alphadelta.ledger.Payload;
  * Carries out the operations of a scenario's life, one after the other, on a thread of its own. An
  * operation is over when the nodes that it concerns work again.
  */
-public final class Life {
+final class Life {
 
   /**
    * The Alpha blocks, and about the seconds, that each operation between a proposal and its
@@ -36,11 +36,15 @@ public final class Life {
   private final Crew crew;
   private final Governance governance;
   private final Narrator narrator;
+  private final Scene scene;
+  private final Clients clients;
 
   Life(RunContext run, Crew crew, Clients clients, Narrator narrator) {
     this.run = run;
     this.crew = crew;
-    this.governance = new Governance(run, crew, clients);
+    this.governance = new Governance(run, crew, clients, narrator);
+    this.scene = new Scene(run, crew, clients);
+    this.clients = clients;
     this.narrator = narrator;
   }
 
@@ -77,7 +81,7 @@ public final class Life {
       crew.awaitWorking(crew.stage().running());
     }
     Operation operation = run.scenario().life().get(number - 1);
-    narrator.before(operation, this);
+    narrator.before(operation, scene);
     run.say(number + "/" + run.scenario().life().size() + " " + operation.describe());
     run.terminal().comment(operation.describe());
     crew.record(new Event.OperationStarted(number));
@@ -93,7 +97,7 @@ public final class Life {
                           || operation.newcomers().contains(node))
               .toList());
     }
-    narrator.after(operation, this);
+    narrator.after(operation, scene);
   }
 
   private void perform(Operation operation, int number) {
@@ -112,18 +116,47 @@ public final class Life {
                       .skip(number)
                       .takeWhile(later -> later.kind() != Operation.Kind.ACTIVATE)
                       .count());
-      case ACTIVATE -> governance.activate();
-      case JOIN -> join(node, pins(operation));
+      case ACTIVATE -> {
+        operation
+            .arguments()
+            .text("fails-over")
+            .ifPresent(cluster -> new SwapFailover(crew, governance, clients, cluster).run());
+        governance.activate();
+      }
+      case JOIN -> {
+        if (operation.arguments().flag("stays")) {
+          maintenance(node).listArchives();
+        }
+        join(node, pins(operation));
+      }
       case TRANSFER -> transfer(operation);
-      case BACKUP -> maintenance(node).backUp();
-      case RESTORE -> maintenance(node).restore();
+      case BACKUP -> {
+        if (operation.isCopy()) {
+          maintenance(node).copy();
+        } else {
+          maintenance(node).backUp();
+        }
+      }
+      case RESTORE -> {
+        if (operation.isCopy()) {
+          maintenance(node).tryCopy();
+        } else {
+          maintenance(node).restore();
+        }
+      }
       case LOSE_DISK -> maintenance(node).loseDisk();
       case LOSE_SIGNER -> maintenance(node).loseSigner();
       case MOVE -> maintenance(node).move();
       case FAIL_OVER -> maintenance(node).failOver();
       case STOP -> crew.machines(node).reversed().forEach(crew::stop);
-      case START -> crew.machines(node).forEach(crew::start);
+      case START -> {
+        if (operation.arguments().flag("without-parameters")) {
+          run.terminal().shell("rm -rf %s", run.homes().node(node).layout().parameters());
+        }
+        crew.machines(node).forEach(crew::start);
+      }
       case WAIT -> {
+        operation.arguments().number("before-activation").ifPresent(governance::approach);
         ChainName alpha = ChainName.of(crew.stage().pair(), ChainKind.ALPHA);
         crew.awaitHeight(
             alpha,

@@ -4,8 +4,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Terminal;
 
 /**
@@ -62,6 +65,52 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     crew.wipe(node);
     build.adn("backup restore %s --home %s", file, node.path());
     copyKeys();
+  }
+
+  /** Copies the whole home with its signing state, which the runbook forbids. */
+  void copy() {
+    crew.stop(node);
+    run.terminal()
+        .shell("rm -rf %s; cp -a %s %s", node.beside("copy"), node.path(), node.beside("copy"));
+    crew.start(node);
+  }
+
+  /** Starts the stale copy, which must refuse to sign. The node then gets its newest home back. */
+  void tryCopy() {
+    crew.stop(node);
+    Path newest = node.beside("newest");
+    run.terminal()
+        .shell("mv %s %s; cp -a %s %s", node.path(), newest, node.beside("copy"), node.path());
+    int first = runToExit();
+    int exitCode = first == ExitCode.OTHER_BUILD ? runToExit() : first;
+    crew.record(
+        new Event.Inspected(
+            node.name(),
+            "late.refused",
+            exitCode == ExitCode.SAFETY_STOP,
+            "the stale copy of " + node.name() + " exited with code " + exitCode));
+    run.terminal().shell("rm -r %s; mv %s %s", node.path(), newest, node.path());
+    crew.start(node);
+  }
+
+  private int runToExit() {
+    String name = node.name() + "-copy";
+    Process process =
+        build().start(run.processes(), name, run.log(name), "start --home %s", node.path());
+    crew.await("the stale copy of " + node.name() + " to refuse to sign", () -> !process.isAlive());
+    return process.exitValue();
+  }
+
+  /** Adds the archives to the peers of a node that is to read the chains from before a handover. */
+  void listArchives() {
+    List<String> peers = new ArrayList<>(run.homes().peers(node.name()));
+    if (peers.addAll(
+        0,
+        crew.services().archives().values().stream()
+            .map(one -> "127.0.0.1:" + one.p2pPort())
+            .toList())) {
+      run.terminal().configure(node.path(), List.of("adn.p2p.peers=" + Json.tree(peers)));
+    }
   }
 
   void loseDisk() {

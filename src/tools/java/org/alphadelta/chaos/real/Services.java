@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.harness.LiveMember;
@@ -116,5 +117,19 @@ final class Services implements AutoCloseable {
   public void close() {
     lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
     clusters.values().forEach(Cluster::close);
+  }
+
+  synchronized Map<String, LiveMember> archives() {
+    return new TreeMap<>(archives);
+  }
+
+  /** Lets all processes outlive the run, until those in {@code processes.json} are stopped. */
+  void leaveRunning() {
+    clusters.forEach(
+        (node, cluster) ->
+            run.processes()
+                .start(node + "-postgresql", cluster.keeper(), run.log(node + "-postgresql")));
+    clusters.clear();
+    run.processes().leaveRunning();
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.alphadelta.chaos.fault.FaultPlan;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
@@ -36,6 +37,8 @@ final class Supervisor implements AutoCloseable {
   private final Clients clients;
   private final Crew crew;
   private final Life life;
+  private final Narrator narrator;
+  private final Scene scene;
   private final Optional<ChangeOperators> changes;
 
   /**
@@ -57,6 +60,8 @@ final class Supervisor implements AutoCloseable {
     this.overload = new Overload(run);
     this.clients = new Clients(run, nodes);
     this.crew = new Crew(run, nodes, services);
+    this.narrator = narrator;
+    this.scene = new Scene(run, crew, clients);
     this.life = new Life(run, crew, clients, narrator);
     this.changes =
         run.scenario().changes().isEmpty()
@@ -72,6 +77,10 @@ final class Supervisor implements AutoCloseable {
 
   /** Runs the scenario to its end, or until {@code stop} becomes true. */
   void run(BooleanSupplier stop) throws InterruptedException {
+    narrator.prepared(scene);
+    if (narrator.extent() == Narrator.Extent.HOMES) {
+      return;
+    }
     run.record(new Event.RunStarted(Mode.REAL, run.homes().roster()));
     run.homes()
         .pairs()
@@ -85,13 +94,31 @@ final class Supervisor implements AutoCloseable {
     traffic.end();
     nodes.endFaults();
     loop.runUntil(JOURNAL_LAG, () -> false);
+    narrate(narrator::ending);
     loop.stopClock();
-    stopNodes();
-    audit();
+    if (narrator.extent() == Narrator.Extent.KEPT) {
+      close();
+      crew.services().leaveRunning();
+    } else {
+      stopNodes();
+      audit();
+    }
     if (cause == EndCause.FINISHED && run.scenario().isLife()) {
       life.verifyJournals();
+      narrate(narrator::finished);
     }
     run.record(new Event.RunEnded(cause));
+  }
+
+  private void narrate(Consumer<Scene> part) throws InterruptedException {
+    AtomicBoolean told = new AtomicBoolean();
+    loop.inBackground(
+        "narrator",
+        () -> {
+          part.accept(scene);
+          told.set(true);
+        });
+    loop.runUntil(told::get);
   }
 
   private void play(BooleanSupplier stop) throws InterruptedException {

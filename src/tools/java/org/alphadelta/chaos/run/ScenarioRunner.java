@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
@@ -48,8 +49,21 @@ public record ScenarioRunner(
     return write(record(scenario, mode, directory));
   }
 
+  /** Runs a scenario on real processes, with a narrator that can read the run's checker. */
+  public Outcome narrate(
+      Scenario scenario, RunDirectory directory, Function<Checker, Narrator> narrators)
+      throws IOException {
+    return write(record(scenario, Mode.REAL, directory, narrators));
+  }
+
   /** Runs a scenario, and writes only the scenario and the history. */
   Outcome record(Scenario scenario, Mode mode, RunDirectory directory) throws IOException {
+    return record(scenario, mode, directory, checker -> Narrator.SILENT);
+  }
+
+  private Outcome record(
+      Scenario scenario, Mode mode, RunDirectory directory, Function<Checker, Narrator> narrators)
+      throws IOException {
     Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
     Result result;
     try (HistoryFile.Writer file = HistoryFile.writer(directory.history())) {
@@ -57,7 +71,7 @@ public record ScenarioRunner(
       result =
           switch (mode) {
             case SIM -> simulate(scenario, reader);
-            case REAL -> launch(scenario, reader, directory);
+            case REAL -> launch(scenario, reader, directory, narrators);
           };
     }
     if (interrupted.getAsBoolean()) {
@@ -95,15 +109,21 @@ public record ScenarioRunner(
                     }));
   }
 
-  private Result launch(Scenario scenario, Consumer<Entry> reader, RunDirectory directory) {
+  private Result launch(
+      Scenario scenario,
+      Consumer<Entry> reader,
+      RunDirectory directory,
+      Function<Checker, Narrator> narrators) {
     Checker checker = catalog.checker(scenario, new VerificationCache(true));
-    BooleanSupplier stop = () -> checker.violated() || interrupted.getAsBoolean();
+    Narrator narrator = narrators.apply(checker);
+    BooleanSupplier stop =
+        () -> (checker.violated() && !narrator.persists()) || interrupted.getAsBoolean();
     History history = new History();
     history.subscribe(reader.andThen(checker));
     RealRun.run(
         scenario,
         history,
-        new RealRun.Options(directory.path(), catalog.jars(), stop, notes, Narrator.SILENT));
+        new RealRun.Options(directory.path(), catalog.jars(), stop, notes, narrator));
     return checker.result();
   }
 

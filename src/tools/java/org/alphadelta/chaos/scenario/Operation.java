@@ -29,7 +29,11 @@ public record Operation(Kind kind, Arguments arguments) {
     PROPOSE(
         "Proposes an upgrade and votes on it. Alpha then slows down until 'activate'.", upgrade()),
     ACTIVATE(
-        "Runs past the activation height, until every running Yes voter signs the new chains."),
+        "Runs past the activation height, until every running Yes voter signs the new chains.",
+        Parameter.optional(
+            "fails-over",
+            Type.NODE,
+            "A cluster of three machines. Its signing machine is killed first, and the next one during the swap.")),
     JOIN(
         "Starts a node that has only a pin file. It is an observer, unless an upgrade has listed it under 'newcomers'.",
         newNode("node"),
@@ -48,8 +52,20 @@ public record Operation(Kind kind, Arguments arguments) {
         node(),
         Parameter.optional(
             "to", Type.NODE, "The validator that receives them. The default is a new account.")),
-    BACKUP("Makes and verifies a backup of a running node.", node()),
-    RESTORE("Kills a node, and restores its last backup into an empty home.", node()),
+    BACKUP(
+        "Makes and verifies a backup of a running node.",
+        node(),
+        Parameter.optional(
+            "copy",
+            Type.FLAG,
+            "Stops the validator instead, and copies its whole home with the signing state.")),
+    RESTORE(
+        "Kills a node, and restores its last backup into an empty home.",
+        node(),
+        Parameter.optional(
+            "copy",
+            Type.FLAG,
+            "Starts the stale copy instead, which must refuse to sign, and then the newest home again.")),
     LOSE_DISK(
         "Destroys a node's disk, with any signer on it, and rebuilds the node from its saved keys.",
         node()),
@@ -60,11 +76,18 @@ public record Operation(Kind kind, Arguments arguments) {
         "Kills the signing machine of a clustered validator, and starts it again once another one signs.",
         node()),
     STOP("Stops all machines of a node in good order.", node()),
-    START("Starts a stopped node, which must catch up.", node()),
+    START(
+        "Starts a stopped node, which must catch up.",
+        node(),
+        Parameter.optional(
+            "without-parameters", Type.FLAG, "Deletes its parameter files of an upgrade first.")),
     WAIT(
         "Lets the chains run.",
+        Parameter.optional("blocks", Type.NUMBER, "The number of Alpha blocks. The default is 10."),
         Parameter.optional(
-            "blocks", Type.NUMBER, "The number of Alpha blocks. The default is 10."));
+            "before-activation",
+            Type.NUMBER,
+            "First runs at full speed until this many blocks before the activation height."));
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of unmodifiable collections.
     private final CatalogEntry entry;
@@ -126,7 +149,13 @@ public record Operation(Kind kind, Arguments arguments) {
         Parameter.optional(
             "newcomers",
             Type.WORDS,
-            "New public validators of the new chains. Each starts with a later 'join'.")
+            "New public validators of the new chains. Each starts with a later 'join'."),
+        Parameter.optional(
+            "min-governors", Type.NUMBER, "How many governors must be ready. The default is 1."),
+        Parameter.optional(
+            "min-public",
+            Type.NUMBER,
+            "How many public validators must be ready. The default is 0.")
       };
     }
   }
@@ -157,6 +186,11 @@ public record Operation(Kind kind, Arguments arguments) {
 
   public Optional<NetworkId> target() {
     return arguments.text("target").flatMap(word -> Labeled.of(NetworkId.class, word));
+  }
+
+  /** Returns whether a backup or a restore is about a plain copy of the home. */
+  public boolean isCopy() {
+    return arguments.flag("copy");
   }
 
   public boolean inherits() {

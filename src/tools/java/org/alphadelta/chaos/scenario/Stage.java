@@ -89,7 +89,7 @@ public record Stage(
       case ACTIVATE -> activated();
       case STOP -> with(Sets.union(stopped, Set.of(node)), backups, proposed);
       case START -> with(Sets.difference(stopped, Set.of(node)), backups, proposed);
-      case BACKUP -> with(stopped, Sets.union(backups, Set.of(node)), proposed);
+      case BACKUP -> with(stopped, Sets.union(backups, Set.of(backup(operation))), proposed);
       case TRANSFER, RESTORE, LOSE_DISK, LOSE_SIGNER, MOVE, FAIL_OVER, WAIT -> this;
     };
   }
@@ -246,20 +246,28 @@ public record Stage(
           changeProblem(operation.change().orElseThrow());
       case UPGRADE, PROPOSE -> upgradeProblem(operation);
       case ACTIVATE ->
-          unless(proposed.isPresent(), "Nothing is proposed. Put a 'propose' before this.");
+          unless(proposed.isPresent(), "Nothing is proposed. Put a 'propose' before this.")
+              .or(() -> operation.arguments().text("fails-over").flatMap(this::failoverProblem));
       case JOIN ->
           unless(
               !places.containsKey(node), node + " has already joined. Give the joiner a new name.");
       case START ->
           unless(stopped.contains(node), node + " is not stopped. Put a 'stop' before this.");
-      case STOP, BACKUP -> idle;
+      case STOP -> idle;
+      case BACKUP ->
+          idle.or(
+              () ->
+                  unless(
+                      !operation.isCopy()
+                          || (signing().contains(node) && !hasSigner(node) && !isClustered(node)),
+                      node + " has no signing state in its home. Remove 'copy'."));
       case LOSE_DISK, MOVE -> stayed;
       case TRANSFER -> idle.or(() -> outside(node));
       case RESTORE ->
           stayed.or(
               () ->
                   unless(
-                      backups.contains(node),
+                      backups.contains(backup(operation)),
                       node + " has no backup. Put a 'backup' before this."));
       case LOSE_SIGNER ->
           stayed.or(
@@ -274,8 +282,26 @@ public record Stage(
                       isClustered(node),
                       node
                           + " is not clustered at this point. Add it to 'network.clustered', and fail over before a handover."));
-      case WAIT -> Optional.empty();
+      case WAIT ->
+          unless(
+              proposed.isPresent() || operation.arguments().number("before-activation").isEmpty(),
+              "Nothing is proposed. Put a 'propose' before this.");
     };
+  }
+
+  private static String backup(Operation operation) {
+    return operation.node() + (operation.isCopy() ? ".copy" : "");
+  }
+
+  private Optional<String> failoverProblem(String node) {
+    Stage next = activated();
+    return unless(
+        next.pair == PairName.TARGET
+            && !next.rejected
+            && next.isClustered(node)
+            && next.signing().contains(node)
+            && deployment.machines() >= 3,
+        "'fails-over' needs a cluster with 'machines = 3' that moves in the first upgrade, which must not be a handover.");
   }
 
   private Optional<String> changeProblem(Change change) {

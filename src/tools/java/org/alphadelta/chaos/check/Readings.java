@@ -1,0 +1,277 @@
+package org.alphadelta.chaos.check;
+
+import com.google.common.collect.Maps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Answers questions about single blocks while a run goes on. An answer is empty until the history
+ * has shown the block. It passes if the facts are as expected, and the property that vouches for
+ * them holds.
+ */
+public final class Readings {
+  /** An answer, with the facts in words. */
+  public record Reading(boolean ok, String detail) {}
+
+  /** The accounts after a block. {@code owners} include those that only other chains know. */
+  public record Books(long height, Set<PublicKey> owners, Map<PublicKey, Account> accounts) {}
+
+  private final RunFacts run;
+  private final Predicate<String> holds;
+
+  Readings(RunFacts run, Predicate<String> holds) {
+    this.run = run;
+    this.holds = holds;
+  }
+
+  private Reading vouched(String property, boolean ok, String detail) {
+    return holds.test(property)
+        ? new Reading(ok, detail)
+        : new Reading(false, detail + ", but " + property + " does not hold");
+  }
+
+  private Optional<Header> header(ChainName chain, long height) {
+    return run.chain(chain).block(height).map(one -> one.block().header());
+  }
+
+  private static long anchor(Header header) {
+    return header.anchor().map(Anchor::height).orElse(header.height());
+  }
+
+  public Optional<Hash> hash(ChainName chain, long height) {
+    return run.chain(chain).block(height).map(one -> one.block().hash());
+  }
+
+  /** Returns the height of the activation block, or of Delta's closing block. */
+  public Optional<Long> split(ChainName chain) {
+    return run.chain(chain).split().stream().boxed().findFirst();
+  }
+
+  /** Reads that these nodes have stored the same block. */
+  public Optional<Reading> agreed(ChainName chain, long height, List<String> nodes) {
+    return hash(chain, height)
+        .filter(any -> nodes.stream().allMatch(node -> run.chain(chain).stored(node) >= height))
+        .map(
+            hash ->
+                vouched(
+                    "agreement",
+                    true,
+                    "%s block %s is %s on all %s nodes"
+                        .formatted(chain.kind(), height, hash.brief(), nodes.size())));
+  }
+
+  /** Reads that a quorum of exactly these validators has signed a block. */
+  public Optional<Reading> certified(ChainName chain, long height, List<String> members) {
+    return run.chain(chain)
+        .block(height)
+        .map(
+            block ->
+                vouched(
+                    "valid-blocks",
+                    isCommittee(chain, height, members),
+                    "block %s is signed by %s of %s"
+                        .formatted(
+                            height,
+                            block.certificate().signatures().size(),
+                            names(chain, height))));
+  }
+
+  /** Reads that the committee of a height has exactly these validators, with their newest keys. */
+  public Optional<Reading> committee(ChainName chain, long height, List<String> members) {
+    return header(chain, height - 1)
+        .map(
+            any ->
+                vouched(
+                    "committee-rules",
+                    isCommittee(chain, height, members),
+                    "the committee at height " + height + " is " + names(chain, height)));
+  }
+
+  private boolean isCommittee(ChainName chain, long height, List<String> members) {
+    Committee committee = run.chain(chain).committee(height);
+    return committee.size() == members.size()
+        && members.stream().allMatch(node -> committee.contains(run.node(node).keys().getLast()));
+  }
+
+  private List<String> names(ChainName chain, long height) {
+    return run.chain(chain).committee(height).keys().stream().map(run::nameOf).sorted().toList();
+  }
+
+  /**
+   * Reads that a block is at, or anchored at, the activation height, and names this upgrade or
+   * none.
+   */
+  public Optional<Reading> activates(ChainName chain, long height, Optional<Hash> upgrade) {
+    return header(chain, height)
+        .map(
+            header ->
+                vouched(
+                    "split-rules",
+                    header.upgrade().equals(upgrade)
+                        && anchor(header) == run.activation(chain.pair()),
+                    "block %s%s activates %s, and its next committee is %s"
+                        .formatted(
+                            height,
+                            header
+                                .anchor()
+                                .map(at -> ", anchored at Alpha height " + at.height() + ",")
+                                .orElse(""),
+                            header
+                                .upgrade()
+                                .map(id -> "upgrade " + id.brief())
+                                .orElse("no upgrade"),
+                            header.nextCommittee().brief())));
+  }
+
+  /** Reads that Delta's first block has waited for this Alpha height. */
+  public Optional<Reading> gated(ChainName delta, long gate) {
+    return header(delta, 1)
+        .map(
+            first ->
+                vouched(
+                    "delta-gated",
+                    anchor(first) >= gate,
+                    "Delta block 1 is anchored at Alpha block " + anchor(first)));
+  }
+
+  /** Returns the last height of each committee but the newest. */
+  public List<Long> changes(ChainName chain) {
+    return LongStream.rangeClosed(1, run.chain(chain).height())
+        .boxed()
+        .filter(
+            height ->
+                header(chain, height)
+                    .filter(one -> !one.committee().equals(one.nextCommittee()))
+                    .isPresent())
+        .toList();
+  }
+
+  /**
+   * Reads that the first Delta has changed its committee exactly where it refers to Alpha's
+   * changes.
+   */
+  public Optional<Reading> closingBlocks() {
+    List<Long> anchors =
+        changes(ChainName.DELTA).stream()
+            .map(height -> anchor(header(ChainName.DELTA, height).orElseThrow()))
+            .toList();
+    return Optional.of(
+        vouched(
+            "committee-rules",
+            anchors.equals(changes(ChainName.ALPHA)),
+            "Delta changed its committee in the blocks anchored at Alpha heights " + anchors));
+  }
+
+  /**
+   * Reads that each committee has certified its own blocks, once all of them have had transfers.
+   */
+  public Optional<Reading> committeesWorked(ChainName chain) {
+    long newest = run.chain(chain).height();
+    List<Long> counts = new ArrayList<>();
+    long after = 0;
+    for (long last : changes(chain)) {
+      counts.add(transfers(chain, after, last));
+      after = last;
+    }
+    if (split(chain).isEmpty()) {
+      counts.add(transfers(chain, after, newest));
+    }
+    return Optional.of(
+            vouched(
+                "valid-blocks",
+                true,
+                "each of "
+                    + newest
+                    + " blocks has a quorum of its own committee; transfers by committee: "
+                    + counts))
+        .filter(any -> !counts.contains(0L));
+  }
+
+  private Stream<Transaction> transactions(ChainName chain, long after, long last) {
+    return LongStream.rangeClosed(after + 1, last)
+        .boxed()
+        .flatMap(height -> run.chain(chain).block(height).stream())
+        .flatMap(one -> one.block().transactions().stream())
+        .map(SignedTransaction::transaction);
+  }
+
+  private long transfers(ChainName chain, long after, long last) {
+    return transactions(chain, after, last)
+        .filter(one -> one.payload() instanceof Payload.TransferPublic)
+        .count();
+  }
+
+  /** Reads that the credits of a chain add up, once it has had a transfer. */
+  public Optional<Reading> conserved(ChainName chain) {
+    long own = transfers(chain, 0, run.chain(chain).height());
+    String counted =
+        chain
+            .previous()
+            .flatMap(
+                old ->
+                    split(old)
+                        .map(
+                            last ->
+                                "%s transfers up to block %s and %s on the new chain count, %s later ones do not"
+                                    .formatted(
+                                        transfers(old, 0, last),
+                                        last,
+                                        own,
+                                        transfers(old, last, run.chain(old).height()))))
+            .orElse(own + " transfers");
+    return books(chain)
+        .filter(any -> own > 0)
+        .map(
+            books ->
+                vouched(
+                    "credits-conserved",
+                    true,
+                    chain.kind()
+                        + ": "
+                        + counted
+                        + ", supply "
+                        + books.accounts().values().stream().mapToLong(Account::balance).sum()));
+  }
+
+  /** Returns the accounts after the newest block that the checker has executed. */
+  public Optional<Books> books(ChainName chain) {
+    Set<PublicKey> owners = new TreeSet<>();
+    for (ChainFacts any : run.chains()) {
+      any.genesis().parameters().accounts().forEach(account -> owners.add(account.owner()));
+      transactions(any.name(), 0, any.height())
+          .forEach(
+              sent ->
+                  owners.add(
+                      sent.payload() instanceof Payload.TransferPublic paid
+                          ? paid.recipient()
+                          : sent.sender()));
+    }
+    return run.chain(chain)
+        .state()
+        .map(
+            state ->
+                new Books(
+                    run.chain(chain).height(),
+                    owners,
+                    Maps.filterValues(
+                        Maps.toMap(owners, state::account),
+                        account -> !account.equals(Account.EMPTY))));
+  }
+}

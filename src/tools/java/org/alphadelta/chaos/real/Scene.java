@@ -1,0 +1,101 @@
+package org.alphadelta.chaos.real;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Terminal;
+
+/** What a {@link Narrator} can see of a real run. No method is for the history's own thread. */
+public final class Scene {
+  private final RunContext run;
+  private final Crew crew;
+  private final Clients clients;
+
+  Scene(RunContext run, Crew crew, Clients clients) {
+    this.run = run;
+    this.crew = crew;
+    this.clients = clients;
+  }
+
+  public Stage stage() {
+    return crew.stage();
+  }
+
+  public Terminal terminal() {
+    return run.terminal();
+  }
+
+  /** Returns a node, or the signing machine of a cluster. */
+  public LiveMember node(String name) {
+    return crew.holder(name).member();
+  }
+
+  public List<LiveMember> machines(String node) {
+    return crew.machines(node).stream().map(NodeHome::member).toList();
+  }
+
+  /** Returns the running archives, by the name of their node. */
+  public Map<String, LiveMember> archives() {
+    return crew.services().archives();
+  }
+
+  public Optional<Long> pid(String machine) {
+    return run.processes().pid(machine);
+  }
+
+  /** Returns the id of a pair whose genesis has been created. */
+  public GenesisPairId pair(PairName pair) {
+    return run.homes().pair(pair);
+  }
+
+  /** Returns the newest block that an honest node has reported. */
+  public long height(ChainName chain) {
+    return crew.chains().height(chain);
+  }
+
+  /** Returns the newest block that a validator has proposed or certified, or 0. */
+  public long signed(ChainName chain, String node) {
+    return crew.chains().signed(chain, node);
+  }
+
+  /** Returns the transfers that a node has taken from the clients, and has not stored since. */
+  public List<Hash> waiting(String node, ChainName chain) {
+    return ask(() -> clients.waiting(node, chain));
+  }
+
+  /** Creates the genesis of a first upgrade from a full list of members and parameters. */
+  public GenesisPairId listSuccessor(Path folder, Operation upgrade) {
+    return run.homes().genesis().listSuccessor(folder, upgrade);
+  }
+
+  /** Answers a question on the history's thread, where the checker may be read. */
+  public <T> T ask(Supplier<T> question) {
+    return run.loop().ask(question);
+  }
+
+  /**
+   * Waits for an answer. {@code what} completes "waiting for" if the operation fails for lack of
+   * it.
+   */
+  public <T> T await(String what, Supplier<Optional<T>> question) {
+    List<T> answers = new ArrayList<>();
+    crew.await(what, () -> question.get().map(answers::add).isPresent());
+    return answers.getFirst();
+  }
+
+  /** Hands an inspection of the whole network to the checker. */
+  public void inspected(String check, boolean ok, String detail) {
+    crew.record(new Event.Inspected("", check, ok, detail));
+  }
+}

@@ -1,0 +1,90 @@
+package org.alphadelta.chaos.real;
+
+import com.google.common.collect.Maps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.ChainKind;
+
+/**
+ * Takes a cluster of three machines through an upgrade. The machine that has voted is killed before
+ * the activation height, and the next one while it switches to the new chains.
+ */
+record SwapFailover(Crew crew, Governance governance, Clients clients, String node) {
+  /** Alpha slows down this many blocks early, so that the swap lasts for seconds. */
+  private static final long SLOW_BLOCKS = 5;
+
+  void run() {
+    NodeHome voter = holder();
+    crew.kill(voter);
+    long height = crew.chains().height(ChainName.of(crew.stage().pair(), ChainKind.ALPHA));
+    record(
+        "cluster.killed.voted",
+        height < governance.activation(),
+        voter.name()
+            + " was killed at Alpha height "
+            + height
+            + ", with the activation at "
+            + governance.activation());
+
+    NodeHome swapper = holder();
+    governance.approach(SLOW_BLOCKS);
+    killWhileSwapping(swapper);
+    clients.pauseAlpha(false);
+    awaitSignatures("cluster.signs", holder());
+
+    List.of(voter, swapper).forEach(crew::start);
+    crew.awaitWorking(List.of(node));
+    crew.seat(swapper);
+    awaitSignatures("cluster.signs.returned", swapper);
+  }
+
+  private NodeHome holder() {
+    crew.await(
+        "a machine of " + node + " to take the seat", () -> Cluster.holdsSeat(crew.holder(node)));
+    return crew.holder(node);
+  }
+
+  private void killWhileSwapping(NodeHome machine) {
+    List<UpgradeStep> seen = new ArrayList<>();
+    crew.await(
+        "the swap on " + machine.name(),
+        () ->
+            Labeled.of(UpgradeStep.class, machine.member().upgradeStep())
+                .filter(UpgradeStep::isActivated)
+                .map(seen::add)
+                .isPresent());
+    crew.kill(machine);
+    record(
+        "cluster.killed.swapping",
+        seen.getFirst() != UpgradeStep.COMPLETED,
+        machine.name() + " was killed at step " + seen.getFirst());
+  }
+
+  /** The machine before this one may still have signed the next height. */
+  private void awaitSignatures(String check, NodeHome machine) {
+    PairName target = crew.stage().pair().next().orElseThrow();
+    Map<ChainName, Long> before =
+        Maps.toMap(
+            List.of(ChainName.of(target, ChainKind.ALPHA), ChainName.of(target, ChainKind.DELTA)),
+            crew.chains()::height);
+    before.forEach(
+        (chain, height) ->
+            crew.await(
+                machine.name() + " to sign " + chain.words(),
+                () -> crew.chains().signed(chain, node) > height + 1));
+    record(
+        check,
+        true,
+        node + " has signed both new chains since " + machine.name() + " took the seat");
+  }
+
+  private void record(String check, boolean ok, String detail) {
+    crew.record(new Event.Inspected(node, check, ok, detail));
+  }
+}
