@@ -20,7 +20,9 @@ import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -92,6 +94,9 @@ public final class HandMadeRun {
   private final Map<ChainName, ChainReplay> chains = new EnumMap<>(ChainName.class);
   private Scenario.Expectations expect = Scenario.Expectations.NONE;
   private boolean upgrade;
+  private GenesisPair target = TARGET;
+  private List<Operation> life = List.of();
+  private boolean relays = true;
   private long millis;
 
   public HandMadeRun(Mode mode, String... byzantine) {
@@ -132,8 +137,8 @@ public final class HandMadeRun {
     return GenesisGenerator.pair(of.apply(ChainKind.ALPHA), of.apply(ChainKind.DELTA), predecessor);
   }
 
-  static Genesis genesis(ChainName chain) {
-    return (chain.pair() == PairName.SOURCE ? SOURCE : TARGET).of(chain.kind());
+  Genesis genesis(ChainName chain) {
+    return (chain.pair() == PairName.SOURCE ? SOURCE : target).of(chain.kind());
   }
 
   private Signature sign(String node, Bytes message) {
@@ -150,6 +155,27 @@ public final class HandMadeRun {
 
   void withUpgrade() {
     upgrade = true;
+  }
+
+  void living(Operation... operations) {
+    life = List.of(operations);
+  }
+
+  void withRelays(boolean present) {
+    relays = present;
+  }
+
+  /** Lets the new chains inherit their accounts, and returns their genesis. */
+  GenesisPair inheriting() {
+    target =
+        GenesisGenerator.pair(
+            TARGET.alpha().parameters().inheriting(),
+            TARGET.delta().parameters().inheriting(),
+            Optional.of(SOURCE.alpha().hash()));
+    entries.set(2, new Entry(2, 0, new Event.GenesisCreated(PairName.TARGET, target)));
+    Stream.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA)
+        .forEach(chain -> chains.put(chain, new ChainReplay(chain, genesis(chain), cache)));
+    return target;
   }
 
   void expecting(Scenario.Expectations expectations) {
@@ -235,11 +261,16 @@ public final class HandMadeRun {
 
   /** Returns a valid next block. */
   public Block next(ChainName chain, SignedTransaction... transactions) {
+    return nextBy("v1", chain, transactions);
+  }
+
+  Block nextBy(String proposer, ChainName chain, SignedTransaction... transactions) {
+    chain.previous().map(chains::get).ifPresent(chains.get(chain)::inheritFrom);
     BuiltBlock built =
         BlockBuilder.build(
             chains.get(chain).head().orElseThrow(),
             alphaOf(chain),
-            key("v1"),
+            key(proposer),
             millis,
             List.of(transactions),
             cache);
@@ -338,7 +369,9 @@ public final class HandMadeRun {
         List.of(),
         Optional.empty(),
         new Scenario.End(10, 5, Duration.ofMinutes(2)),
-        expect);
+        expect,
+        Records.with(Deployment.DEFAULT, "relays", relays),
+        life);
   }
 
   public Checker checker(Property... more) {

@@ -182,7 +182,7 @@ class SafetyPropertiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"flood-future-round, VALID", "mute, INVALID"})
+  @CsvSource({"flood-future-round, NOT_CHECKED", "mute, INVALID"})
   void onlyTheUnrecordedVotesOfAFloodMayExplainALaterRound(String does, Verdict verdict) {
     HandMadeRun real = new HandMadeRun(Mode.REAL, "v4");
     real.withBehaviour(does, "v4");

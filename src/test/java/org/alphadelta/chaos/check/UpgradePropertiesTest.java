@@ -151,7 +151,12 @@ class UpgradePropertiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"v1, true, VALID", "v1, false, INVALID", "v2, false, VALID", "v4, true, INVALID"})
+  @CsvSource({
+    "v1, true, VALID",
+    "v1, false, INVALID",
+    "v2, false, NOT_CHECKED",
+    "v4, true, INVALID"
+  })
   void anHonestValidatorSignsOnTheNewChainsOnlyAsAMemberThatHasLeft(
       String node, boolean left, Verdict verdict) {
     split();

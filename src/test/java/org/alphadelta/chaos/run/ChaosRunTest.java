@@ -179,6 +179,22 @@ class ChaosRunTest {
         .isEqualTo(ExitCode.CANNOT_TELL);
   }
 
+  @Test
+  void aPropertyThatWasNotCheckedIsNeverShownAsValid() {
+    var idle = new Result.PropertyResult("agreement", "", Verdict.NOT_CHECKED, 0, List.of());
+    Outcome run =
+        new Outcome(
+            tiny(),
+            Mode.SIM,
+            new Result(Verdict.VALID, "", List.of(idle), List.of()),
+            Optional.empty(),
+            "");
+    assertThat(run.json().at("/properties/0/verdict").asText()).isEqualTo("not-checked");
+    assertThat(ResultText.lines(run.json()))
+        .anyMatch(line -> line.matches(" *not checked.*agreement"));
+    assertThat(JunitFile.of(List.of(run))).contains("skipped=\"1\"", "\"agreement\"><skipped");
+  }
+
   private static Outcome outcome(Mode mode, Verdict verdict) {
     return new Outcome(
         tiny(), mode, new Result(verdict, "", List.of(), List.of()), Optional.empty(), "");

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.PublicKey;
@@ -33,6 +34,7 @@ public final class ChainFacts {
   private final Map<String, Long> stored = new HashMap<>();
   private final Map<Long, Long> firstStoredMillis = new HashMap<>();
   private final Set<PublicKey> laterKeys;
+  private final Map<PublicKey, Long> proposed = new HashMap<>();
   private long frontier;
 
   /** {@code laterKeys} are the keys that a change may bring into the committee. */
@@ -119,6 +121,14 @@ public final class ChainFacts {
     return Optional.ofNullable(firstStoredMillis.get(height));
   }
 
+  /** Returns the greatest height at which a validator is known to have proposed or voted. */
+  long signed(Roster.Node node) {
+    return node.keys().stream()
+        .mapToLong(key -> Math.max(votes.newest(key).height(), proposed.getOrDefault(key, 0L)))
+        .max()
+        .orElse(0);
+  }
+
   ObservedVotes votes() {
     return votes;
   }
@@ -138,6 +148,8 @@ public final class ChainFacts {
 
   void honestNodeStored(Event.BlockStored event, long millis) {
     firstStoredMillis.putIfAbsent(event.block().block().height(), millis);
+    proposed.merge(
+        event.block().block().header().proposer(), event.block().block().height(), Math::max);
     replay.offer(event.node(), event.block());
   }
 

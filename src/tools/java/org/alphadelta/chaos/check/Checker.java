@@ -107,6 +107,10 @@ public final class Checker implements Consumer<Entry> {
         new DefencesHold(),
         new HonestConduct(),
         new MinBlockInterval(),
+        new HonestHealth(),
+        OperationsSucceed.ofJoiners(),
+        OperationsSucceed.ofOperators(),
+        new ChainsGoOn(),
         new Progress());
   }
 
@@ -181,7 +185,7 @@ public final class Checker implements Consumer<Entry> {
             watch ->
                 watch.property.name().equals(property)
                     && watch.active
-                    && !watch.findings.isViolated());
+                    && result(watch).verdict() != Verdict.INVALID);
   }
 
   public Readings readings() {
@@ -204,7 +208,8 @@ public final class Checker implements Consumer<Entry> {
         properties,
         run.scenario().rules().stream()
             .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.fired(rule)))
-            .toList());
+            .toList(),
+        run.life().results());
   }
 
   private Result.PropertyResult result(Watch watch) {

@@ -1,12 +1,17 @@
 package org.alphadelta.chaos.check;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainParameters;
@@ -23,8 +28,23 @@ final class CreditsConserved extends NamedProperty {
   /** The books after each activation block and closing block. */
   private final Map<ChainName, Map<PublicKey, Long>> passedOn = new EnumMap<>(ChainName.class);
 
+  /** Each balance, by the heights at which it has changed. */
+  private final Table<ChainName, PublicKey, NavigableMap<Long, Long>> past =
+      HashBasedTable.create();
+
+  private final List<Event.BalanceServed> served = new ArrayList<>();
+
   CreditsConserved() {
-    super("credits-conserved", "Credits move only by transfers, and only the fees disappear.");
+    super(
+        "credits-conserved",
+        "Credits move only by transfers, and only the fees disappear. New chains inherit exactly the balances at the split, and real nodes serve the right balances at the end.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.BalanceServed answer && run.isHonest(answer.node())) {
+      served.add(answer);
+    }
   }
 
   @Override
@@ -51,22 +71,36 @@ final class CreditsConserved extends NamedProperty {
     }
     block.header().upgrade().ifPresent(any -> passedOn.put(block.chain(), Map.copyOf(books)));
     for (PublicKey owner : touched) {
+      enter(block.chain(), owner, block.height(), books.getOrDefault(owner, 0L));
       long found = block.change().get().after().account(owner).balance();
-      long expected = books.getOrDefault(owner, 0L);
-      if (found != expected || expected < 0) {
-        findings.violation(
-            block.chain(),
-            block.height(),
-            "The account of "
-                + run.nameOf(owner)
-                + " has "
-                + found
-                + " credits at "
-                + Words.at(block.chain(), block.height())
-                + ", but its transfers leave "
-                + expected
-                + ".");
-      }
+      compare(
+          new Event.BalanceServed(block.node(), block.chain(), block.height(), owner, found),
+          run,
+          findings);
+    }
+  }
+
+  private void enter(ChainName chain, PublicKey owner, long height, long credits) {
+    past.row(chain)
+        .computeIfAbsent(owner, first -> new TreeMap<>(Map.of(0L, 0L)))
+        .put(height, credits);
+  }
+
+  private void compare(Event.BalanceServed claim, RunFacts run, Findings findings) {
+    NavigableMap<Long, Long> known = past.get(claim.chain(), claim.owner());
+    long expected = known == null ? 0 : known.floorEntry(claim.height()).getValue();
+    if (claim.credits() != expected || expected < 0) {
+      findings.violation(
+          claim.chain(),
+          claim.height(),
+          "On %s, the account of %s has %s credits at %s, but its transfers leave %s."
+              .formatted(
+                  claim.node(),
+                  run.nameOf(claim.owner()),
+                  claim.credits(),
+                  Words.at(claim.chain(), claim.height()),
+                  expected),
+          claim.node());
     }
   }
 
@@ -74,6 +108,7 @@ final class CreditsConserved extends NamedProperty {
     Map<PublicKey, Long> books = new HashMap<>();
     chain.previous().filter(any -> genesis.inherits()).map(passedOn::get).ifPresent(books::putAll);
     genesis.accounts().forEach(account -> books.put(account.owner(), account.balance()));
+    books.forEach((owner, credits) -> enter(chain, owner, 0, credits));
     return books;
   }
 
@@ -84,9 +119,19 @@ final class CreditsConserved extends NamedProperty {
         + (newAccount ? fees.newAccountFee() : 0);
   }
 
-  /** Compares the totals, which also covers the accounts that no transfer names. */
+  /**
+   * Compares the served balances, and the totals, which also cover the accounts that no transfer
+   * names.
+   */
   @Override
   public void atEnd(RunFacts run, Findings findings) {
+    for (Event.BalanceServed answer : served) {
+      ChainFacts chain = run.chain(answer.chain());
+      if (chain.state().isPresent() && Math.max(1, answer.height()) <= chain.height()) {
+        findings.checked();
+        compare(answer, run, findings);
+      }
+    }
     balances.forEach(
         (name, books) -> {
           ChainFacts chain = run.chain(name);

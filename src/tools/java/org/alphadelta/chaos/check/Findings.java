@@ -64,6 +64,12 @@ public final class Findings {
     add(doubts, finding(sentence, nodes));
   }
 
+  /** Reports a clause as a violation, or as unknown if there is an excuse. */
+  void violationUnless(Optional<String> excuse, String clause, String... nodes) {
+    excuse.ifPresentOrElse(
+        why -> unknown(clause + "; but " + why + ".", nodes), () -> violation(clause + ".", nodes));
+  }
+
   private Result.Finding finding(String sentence, String... nodes) {
     return new Result.Finding(
         sentence, List.of(nodes), List.of(), Optional.empty(), OptionalLong.empty(), run.entry());
@@ -89,13 +95,17 @@ public final class Findings {
   }
 
   Result.PropertyResult result(Property property) {
-    Verdict verdict =
-        isViolated() ? Verdict.INVALID : doubts.isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
+    Verdict clean = checked == 0 ? Verdict.NOT_CHECKED : Verdict.VALID;
+    Verdict verdict = isViolated() ? Verdict.INVALID : doubts.isEmpty() ? clean : Verdict.UNKNOWN;
+    List<Result.Finding> reasons =
+        property.needsMessages() && !run.hasMessages()
+            ? List.of(finding("It needs the messages, which only relays record."))
+            : doubts;
     return new Result.PropertyResult(
         property.name(),
         property.description(),
         verdict,
         checked,
-        isViolated() ? violations : doubts);
+        isViolated() ? violations : reasons);
   }
 }

@@ -69,11 +69,10 @@ final class HistoryIntact extends NamedProperty {
             .claim()
             .flatMap(
                 claim ->
-                    switch (claim) {
-                      case Event.MessageSent e -> Optional.of(e.transmission());
-                      case Event.RuleFired e -> e.subject();
-                      default -> Optional.<Transmission>empty();
-                    })
+                    claim instanceof Event.RuleFired fired
+                        ? fired.subject()
+                        : Optional.ofNullable(
+                            claim instanceof Event.MessageSent e ? e.transmission() : null))
             .filter(message -> message.position().isPresent());
     if (sent.isEmpty()) {
       findings.violation(line + "it does not match its digest.");

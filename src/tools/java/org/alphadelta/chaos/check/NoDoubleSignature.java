@@ -21,7 +21,7 @@ final class NoDoubleSignature extends NamedProperty {
   NoDoubleSignature() {
     super(
         "no-double-signature",
-        "No honest validator signs two different messages for one step, or one height with two keys, not even after a restart.");
+        "No honest validator signs two different messages for one step, or one height with two keys, not even after a restart. Without relays, only certificates, evidence and signing states are seen.");
   }
 
   @Override

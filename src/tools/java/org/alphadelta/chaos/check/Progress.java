@@ -45,31 +45,29 @@ final class Progress extends NamedProperty {
   Progress() {
     super(
         "progress",
-        "Every honest node reaches its last height. A run that hits its time limit is invalid if it stalled without faults and with fewer than a third faulty validators; otherwise its verdict is unknown.");
+        "Every honest node reaches its last height, or the life comes to its end. A run that hits its time limit is invalid if it stalled without faults and with fewer than a third faulty validators; otherwise its verdict is unknown.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
-    switch (event) {
-      case Event.BlockStored e ->
-          lastBlockMillis
-              .computeIfAbsent(e.node(), any -> new EnumMap<>(ChainName.class))
-              .put(e.chain(), run.millis());
-      case Event.NodeStarted e -> disturbed(run);
-      case Event.RuleStarted e -> activeRules.add(e.rule());
-      case Event.RuleEnded e -> {
-        activeRules.remove(e.rule());
-        disturbed(run);
-      }
-      case Event.CalmStarted e -> {
-        // A sound committee must decide even if its Byzantine members go on.
-        run.scenario().rules().stream()
-            .filter(rule -> rule.actor().isPresent())
-            .map(Rule::id)
-            .forEach(activeRules::remove);
-        disturbed(run);
-      }
-      default -> {}
+    if (event instanceof Event.BlockStored e) {
+      lastBlockMillis
+          .computeIfAbsent(e.node(), any -> new EnumMap<>(ChainName.class))
+          .put(e.chain(), run.millis());
+    } else if (event instanceof Event.NodeStarted e) {
+      disturbed(run);
+    } else if (event instanceof Event.RuleStarted e) {
+      activeRules.add(e.rule());
+    } else if (event instanceof Event.RuleEnded e) {
+      activeRules.remove(e.rule());
+      disturbed(run);
+    } else if (event instanceof Event.CalmStarted e) {
+      // A sound committee must decide even if its Byzantine members go on.
+      run.scenario().rules().stream()
+          .filter(rule -> rule.actor().isPresent())
+          .map(Rule::id)
+          .forEach(activeRules::remove);
+      disturbed(run);
     }
   }
 
@@ -104,6 +102,13 @@ final class Progress extends NamedProperty {
   }
 
   private void judge(RunFacts run, Findings findings) {
+    if (run.scenario().isLife()) {
+      findings.unknown(
+          "The life was given up after "
+              + Words.seconds(run.millis())
+              + "; if nothing has failed, raise end.at-most.");
+      return;
+    }
     List<Duty> open =
         duties(run).stream()
             .filter(duty -> duty.chain().stored(duty.node()) < duty.height())
@@ -135,9 +140,7 @@ final class Progress extends NamedProperty {
   /** Returns the last heights of the running honest nodes that have a sound disk and a genesis. */
   private static List<Duty> duties(RunFacts run) {
     List<Duty> duties = new ArrayList<>();
-    if (run.scenario().isLife()) {
-      return duties;
-    }
+
     Scenario.End end = run.scenario().end();
     ChainFacts alpha = run.chain(ChainName.ALPHA);
     run.honestNodes()

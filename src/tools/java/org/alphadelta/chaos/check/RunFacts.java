@@ -39,6 +39,7 @@ public final class RunFacts {
 
   private final Scenario scenario;
   private final SignatureVerifier verifier;
+  private final LifeFacts life;
   private final Map<ChainName, ChainFacts> chains = new EnumMap<>(ChainName.class);
   private final Map<String, PublicKey> honest = new LinkedHashMap<>();
   private final Set<PublicKey> honestKeys = new HashSet<>();
@@ -62,11 +63,16 @@ public final class RunFacts {
   RunFacts(Scenario scenario, SignatureVerifier verifier) {
     this.scenario = scenario;
     this.verifier = verifier;
+    this.life = new LifeFacts(this, scenario);
     scenario.upgrade().ifPresent(one -> activations.put(PairName.SOURCE, one.activationHeight()));
   }
 
   public Scenario scenario() {
     return scenario;
+  }
+
+  LifeFacts life() {
+    return life;
   }
 
   public Roster roster() {
@@ -251,6 +257,7 @@ public final class RunFacts {
   News follow(Entry next) {
     entry = next.index();
     millis = next.millis();
+    life.follow(next.event());
     News news = new News(new ArrayList<>(), new ArrayList<>());
     switch (next.event()) {
       case Event.MessageSent e -> sent(e.transmission(), news);
@@ -275,7 +282,31 @@ public final class RunFacts {
       case Event.HealthReported e when !hasMessages() -> heardFrom(e.node());
       case Event.GenesisCreated e -> create(e);
       case Event.RunEnded e -> end = Optional.of(e.cause());
-      default -> {}
+      case Event.MessageLost e -> {}
+      case Event.PeerDisconnected e -> {}
+      case Event.BlockStored e -> {}
+      case Event.SnapshotInstalled e -> {}
+      case Event.EvidenceRecorded e -> {}
+      case Event.ChainOpened e -> {}
+      case Event.NodeRebuilt e -> {}
+      case Event.SignerSigned e -> {}
+      case Event.ChainLeft e -> {}
+      case Event.GenesisAccepted e -> {}
+      case Event.ProposalDecided e -> {}
+      case Event.ChangeDecided e -> {}
+      case Event.UpgradeStepReached e -> {}
+      case Event.OperationStarted e -> {}
+      case Event.OperationEnded e -> {}
+      case Event.HealthReported e -> {}
+      case Event.Inspected e -> {}
+      case Event.RuleStarted e -> {}
+      case Event.RuleEnded e -> {}
+      case Event.DefenceTested e -> {}
+      case Event.ClientRequested e -> {}
+      case Event.ClientAnswered e -> {}
+      case Event.BalanceServed e -> {}
+      case Event.LineAltered e -> {}
+      case Event.LineUnreadable e -> {}
     }
     return news;
   }

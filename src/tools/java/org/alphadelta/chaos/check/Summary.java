@@ -13,7 +13,7 @@ final class Summary {
     List<Result.PropertyResult> deciding =
         properties.stream().filter(property -> property.verdict() == verdict).toList();
     return switch (verdict) {
-      case VALID ->
+      case VALID, NOT_CHECKED ->
           valid(properties.stream().filter(property -> property.checked() > 0).count(), run);
       case UNKNOWN -> reason(deciding.getFirst());
       case INVALID -> invalid(deciding);
@@ -45,7 +45,7 @@ final class Summary {
     long fired = run.scenario().rules().stream().mapToLong(run::fired).sum();
     return "All "
         + properties
-        + " properties held"
+        + " checked properties held"
         + (blocks == 0 ? " in the messages that were seen" : " for " + Words.count(blocks, "block"))
         + (rules == 0
             ? ", without any attack or fault."

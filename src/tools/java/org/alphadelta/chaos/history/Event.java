@@ -176,6 +176,10 @@ public sealed interface Event {
    */
   record ClientAnswered(long id, OptionalLong finalAt, String detail) implements Event {}
 
+  /** A node has served the credits of an account after the block at {@code height}. */
+  record BalanceServed(String node, ChainName chain, long height, PublicKey owner, long credits)
+      implements Event {}
+
   /** The last event of a complete history. */
   record RunEnded(EndCause cause) implements Event {}
 

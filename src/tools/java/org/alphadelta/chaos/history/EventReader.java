@@ -82,6 +82,13 @@ final class EventReader {
           new Event.SnapshotInstalled(node, chain(line), line.number("height"), line.hash("block"));
       case "evidence-recorded" ->
           new Event.EvidenceRecorded(node, chain(line), decode(line, "bytes", Evidence.CODEC));
+      case "balance-served" ->
+          new Event.BalanceServed(
+              node,
+              chain(line),
+              line.number("height"),
+              PublicKey.ofHex(line.text("owner")),
+              line.number("credits"));
       case "key-added" -> new Event.KeyAdded(node, PublicKey.ofHex(line.text("key")));
       case "health-reported" ->
           new Event.HealthReported(

@@ -80,6 +80,12 @@ final class EventWriter {
         named(line, "operation-ended").put("number", e.number());
         e.failure().ifPresent(why -> line.put("failure", why));
       }
+      case Event.BalanceServed e ->
+          named(line, "balance-served", e.node())
+              .put("chain", e.chain())
+              .put("height", e.height())
+              .put("owner", e.owner().hex())
+              .put("credits", e.credits());
       case Event.KeyAdded e -> named(line, "key-added", e.node()).put("key", e.key().hex());
       case Event.HealthReported e ->
           named(line, "health-reported", e.node())

@@ -10,14 +10,19 @@ import org.alphadelta.chaos.scenario.ChainName;
  *
  * @param summary the verdict and its main reason, in one sentence
  * @param rules one element for each rule of the scenario, in its order
+ * @param operations one element for each operation of the life
  */
 public record Result(
-    Verdict verdict, String summary, List<PropertyResult> properties, List<RuleCount> rules) {
+    Verdict verdict,
+    String summary,
+    List<PropertyResult> properties,
+    List<RuleCount> rules,
+    List<OperationResult> operations) {
   /**
    * The outcome for one property.
    *
    * @param checked how often the property was checked, or for a situation, how often it was reached
-   * @param findings the first violations, or the reason why the verdict is unknown
+   * @param findings the first violations, or the reason why the verdict is unknown or not checked
    */
   public record PropertyResult(
       String name, String description, Verdict verdict, long checked, List<Finding> findings) {
@@ -49,7 +54,16 @@ public record Result(
   /** How often a rule acted. */
   public record RuleCount(String id, String does, long fired) {}
 
+  /** One operation of a life. {@code outcome} is "done", "failed", "unfinished" or "not begun". */
+  public record OperationResult(int number, String name, long millis, String outcome) {}
+
+  public Result(
+      Verdict verdict, String summary, List<PropertyResult> properties, List<RuleCount> rules) {
+    this(verdict, summary, properties, rules, List.of());
+  }
+
   public Result {
+    operations = List.copyOf(operations);
     properties = List.copyOf(properties);
     rules = List.copyOf(rules);
   }

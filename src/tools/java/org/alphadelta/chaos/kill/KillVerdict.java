@@ -29,18 +29,21 @@ final class KillVerdict implements Consumer<Entry> {
   @Override
   public void accept(Entry entry) {
     millis = entry.millis();
-    switch (entry.event()) {
-      case Event.NodeStarted started -> starting.add(started.node());
-      case Event.ChainOpened opened -> starting.remove(opened.node());
-      case Event.NodeStopped stopped when stopped.cause() == Event.StopCause.KILLED ->
-          count(stopped);
-      case Event.BlockStored stored ->
-          heights.merge(stored.chain(), stored.block().block().height(), Math::max);
-      case Event.MessageSent sent ->
-          votes += sent.transmission().message().frameKind() == FrameKind.VOTE ? 1 : 0;
-      case Event.ClientAnswered answer -> transfers += answer.finalAt().isPresent() ? 1 : 0;
-      case Event.RunEnded ended -> resumed = ended.cause() == Event.EndCause.FINISHED;
-      default -> {}
+    if (entry.event() instanceof Event.NodeStarted started) {
+      starting.add(started.node());
+    } else if (entry.event() instanceof Event.ChainOpened opened) {
+      starting.remove(opened.node());
+    } else if (entry.event() instanceof Event.NodeStopped stopped
+        && stopped.cause() == Event.StopCause.KILLED) {
+      count(stopped);
+    } else if (entry.event() instanceof Event.BlockStored stored) {
+      heights.merge(stored.chain(), stored.block().block().height(), Math::max);
+    } else if (entry.event() instanceof Event.MessageSent sent) {
+      votes += sent.transmission().message().frameKind() == FrameKind.VOTE ? 1 : 0;
+    } else if (entry.event() instanceof Event.ClientAnswered answer) {
+      transfers += answer.finalAt().isPresent() ? 1 : 0;
+    } else if (entry.event() instanceof Event.RunEnded ended) {
+      resumed = ended.cause() == Event.EndCause.FINISHED;
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
@@ -154,6 +155,30 @@ final class Clients implements AutoCloseable {
       // The account's next turn asks again.
     } finally {
       run.loop().execute(() -> inFlight--);
+    }
+  }
+
+  /** Starts a thread that records a few balances, as a node serves them on each of its chains. */
+  Thread readBalances(NodeProcess node) {
+    Set<ChainName> chains = node.record().heights().keySet();
+    return run.loop()
+        .inBackground(
+            "balances of " + node.home().name(),
+            () -> chains.forEach(chain -> readBalances(node.home(), chain)));
+  }
+
+  private void readBalances(NodeHome node, ChainName chain) {
+    ChainReader reader = new ChainReader(node.member().node(), run.homes().id(chain));
+    try {
+      for (PublicKey owner :
+          Stream.concat(Stream.of(node.node().key()), keys.stream().limit(3)).toList()) {
+        var entry = reader.account(owner);
+        long credits = entry.value().map(AccountJson::balance).orElse(0L);
+        Event served = new Event.BalanceServed(node.name(), chain, entry.height(), owner, credits);
+        run.loop().execute(() -> run.record(served));
+      }
+    } catch (OperatorError notServed) {
+      // After a handover, for example, the node no longer has its old chains.
     }
   }
 

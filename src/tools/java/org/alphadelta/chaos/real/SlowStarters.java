@@ -32,13 +32,14 @@ final class SlowStarters {
   }
 
   void follow(Event event) {
-    switch (event) {
-      case Event.RuleStarted e ->
-          Optional.ofNullable(waiting.remove(e.rule())).ifPresent(this::hold);
-      case Event.RuleFired e -> release(e.rule());
-      case Event.DefenceTested e -> release(e.rule());
-      case Event.RuleEnded e -> release(e.rule());
-      default -> {}
+    if (event instanceof Event.RuleStarted e) {
+      Optional.ofNullable(waiting.remove(e.rule())).ifPresent(this::hold);
+    } else if (event instanceof Event.RuleFired e) {
+      release(e.rule());
+    } else if (event instanceof Event.DefenceTested e) {
+      release(e.rule());
+    } else if (event instanceof Event.RuleEnded e) {
+      release(e.rule());
     }
   }
 

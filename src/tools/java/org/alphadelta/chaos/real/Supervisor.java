@@ -93,7 +93,13 @@ final class Supervisor implements AutoCloseable {
     end = Optional.of(cause);
     traffic.end();
     nodes.endFaults();
+    List<Thread> readers =
+        nodes.all().stream()
+            .filter(node -> node.isUp() && !node.isFrozen() && !node.home().node().byzantine())
+            .map(clients::readBalances)
+            .toList();
     loop.runUntil(JOURNAL_LAG, () -> false);
+    loop.runUntil(STOP_PATIENCE, () -> readers.stream().noneMatch(Thread::isAlive));
     narrate(narrator::ending);
     loop.stopClock();
     if (narrator.extent() == Narrator.Extent.KEPT) {

@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -100,7 +102,9 @@ final class Page {
     fact(
         facts,
         "Messages",
-        Words.number(messages.sent()) + ", " + Words.number(messages.lost()) + " lost");
+        !scenario.deployment().relays()
+            ? "not recorded"
+            : Words.number(messages.sent()) + ", " + Words.number(messages.lost()) + " lost");
     if (!timeline.transfers.isEmpty()) {
       fact(
           facts,
@@ -144,6 +148,9 @@ final class Page {
 
   private void rules() {
     main.add("h2").text("What was done");
+    if (scenario.isLife()) {
+      operations();
+    }
     if (scenario.rules().isEmpty()) {
       main.add("p").text("The scenario has no attacks and no faults.");
       return;
@@ -155,11 +162,7 @@ final class Page {
       Element does =
           row.add("td")
               .text(subject.catalog().find(rule.does()).map(CatalogEntry::description).orElse(""));
-      rule.arguments()
-          .values()
-          .forEach(
-              (name, value) ->
-                  does.text(" ").add("code").text(name + " = " + ScenarioWriter.text(value)));
+      describe(does, rule.arguments());
       row.add("td", "when").text(when(rule));
       long fired =
           result.rules().stream()
@@ -168,6 +171,26 @@ final class Page {
               .sum();
       row.add("td", fired == 0 ? "count unknown" : "count").text(Words.times(fired));
     }
+  }
+
+  private void operations() {
+    Element rows = table("Operation", "What it does", "Outcome", "Took");
+    for (Result.OperationResult one : result.operations()) {
+      Operation operation = scenario.life().get(one.number() - 1);
+      Element row = rows.add("tr");
+      row.add("th").text(one.number() + ". " + one.name());
+      describe(row.add("td").text(operation.kind().entry().description()), operation.arguments());
+      row.add("td", one.outcome().equals("failed") ? "invalid" : "").text(one.outcome());
+      row.add("td", "count").text(Words.seconds(one.millis()));
+    }
+  }
+
+  private static void describe(Element cell, Arguments arguments) {
+    arguments
+        .values()
+        .forEach(
+            (name, value) ->
+                cell.text(" ").add("code").text(name + " = " + ScenarioWriter.text(value)));
   }
 
   private static String when(Rule rule) {
@@ -183,6 +206,7 @@ final class Page {
               at.step().ifPresent(step -> parts.add("at the step " + step.label()));
               at.by().ifPresent(node -> parts.add("by " + node));
             });
+    rule.during().flatMap(numbers -> span("operation", numbers)).ifPresent(parts::add);
     span("height", window.heights()).ifPresent(parts::add);
     span("round", window.rounds()).ifPresent(parts::add);
     rule.duration().ifPresent(time -> parts.add("for " + ScenarioWriter.text(time)));
@@ -268,9 +292,12 @@ final class Page {
       Element row = rows.add("tr");
       row.add("th").text(property.name());
       row.add("td").text(property.description());
-      boolean idle = property.checked() == 0 && property.verdict() == Verdict.VALID;
-      row.add("td", idle ? "faint" : property.verdict().label())
-          .text(idle ? "did not arise" : property.verdict().label());
+      Element verdict =
+          row.add("td", property.verdict().label())
+              .text(property.verdict().label().replace('-', ' '));
+      if (property.verdict() == Verdict.NOT_CHECKED) {
+        property.findings().forEach(why -> verdict.add("div").text(why.sentence()));
+      }
       row.add("td", "count").text(Words.times(property.checked()));
     }
   }

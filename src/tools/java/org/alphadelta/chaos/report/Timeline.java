@@ -42,6 +42,7 @@ final class Timeline implements Consumer<Entry> {
 
   final List<Stored> blocks = new ArrayList<>();
   final List<Period> rules = new ArrayList<>();
+  final List<Period> operations = new ArrayList<>();
   final List<Period> outages = new ArrayList<>();
   final List<Step> steps = new ArrayList<>();
   final List<Note> notes = new ArrayList<>();
@@ -85,6 +86,9 @@ final class Timeline implements Consumer<Entry> {
           closingBlocks.putIfAbsent(header.anchor().orElseThrow().height(), header.height());
         }
       }
+      case Event.KeyAdded e -> roster = roster.after(e);
+      case Event.OperationStarted e -> operations.add(new Period("", now, Long.MAX_VALUE, ""));
+      case Event.OperationEnded e -> close(operations, "", now);
       case Event.ChangeDecided e -> changes.put(e.change(), e.effectiveHeight());
       case Event.RuleStarted e -> rules.add(new Period(e.rule(), now, Long.MAX_VALUE, ""));
       case Event.RuleEnded e -> close(rules, e.rule(), now);
@@ -135,16 +139,29 @@ final class Timeline implements Consumer<Entry> {
               e.node(),
               "finds proposal " + e.proposal().brief() + (e.approved() ? " approved" : " rejected"),
               "");
-      case Event.NodeRebuilt e ->
-          notes.add(new Note(now, e.node(), "loses files, and keeps its signer"));
+      case Event.NodeRebuilt e -> notes.add(new Note(now, e.node(), "loses files, and is rebuilt"));
       case Event.DiskDamaged e ->
           notes.add(new Note(now, e.node(), "has its disk damaged or rolled back"));
-      default -> {} // The other events are for the checker or the message log.
+      case Event.GenesisCreated e -> {}
+      case Event.MessageSent e -> {}
+      case Event.MessageDelivered e -> {}
+      case Event.MessageLost e -> {}
+      case Event.ChainOpened e -> {}
+      case Event.SignerSigned e -> {}
+      case Event.HealthReported e -> {}
+      case Event.Inspected e -> {}
+      case Event.DefenceTested e -> {}
+      case Event.Overloaded e -> {}
+      case Event.BalanceServed e -> {}
+      case Event.RunEnded e -> {}
+      case Event.LineAltered e -> {}
+      case Event.LineUnreadable e -> {}
     }
   }
 
   private void stopped(long now, Event.NodeStopped stop) {
-    if (stop.cause() != Event.StopCause.PLANNED) {
+    if (stop.cause() != Event.StopCause.PLANNED
+        || (!operations.isEmpty() && operations.getLast().untilMillis() > now)) {
       String text = Words.stop(stop.cause());
       boolean explains =
           stop.cause() == Event.StopCause.CRASHED || stop.cause() == Event.StopCause.DISK_FAULT;

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -40,6 +41,10 @@ final class TimelineChart {
 
   /** Draws the chart, and marks the time of the first violation if there is one. */
   void draw(OptionalLong violationMillis) {
+    if (scenario.isLife()) {
+      heading("Operations", "a bar from the first command until the nodes work again");
+      IntStream.range(0, timeline.operations.size()).forEach(this::operation);
+    }
     if (!scenario.rules().isEmpty()) {
       heading("Attacks and faults", "a bar while the rule is on, and a stroke each time it acts");
       scenario.rules().forEach(this::rule);
@@ -75,6 +80,13 @@ final class TimelineChart {
 
   private void lane(String style, String name) {
     svg.label(style + " end", TimeAxis.LEFT - 10, y + LANE / 2.0, Words.fit(name, LABEL_LENGTH));
+  }
+
+  private void operation(int index) {
+    Timeline.Period on = timeline.operations.get(index);
+    lane("c0", (index + 1) + ". " + scenario.life().get(index).describe());
+    svg.box("c0", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4);
+    y += LANE;
   }
 
   private void rule(Rule rule) {
@@ -198,6 +210,8 @@ final class TimelineChart {
     return copy.statement().round() > 0
         && copy.statement()
             .signer()
+            .flatMap(timeline.roster::find)
+            .map(Roster.Node::key)
             .equals(timeline.roster.find(copy.from()).map(Roster.Node::key));
   }
 

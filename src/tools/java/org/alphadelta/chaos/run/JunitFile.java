@@ -8,7 +8,8 @@ import org.alphadelta.chaos.history.Verdict;
 
 /**
  * Writes results in the JUnit XML format that CI servers show. A run is a suite, with a test for
- * its verdict, for each property and for each rule. Invalid is a failure, and unknown is an error.
+ * its verdict, for each property and for each rule. Invalid is a failure, unknown is an error, and
+ * a property that was not checked is skipped.
  */
 final class JunitFile {
   private record Case(String name, Verdict verdict, String message) {}
@@ -31,6 +32,7 @@ final class JunitFile {
         .append(attribute("tests", cases.size()))
         .append(attribute("failures", count(cases, Verdict.INVALID)))
         .append(attribute("errors", count(cases, Verdict.UNKNOWN)))
+        .append(attribute("skipped", count(cases, Verdict.NOT_CHECKED)))
         .append(">\n");
     for (Case test : cases) {
       xml.append("    <testcase")
@@ -38,6 +40,9 @@ final class JunitFile {
           .append(attribute("name", test.name()));
       if (test.verdict() == Verdict.VALID) {
         xml.append("/>\n");
+      } else if (test.verdict() == Verdict.NOT_CHECKED) {
+        xml.append("><skipped" + attribute("message", ("Not checked. " + test.message()).strip()))
+            .append("/></testcase>\n");
       } else {
         String tag = test.verdict() == Verdict.INVALID ? "failure" : "error";
         xml.append("><" + tag + attribute("message", test.message()) + ">")

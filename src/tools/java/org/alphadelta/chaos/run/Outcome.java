@@ -32,7 +32,7 @@ public record Outcome(
     return switch (verdict) {
       case VALID -> ExitCode.DONE;
       case INVALID -> ExitCode.NO;
-      case UNKNOWN -> ExitCode.CANNOT_TELL;
+      case UNKNOWN, NOT_CHECKED -> ExitCode.CANNOT_TELL;
     };
   }
 
@@ -64,6 +64,15 @@ public record Outcome(
     culprits().forEach(json.putArray("culprits")::add);
     ArrayNode properties = json.putArray("properties");
     result.properties().forEach(property -> fill(properties.addObject(), property));
+    ArrayNode operations = json.putArray("operations");
+    for (Result.OperationResult one : result.operations()) {
+      operations
+          .addObject()
+          .put("number", one.number())
+          .put("name", one.name())
+          .put("millis", one.millis())
+          .put("outcome", one.outcome());
+    }
     ObjectNode fired = json.putObject("fired");
     fired().forEach(fired::put);
     ArrayNode rules = json.putArray("rules");

@@ -6,6 +6,10 @@ import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Verdict;
 
 /**
  * Says in a screen of text what a run did and found. It reads the JSON of {@link Outcome#json}, so
@@ -28,26 +32,31 @@ public final class ResultText {
   public static List<String> lines(JsonNode run) {
     List<String> lines = new ArrayList<>(List.of(headline(run), run.path("summary").asText()));
     int width =
-        Streams.concat(Streams.stream(run.path("rules")), Streams.stream(run.path("properties")))
+        Stream.of("operations", "rules", "properties")
+            .flatMap(key -> Streams.stream(run.path(key)))
             .mapToInt(row -> row.path("name").asText().length() + 2)
             .max()
             .orElse(0);
+    if (!run.path("operations").isEmpty()) {
+      lines.addAll(List.of("", "Operations"));
+      run.path("operations").forEach(one -> lines.add(operation(one, width)));
+    }
     if (!run.path("rules").isEmpty()) {
       lines.addAll(List.of("", "Attacks and faults"));
       run.path("rules").forEach(rule -> lines.add(rule(rule, run, width)));
     }
     lines.addAll(List.of("", "Properties"));
-    List<String> idle = new ArrayList<>();
+    Map<String, List<String>> idle = new TreeMap<>();
     for (JsonNode property : run.path("properties")) {
-      if (property.path("checked").asLong() == 0 && property.path("findings").isEmpty()) {
-        idle.add(property.path("name").asText());
+      if (property.path("verdict").asText().equals(Verdict.NOT_CHECKED.label())) {
+        String why = property.path("findings").isEmpty() ? "nothing arose" : "no relays";
+        idle.computeIfAbsent(why, first -> new ArrayList<>()).add(property.path("name").asText());
       } else {
         property(property, width, lines);
       }
     }
-    if (!idle.isEmpty()) {
-      lines.add("  Nothing to check for " + String.join(", ", idle) + ".");
-    }
+    idle.forEach(
+        (why, names) -> lines.add("  not checked (" + why + "): " + String.join(", ", names)));
     lines.add("");
     if (!run.path("culprits").isEmpty()) {
       List<String> names = Streams.stream(run.path("culprits")).map(JsonNode::asText).toList();
@@ -60,6 +69,11 @@ public final class ResultText {
       }
     }
     return lines;
+  }
+
+  private static String operation(JsonNode one, int width) {
+    String time = String.format(Locale.ROOT, "%.1f s, ", one.path("millis").asLong() / 1_000.0);
+    return row(one.path("number").asText(), one, width, time + one.path("outcome").asText());
   }
 
   private static String rule(JsonNode rule, JsonNode run, int width) {

@@ -1,0 +1,208 @@
+package org.alphadelta.chaos.check;
+
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.Records;
+import org.alphadelta.governance.ProposalTerms;
+import static org.alphadelta.chaos.check.HandMadeRun.key;
+import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
+import static org.alphadelta.chaos.scenario.ChainName.DELTA;
+import static org.alphadelta.chaos.scenario.ChainName.NEW_ALPHA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Feeds the checker lives without relays, in which v4 never signs. */
+class LifePropertiesTest {
+  private static final String OPERATIONS = "operations-succeed";
+  private static final String HEALTH = "honest-health";
+  private final HandMadeRun run = life(Operation.of(Operation.Kind.BACKUP, "v1"));
+
+  private static HandMadeRun life(Operation operation, String... liars) {
+    HandMadeRun life = new HandMadeRun(Mode.REAL, liars);
+    life.withRelays(false);
+    life.living(operation);
+    life.add(new Event.OperationStarted(1));
+    return life;
+  }
+
+  private static void giveUp(HandMadeRun life) {
+    life.pass(90_000);
+    life.add(new Event.OperationEnded(1, Optional.of("gave up")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v4, v4, INVALID", "v3, v4, UNKNOWN", "v1, v1, UNKNOWN"})
+  void liarsExcuseAnOperationOnlyIfItNeedsThem(String one, String other, Verdict verdict) {
+    HandMadeRun life = life(Operation.of(Operation.Kind.ROTATE, "v1"), one, other);
+    giveUp(life);
+    assertThat(life.verdict(OPERATIONS)).isEqualTo(verdict);
+    assertThat(life.result().operations())
+        .containsExactly(new Result.OperationResult(1, "rotate v1", 90_000, "failed"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, INVALID", "false, UNKNOWN"})
+  void aFaultExcusesAnOperationOnlyWhileItIsOn(boolean ended, Verdict verdict) {
+    run.withFault("freeze", "v2");
+    run.add(new Event.RuleStarted("freeze"));
+    if (ended) {
+      run.add(new Event.RuleEnded("freeze"));
+    }
+    giveUp(run);
+    assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
+  }
+
+  @Test
+  void aFailedInspectionNamesItsCheck() {
+    run.add(new Event.Inspected("v1", "journals.verified", false, "a record is missing"));
+    assertThat(run.violated()).containsExactly(OPERATIONS);
+    assertThat(run.result().summary()).contains("journals.verified");
+  }
+
+  @Test
+  void aJoinerMustGetIn() {
+    HandMadeRun life = life(Operation.of(Operation.Kind.JOIN, "j"), "v4");
+    giveUp(life);
+    assertThat(life.violated()).containsExactly("joiner-gets-in");
+    assertThat(run.verdict("joiner-gets-in")).isEqualTo(Verdict.NOT_CHECKED);
+  }
+
+  @Test
+  void everyNodeMustFollowAndSignInTheCalmPeriod() {
+    run.add(new Event.OperationEnded(1, Optional.empty()));
+    run.add(new Event.CalmStarted());
+    for (ChainName chain : List.of(ALPHA, ALPHA, DELTA, DELTA)) {
+      run.store(chain, run.decide(chain, run.next(chain)), "v2", "v4");
+    }
+    assertThat(run.violated()).isEmpty();
+    run.pass(90_000);
+    assertThat(blamed("chains-go-on")).containsOnly("v3", "v4");
+  }
+
+  private List<String> blamed(String property) {
+    return HandMadeRun.property(run.result(), property).findings().stream()
+        .flatMap(finding -> finding.nodes().stream())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "40, 1000, , INVALID",
+    "40, 1000, proposal-open, INVALID",
+    "40, 1000, chain-stalled, VALID",
+    "25, 1000, , VALID",
+    "3, 60000, , VALID"
+  })
+  void aStalledNodeMustSaySoInTime(int reports, long apartMillis, String code, Verdict verdict) {
+    for (int i = 0; i < reports; i++) {
+      run.pass(apartMillis);
+      run.add(new Event.HealthReported("v1", Stream.ofNullable(code).toList()));
+    }
+    assertThat(run.verdict(HEALTH)).isEqualTo(verdict);
+  }
+
+  @Test
+  void aNodeThatStaysBehindOrDoesNotSignIsNotHealthy() {
+    List<CertifiedBlock> blocks = new ArrayList<>();
+    for (int i = 0; i < 25; i++) {
+      blocks.add(run.decide(ALPHA, run.next(ALPHA)));
+    }
+    for (int i = 0; i < 2; i++) {
+      run.store(ALPHA, blocks.get(i), "v2");
+      run.store(ALPHA, run.decide(ALPHA, run.next(ALPHA)), "v4");
+      run.store(DELTA, run.decide(DELTA, run.next(DELTA)), "v2", "v4");
+      reportGoodHealth(run, 20, "v1", "v2", "v4");
+    }
+    assertThat(blamed(HEALTH)).containsOnly("v2", "v4");
+  }
+
+  private static void reportGoodHealth(HandMadeRun life, int seconds, String... nodes) {
+    for (int i = 0; i < seconds; i++) {
+      life.pass(1_000);
+      Stream.of(nodes).forEach(node -> life.add(new Event.HealthReported(node, List.of())));
+    }
+  }
+
+  /** Gives v4 ten credits before the split and ten after it. The split is reported last. */
+  private static HandMadeRun upgraded() {
+    HandMadeRun life = life(new Operation(Operation.Kind.UPGRADE, Arguments.NONE));
+    ProposalTerms terms =
+        Records.with(
+            Pairs.terms(HandMadeRun.SOURCE, life.inheriting(), 15), "readinessRequired", false);
+    Payload yes =
+        new Payload.CastVote(
+            terms.id(HandMadeRun.SOURCE.alpha().header().chain(), key("v1"), 0), Ballot.YES);
+    Payload pay = new Payload.TransferPublic(key("v4"), 10);
+    life.decide(
+        ALPHA, life.next(ALPHA, life.transaction("v1", 0, new Payload.SubmitProposal(terms))));
+    life.decide(
+        ALPHA,
+        life.next(
+            ALPHA,
+            life.transaction("v1", 1, yes),
+            life.transaction("v2", 0, yes),
+            life.transaction("v3", 0, yes)));
+    life.grow(ALPHA, 12);
+    CertifiedBlock split =
+        life.certify(ALPHA, life.next(ALPHA, life.transaction("v1", 2, pay)), 0, "v1", "v2", "v3");
+    life.store(ALPHA, split);
+    life.store(
+        ALPHA,
+        life.certify(ALPHA, life.nextBy("v4", ALPHA, life.transaction("v1", 3, pay)), 0, "v4"),
+        "v4");
+    life.grow(NEW_ALPHA, 1);
+    life.store(ALPHA, split, "v2");
+    return life;
+  }
+
+  @Test
+  void newChainsInheritTheBalancesAtTheSplit() {
+    HandMadeRun life = upgraded();
+    life.add(new Event.BalanceServed("v4", ALPHA, 16, key("v4"), 1_020));
+    life.add(new Event.BalanceServed("v1", NEW_ALPHA, 1, key("v4"), 1_010));
+    assertThat(life.result().verdict()).as(() -> life.result().summary()).isEqualTo(Verdict.VALID);
+    life.add(new Event.BalanceServed("v1", NEW_ALPHA, 1, key("v4"), 1_020));
+    assertThat(life.violated()).containsExactly("credits-conserved");
+  }
+
+  @Test
+  void aYesVoterThatStaysOnTheOldChainsIsNotHealthy() {
+    HandMadeRun life = upgraded();
+    life.store(DELTA, life.decide(DELTA, life.next(DELTA)), "v2");
+    reportGoodHealth(life, 40, "v2");
+    assertThat(life.violated()).containsExactly(HEALTH);
+  }
+
+  @Test
+  void aJoinerWithoutChainsIsNotHealthy() {
+    reportGoodHealth(run, 40, "j");
+    assertThat(blamed(HEALTH)).containsOnly("j");
+  }
+
+  @Test
+  void aRebuiltNodeNeedNotHaveItsOldBlocksAtItsSecondStart() {
+    run.grow(ALPHA, 2);
+    run.add(new Event.NodeRebuilt("v1"));
+    for (int i = 0; i < 2; i++) {
+      run.add(new Event.ChainOpened("v1", ALPHA, 0, Optional.empty()));
+      run.add(new Event.NodeStopped("v1", Event.StopCause.KILLED, ""));
+    }
+    assertThat(run.verdict("final-is-kept")).isEqualTo(Verdict.VALID);
+  }
+}

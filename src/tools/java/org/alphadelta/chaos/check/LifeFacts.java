@@ -1,0 +1,99 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.chain.ChainKind;
+
+/** How far a life has come, and what would excuse it for going no further. */
+final class LifeFacts {
+  private final RunFacts run;
+  private final Scenario scenario;
+  private final List<Result.OperationResult> ended = new ArrayList<>();
+  private final Set<String> rulesOn = new HashSet<>();
+  private int begun;
+  private long sinceMillis;
+  private long lagMillis;
+
+  LifeFacts(RunFacts run, Scenario scenario) {
+    this.run = run;
+    this.scenario = scenario;
+  }
+
+  void follow(Event event) {
+    if (event instanceof Event.OperationStarted || event instanceof Event.CalmStarted) {
+      begun = Math.min(begun + 1, scenario.life().size());
+      sinceMillis = run.millis();
+      lagMillis = 0;
+    } else if (event instanceof Event.OperationEnded e && ended.size() < scenario.life().size()) {
+      ended.add(result(ended.size() + 1, e.failure().isEmpty() ? "done" : "failed"));
+    } else if (event instanceof Event.RuleStarted e) {
+      rulesOn.add(e.rule());
+    } else if (event instanceof Event.RuleEnded e) {
+      rulesOn.remove(e.rule());
+    } else if (event instanceof Event.Overloaded e) {
+      lagMillis += e.lagMillis();
+    }
+  }
+
+  private Result.OperationResult result(int number, String outcome) {
+    long millis = number > begun ? 0 : run.millis() - sinceMillis;
+    return new Result.OperationResult(
+        number, scenario.life().get(number - 1).describe(), millis, outcome);
+  }
+
+  List<Result.OperationResult> results() {
+    List<Result.OperationResult> all = new ArrayList<>(ended);
+    while (all.size() < scenario.life().size()) {
+      all.add(result(all.size() + 1, all.size() < begun ? "unfinished" : "not begun"));
+    }
+    return all;
+  }
+
+  /**
+   * Returns the chains on which a machine belongs, as far as their upgrades have been activated.
+   */
+  PairName place(String machine) {
+    PairName place =
+        scenario.stageAfter(begun).places().getOrDefault(scenario.nodeOf(machine), PairName.SOURCE);
+    return place
+        .previous()
+        .filter(old -> run.chain(ChainName.of(old, ChainKind.ALPHA)).split().isEmpty())
+        .orElse(place);
+  }
+
+  boolean isFaulty(String node) {
+    return !run.isHonest(node) || run.isDamaged(node);
+  }
+
+  /** Returns whether more than two thirds of these validators run and are not faulty. */
+  boolean canDecide(List<String> members, Stage stage) {
+    return 3
+            * members.stream()
+                .filter(node -> !isFaulty(node) && stage.running().contains(node))
+                .count()
+        > 2L * members.size();
+  }
+
+  /** Returns what has hindered the present operation or the calm period. Liars are no excuse. */
+  Optional<String> hindrance() {
+    return scenario.faults().stream()
+        .map(Rule::id)
+        .filter(rulesOn::contains)
+        .findFirst()
+        .map(id -> "the fault " + id + " was still on")
+        .or(
+            () ->
+                Optional.of("the machine was overloaded")
+                    .filter(any -> 2 * lagMillis > run.millis() - sinceMillis));
+  }
+}
