@@ -1,11 +1,5 @@
 package org.alphadelta.chaos.check;
 
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.actor.Pairs;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.Records;
-import org.alphadelta.governance.ProposalTerms;
 import static org.alphadelta.chaos.check.HandMadeRun.key;
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.alphadelta.chaos.scenario.ChainName.DELTA;
@@ -16,13 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Payload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,7 +144,9 @@ class LifePropertiesTest {
     HandMadeRun life = life(new Operation(Operation.Kind.UPGRADE, Arguments.NONE));
     ProposalTerms terms =
         Records.with(
-            Pairs.terms(HandMadeRun.SOURCE, life.inheriting(), 15), "readinessRequired", false);
+            Pairs.terms(HandMadeRun.SOURCE, life.inheriting(), 18), "readinessRequired", false);
+    terms = Records.with(terms, "deltaMinAlphaBlocks", HandMadeRun.GATE);
+    life.grow(ALPHA, 3);
     Payload yes =
         new Payload.CastVote(
             terms.id(HandMadeRun.SOURCE.alpha().header().chain(), key("v1"), 0), Ballot.YES);
@@ -174,7 +176,7 @@ class LifePropertiesTest {
   @Test
   void newChainsInheritTheBalancesAtTheSplit() {
     HandMadeRun life = upgraded();
-    life.add(new Event.BalanceServed("v4", ALPHA, 16, key("v4"), 1_020));
+    life.add(new Event.BalanceServed("v4", ALPHA, 19, key("v4"), 1_020));
     life.add(new Event.BalanceServed("v1", NEW_ALPHA, 1, key("v4"), 1_010));
     assertThat(life.result().verdict()).as(() -> life.result().summary()).isEqualTo(Verdict.VALID);
     life.add(new Event.BalanceServed("v1", NEW_ALPHA, 1, key("v4"), 1_020));
@@ -187,6 +189,21 @@ class LifePropertiesTest {
     life.store(DELTA, life.decide(DELTA, life.next(DELTA)), "v2");
     reportGoodHealth(life, 40, "v2");
     assertThat(life.violated()).containsExactly(HEALTH);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"first, true, UNKNOWN", "recent, true, INVALID", "first, false, INVALID"})
+  void onlyARetiredQuorumMayKeepOutAJoinerWithOldPins(String pins, boolean left, Verdict verdict) {
+    HandMadeRun life = left ? upgraded() : run;
+    life.withBehaviour("retired-keys", "thief");
+    life.living(
+        new Operation(
+            Operation.Kind.JOIN,
+            Operation.of(Operation.Kind.JOIN, "j")
+                .arguments()
+                .with("pins", new Arguments.Text(pins))));
+    giveUp(life);
+    assertThat(life.verdict("joiner-gets-in")).isEqualTo(verdict);
   }
 
   @Test

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -92,6 +93,16 @@ public final class ChainFacts {
   /** Returns the last height before an upgrade changed the committee, if one has. */
   public OptionalLong split() {
     return replay.activation();
+  }
+
+  /** Returns whether the keys that have left could certify a block of some earlier height. */
+  boolean hasRetiredQuorum() {
+    Committee now = committee(height() + 1);
+    return LongStream.rangeClosed(1, height())
+        .mapToObj(this::committee)
+        .anyMatch(
+            then ->
+                Thresholds.moreThanTwoThirds(then.without(Set.copyOf(now.keys())).size(), then));
   }
 
   /** Returns whether an upgrade has removed a key from the committee. */

@@ -54,7 +54,7 @@ final class ChainsGoOn extends NamedProperty {
     } else if (calmMillis >= PATIENCE_MILLIS) {
       findings.checked();
       findings.violationUnless(
-          run.life().hindrance(),
+          run.life().deception(node).or(run.life()::hindrance),
           node
               + (follows ? " signed nothing up to " : " stayed at ")
               + Words.at(chain.name(), chain.stored(node))

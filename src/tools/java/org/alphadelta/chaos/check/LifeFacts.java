@@ -5,9 +5,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -69,6 +71,28 @@ final class LifeFacts {
         .previous()
         .filter(old -> run.chain(ChainName.of(old, ChainKind.ALPHA)).split().isEmpty())
         .orElse(place);
+  }
+
+  /** Returns an excuse for a joiner whose pins are older than the keys of a lying quorum. */
+  Optional<String> deception(String node) {
+    return IntStream.range(0, begun)
+        .boxed()
+        .filter(
+            i ->
+                scenario.life().get(i).kind() == Operation.Kind.JOIN
+                    && scenario.life().get(i).node().equals(node))
+        .filter(
+            i -> trustsRetiredQuorum(scenario.life().get(i).pins(), scenario.stageAfter(i).pair()))
+        .findFirst()
+        .map(any -> "a retired quorum lied, and " + node + " had no recent pin");
+  }
+
+  private boolean trustsRetiredQuorum(String pins, PairName latest) {
+    return !pins.equals("recent")
+        && scenario.rules().stream().anyMatch(rule -> rule.does().equals("retired-keys"))
+        && run.chains().stream()
+            .filter(chain -> pins.equals("first") || chain.name().pair() == latest)
+            .anyMatch(ChainFacts::hasRetiredQuorum);
   }
 
   boolean isFaulty(String node) {

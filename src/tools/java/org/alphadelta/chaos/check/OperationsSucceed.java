@@ -77,6 +77,7 @@ final class OperationsSucceed extends NamedProperty {
         .filter(life::isFaulty)
         .findFirst()
         .map(node -> "it relied on " + node + ", which is faulty")
+        .or(() -> words.stream().flatMap(node -> life.deception(node).stream()).findFirst())
         .or(life::hindrance);
   }
 

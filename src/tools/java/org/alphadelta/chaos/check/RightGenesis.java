@@ -32,7 +32,11 @@ final class RightGenesis extends NamedProperty {
         .findFirst()
         .ifPresentOrElse(
             pair -> newest.merge(node, pair, Comparators::max),
-            () -> findings.violation(node + " accepted a false genesis: " + accepted + ".", node));
+            () ->
+                findings.violationUnless(
+                    run.life().deception(node),
+                    node + " accepted a false genesis: " + accepted,
+                    node));
   }
 
   private static boolean is(GenesisPairId id, PairName pair, RunFacts run) {

@@ -94,7 +94,7 @@ final class EventReader {
           new Event.HealthReported(
               node, Splitter.on(' ').omitEmptyStrings().splitToList(line.text("conditions")));
       case "inspected" ->
-          new Event.Inspected(node, line.text("check"), line.flag("ok"), line.text("detail"));
+          new Event.Inspected(node, line.text("id"), line.flag("ok"), line.text("detail"));
       case "node-started" -> new Event.NodeStarted(node);
       case "node-stopped" ->
           new Event.NodeStopped(

@@ -92,7 +92,7 @@ final class EventWriter {
               .put("conditions", String.join(" ", e.conditions()));
       case Event.Inspected e ->
           named(line, "inspected", e.node())
-              .put("check", e.check())
+              .put("id", e.check())
               .put("ok", e.ok())
               .put("detail", e.detail());
       case Event.RuleStarted e -> named(line, "rule-started").put("rule", e.rule());

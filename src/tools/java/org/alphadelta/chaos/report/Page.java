@@ -180,7 +180,7 @@ final class Page {
       Element row = rows.add("tr");
       row.add("th").text(one.number() + ". " + one.name());
       describe(row.add("td").text(operation.kind().entry().description()), operation.arguments());
-      row.add("td", one.outcome().equals("failed") ? "invalid" : "").text(one.outcome());
+      row.add("td", one.outcome().equals("failed") ? "when invalid" : "when").text(one.outcome());
       row.add("td", "count").text(Words.seconds(one.millis()));
     }
   }

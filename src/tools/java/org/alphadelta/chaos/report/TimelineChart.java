@@ -52,7 +52,10 @@ final class TimelineChart {
     timeline.chains().forEach(this::heights);
     heading(
         "Rounds",
-        "a number for each round after the first in which an honest node signed; grey while a node is down");
+        (scenario.deployment().relays()
+                ? "a number for each round after the first in which an honest node signed"
+                : "not recorded without relays")
+            + "; grey while a node is down");
     timeline.nodes().forEach(this::rounds);
     if (!timeline.transfers.isEmpty()) {
       latency();
