@@ -91,6 +91,10 @@ class AttacksIT {
       case "split-genesis", "rogue-delta", "huge-genesis" -> run.assertLogged(FALSE_ATTESTATION);
       case "false-readiness" -> run.assertLogged("genesis-differs");
       case "costly-proposal" -> run.assertLogged("proposal-over-budget");
+      case "retired-keys" -> {
+        run.assertGoodbye("not-a-member");
+        run.assertLogged("genesis.rival-certificate.*pin-contradicted");
+      }
       case "double-attestation" -> run.assertDefence("evidence");
       // The mempool counts its reason only in a metric. The property governance-rules shows that
       // no block holds these votes.
@@ -139,6 +143,8 @@ class AttacksIT {
         read("joining-2"),
         read("attested-twice"),
         read("stayer"),
+        Resources.toString(
+            Resources.getResource("chaos/scenarios/retired-quorum.conf"), StandardCharsets.UTF_8),
         floods("v4", true),
         floods("x", false));
   }

@@ -31,7 +31,10 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.wire.PeerMessage;
 
-/** The validator v4 of four. The test plays its honest node, its peers and the clock. */
+/**
+ * The validator v4 of four. The test plays its honest node, its peers and the clock. In a life, v5
+ * is a joiner.
+ */
 public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   public static final List<String> PEERS = List.of("v1", "v2", "v3");
 
@@ -69,12 +72,12 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
     Scenario scenario = ScenarioReader.read("test", text, new Catalog(behaviors.entries()));
     roster =
         new Roster(
-            IntStream.rangeClosed(1, 4)
+            IntStream.rangeClosed(1, scenario.isLife() ? 5 : 4)
                 .mapToObj(
                     i ->
                         new Roster.Node(
                             "v" + i,
-                            Roster.Part.GOVERNOR,
+                            i == 5 ? Roster.Part.JOINER : Roster.Part.GOVERNOR,
                             Actors.v(i),
                             scenario.byzantine().contains("v" + i)))
                 .toList());

@@ -10,9 +10,13 @@ import static org.alphadelta.chaos.scenario.ChainName.NEW_ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Hash;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
@@ -148,6 +152,32 @@ class UpgradePropertiesTest {
       run.add(left);
     }
     assertThat(run.violatedAt("departed-keys-silent")).containsExactly(ACTIVATION + 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "retired-keys, v2, true, VALID, VALID",
+    "retired-keys, v1, true, INVALID, VALID",
+    "retired-keys, v2, false, INVALID, INVALID",
+    "late-stop, v2, true, INVALID, INVALID"
+  })
+  void onlyTheSignaturesOfAThiefAreNotTheFormerOwners(
+      String does, String sender, boolean marked, Verdict silent, Verdict accusation) {
+    split();
+    run.withBehaviour(does, "v2");
+    run.add(new Event.ChainLeft("v1", ALPHA, ACTIVATION));
+    SignedVote vote =
+        run.vote(
+            "v1", ALPHA, prevote(ACTIVATION + 1, 0), marked ? Forger.THIEF_MARK : HandMadeRun.A);
+    run.send(sender, ALPHA, new ConsensusMessage.VoteMessage(vote));
+    run.add(
+        new Event.EvidenceRecorded(
+            "v4",
+            ALPHA,
+            new Evidence.DepartedSignature(
+                HandMadeRun.SOURCE.alpha().header().chain(), vote, ACTIVATION)));
+    assertThat(run.verdict("departed-keys-silent")).isEqualTo(silent);
+    assertThat(run.verdict("no-false-accusation")).isEqualTo(accusation);
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.attack;
 
+import java.util.HashMap;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Behaviors;
@@ -59,6 +60,7 @@ public final class Attacks {
             .and(ExtremeAnchor::new)
             .and(LateStop::new)
             .and(LyingAlpha::new)
+            .and(() -> new RetiredKeys(new HashMap<>()))
             .and(Behaviors.changes());
     for (FloodKind kind : FloodKind.values()) {
       Optional<FloodEntry> entry = FloodEntry.of(kind);

@@ -15,20 +15,12 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 
@@ -64,7 +56,10 @@ final class EarlySwap extends Attack {
     }
     if (message.content() instanceof GenesisMessage.Certificates
         && shown.add(pair + message.peer())) {
-      message.replace(new GenesisMessage.Certificates(List.of(certificate(context, height))));
+      GenesisPair source = context.host().genesis(pair).orElseThrow();
+      List<Signer> alone = List.of(context.host().signer());
+      UpgradeCertificate forged = Forgeries.upgrade(source, target(context), height, alone);
+      message.replace(new GenesisMessage.Certificates(List.of(forged)));
     } else if (message.vote().isPresent()
         && Math.abs(height - lastHeight) >= HEIGHTS_BETWEEN_LIES) {
       List<String> peers = context.host().peers(context.pair());
@@ -117,43 +112,5 @@ final class EarlySwap extends Attack {
         .next()
         .flatMap(host::genesis)
         .orElseGet(() -> Forgeries.successor(source, source.committee(), same -> same));
-  }
-
-  /** Returns a certificate in which only the attacker's own signatures are valid. */
-  private static UpgradeCertificate certificate(Context context, long height) {
-    Signer signer = context.host().signer();
-    PublicKey self = signer.publicKey();
-    GenesisPair source = context.host().genesis(context.pair()).orElseThrow();
-    GenesisHeader genesis = source.alpha().header();
-    ProposalTerms terms = Forgeries.terms(source, target(context), height);
-    Hash id = terms.id(genesis.chain(), self, 0);
-    Header activation =
-        new Header(
-            genesis.chain(),
-            height,
-            height,
-            genesis.hash(),
-            Block.transactionRoot(List.of()),
-            genesis.stateRoot(),
-            genesis.committee(),
-            Committee.EMPTY.hash(),
-            self,
-            Optional.of(id),
-            Optional.empty(),
-            Optional.empty(),
-            0);
-    return new UpgradeCertificate(
-        genesis,
-        source.committee(),
-        List.of(Forgeries.attest(source, signer)),
-        id,
-        terms,
-        self,
-        0,
-        List.of(Forgeries.transaction(source, signer, 1, new Payload.CastVote(id, Ballot.YES))),
-        Committee.EMPTY,
-        activation,
-        Forgeries.certificate(activation, source.committee(), new Forger(genesis.chain(), signer)),
-        List.of());
   }
 }

@@ -1,7 +1,9 @@
 package org.alphadelta.chaos.attack;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -9,6 +11,7 @@ import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Cid;
@@ -23,12 +26,15 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
@@ -167,6 +173,17 @@ final class Forgeries {
         committee.keys().stream().map(key -> new VoteSignature(key, signature)).toList());
   }
 
+  /** Returns a certificate with the valid precommits of these keys. */
+  static CommitCertificate certificate(Header header, List<Signer> signers) {
+    List<VoteSignature> signatures = new ArrayList<>();
+    for (Signer signer : signers) {
+      PublicKey key = signer.publicKey();
+      Vote vote = new Vote(VoteType.PRECOMMIT, header.height(), 0, Optional.of(header.hash()), key);
+      signatures.add(new VoteSignature(key, signer.sign(vote.signingBytes(header.chain()))));
+    }
+    return CommitCertificate.of(header.height(), 0, header.hash(), signatures);
+  }
+
   static SignedTransaction transaction(
       GenesisPair pair, Signer signer, long sequence, Payload payload) {
     return SignedTransaction.sign(
@@ -180,5 +197,49 @@ final class Forgeries {
         .flatMap(name -> context.host().genesis(name).stream())
         .filter(pair -> fits.test(pair.id()))
         .findFirst();
+  }
+
+  /** Returns an upgrade that is valid if the signers, sorted by key, are enough of the founders. */
+  static UpgradeCertificate upgrade(
+      GenesisPair source, GenesisPair target, long height, List<Signer> signers) {
+    PublicKey self = signers.getFirst().publicKey();
+    Set<PublicKey> governors = source.committee().keys(Role.GOVERNOR);
+    Committee stayers =
+        source.committee().without(Set.copyOf(signers.stream().map(Signer::publicKey).toList()));
+    GenesisHeader genesis = source.alpha().header();
+    ProposalTerms terms = terms(source, target, height);
+    Hash id = terms.id(genesis.chain(), self, 0);
+    Header activation =
+        new Header(
+            genesis.chain(),
+            height,
+            height,
+            genesis.hash(),
+            Block.transactionRoot(List.of()),
+            genesis.stateRoot(),
+            genesis.committee(),
+            stayers.hash(),
+            self,
+            Optional.of(id),
+            Optional.empty(),
+            Optional.empty(),
+            0);
+    Payload yes = new Payload.CastVote(id, Ballot.YES);
+    return new UpgradeCertificate(
+        genesis,
+        source.committee(),
+        signers.stream()
+            .filter(one -> governors.contains(one.publicKey()))
+            .map(one -> attest(source, one))
+            .toList(),
+        id,
+        terms,
+        self,
+        0,
+        signers.stream().map(one -> transaction(source, one, 1, yes)).toList(),
+        stayers,
+        activation,
+        certificate(activation, signers),
+        List.of());
   }
 }

@@ -48,7 +48,8 @@ final class LateStop extends Attack {
     Optional<Long> activation = activation(message);
     if (activation.isPresent() && warned.add(message.chain().name() + message.peer())) {
       signed.merge(message.chain().name(), activation.get() + 1, Math::max);
-      sign(message.chain(), List.of(message.peer()), activation.get() + 1, Forger.wrongHash());
+      Chain old = message.chain();
+      sign(old, old.forger(), List.of(message.peer()), activation.get() + 1, Forger.wrongHash());
     } else if (message.hasChain() && message.chain().name().kind() == ChainKind.DELTA) {
       // The old Delta closes a little later than the old Alpha.
       for (ChainKind kind : ChainKind.values()) {
@@ -94,14 +95,14 @@ final class LateStop extends Attack {
       signed.put(chain.name(), height);
       sign(
           chain,
+          chain.forger(),
           chain.peers(),
           height,
           message.proposal().map(BlockProposal::value).orElse(Forger.wrongHash()));
     }
   }
 
-  private static void sign(Chain chain, List<String> peers, long height, Hash value) {
-    Forger forger = chain.forger();
+  static void sign(Chain chain, Forger forger, List<String> peers, long height, Hash value) {
     BlockProposal proposal = new BlockProposal(height, 0, value, Optional.empty(), forger.key());
     for (ConsensusMessage late :
         List.of(

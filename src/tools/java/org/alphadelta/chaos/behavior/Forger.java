@@ -27,6 +27,9 @@ public final class Forger {
   /** A broadcast asks for the same signature once for each peer. */
   private static final int REMEMBERED_SIGNATURES = 16;
 
+  /** The value of all votes and proposals of stolen keys. It tells them from their owners'. */
+  public static final Hash THIEF_MARK = Sha256.tagged("adn/chaos/thief");
+
   private static final Hash WRONG_HASH = Sha256.tagged("adn/chaos/wrong");
 
   private final ChainId chain;

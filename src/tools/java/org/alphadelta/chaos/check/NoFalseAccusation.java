@@ -37,7 +37,9 @@ final class NoFalseAccusation extends NamedProperty {
 
   private static void check(Event.EvidenceRecorded recorded, RunFacts run, Findings findings) {
     Evidence evidence = recorded.evidence();
-    boolean honest = run.isHonest(evidence.offender());
+    boolean honest =
+        run.isHonest(evidence.offender())
+            && !Signatures.in(evidence).stream().allMatch(run::isStolen);
     if (honest || !evidence.proves(run.chain(recorded.chain()).id(), run.verifier())) {
       String accused = run.nameOf(evidence.offender());
       findings.violation(

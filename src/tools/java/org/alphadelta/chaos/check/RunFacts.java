@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
@@ -419,12 +420,20 @@ public final class RunFacts {
     }
   }
 
+  /** Returns whether the scenario's thief has made a signature. No block has its mark as a hash. */
+  boolean isStolen(OwnMessage signature) {
+    return Signatures.value(signature).filter(Forger.THIEF_MARK::equals).isPresent()
+        && scenario.rules().stream().anyMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS));
+  }
+
   private void see(ChainName name, List<OwnMessage> signatures, Optional<String> node, News news) {
     ChainFacts chain = chain(name);
     for (OwnMessage signature : signatures) {
       Optional<String> author =
           node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()));
-      chain.see(signature, author, entry).ifPresent(news.sightings()::add);
+      if (author.isPresent() || !isStolen(signature)) {
+        chain.see(signature, author, entry).ifPresent(news.sightings()::add);
+      }
     }
   }
 }

@@ -45,6 +45,7 @@ public record ScenarioSource(String name, String text) {
           "rejected-upgrade",
           "crash-during-an-upgrade",
           "liar-during-an-upgrade",
+          "retired-quorum",
           "whole-life");
 
   private static final int MOST_BYTES_PER_CHARACTER = 4;

@@ -63,6 +63,7 @@ record Cast(
               .filter(text -> upgrades() == 0);
       case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
       case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
+      case LIFE -> Optional.of("needs operations. Add a 'life'.").filter(text -> life.isEmpty());
       case DELTA ->
           Optional.of("needs Delta. Set 'network.delta-starts-at'.")
               .filter(text -> network.deltaGate().isEmpty());

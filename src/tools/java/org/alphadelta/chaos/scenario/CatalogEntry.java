@@ -49,6 +49,7 @@ public record CatalogEntry(
     /** The acting node votes Yes on the upgrade, and so leaves the source chains. */
     YES_VOTE,
     JOINER,
+    LIFE,
     /** Delta starts. Until then, the chain accepts no change of its committee. */
     DELTA,
     /** A change takes a key of the acting node out of the committee. */

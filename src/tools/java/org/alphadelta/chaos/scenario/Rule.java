@@ -31,6 +31,9 @@ public record Rule(
   /** The name of the behaviour that changes the committee by itself, and needs spare keys. */
   public static final String ROTATE_AGAIN = "rotate-again";
 
+  /** The name of the behaviour that signs with keys that honest validators once had. */
+  public static final String RETIRED_KEYS = "retired-keys";
+
   /** The name of the flag that {@link #outlastsCalm} reads. Every rule accepts it. */
   public static final String THROUGH_CALM = "through-calm";
 

@@ -202,7 +202,7 @@ public final class LifeGenerator {
       case UPGRADE -> operation.kind().proposes() || operation.kind() == Kind.ACTIVATE;
       case YES_VOTE -> operation.kind() != Kind.PROPOSE;
       case JOINER -> operation.kind() == Kind.JOIN;
-      case DELTA -> true;
+      case DELTA, LIFE -> true;
       case OLD_KEY, ROTATION -> life.contains(Operation.of(Kind.ROTATE, liar));
     };
   }

@@ -313,6 +313,7 @@ public final class ScenarioGenerator {
   /** Returns the behaviours that can act in this scenario. */
   List<CatalogEntry> usableIn(Scenario scenario) {
     return behaviours.stream()
+        .filter(b -> scenario.isLife() || !b.needs().contains(CatalogEntry.Need.LIFE))
         .filter(
             b -> scenario.upgrade().isPresent() || !b.needs().contains(CatalogEntry.Need.UPGRADE))
         .filter(b -> !scenario.joiners().isEmpty() || !b.needs().contains(CatalogEntry.Need.JOINER))

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.chaos.attack.KeyFiles;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;

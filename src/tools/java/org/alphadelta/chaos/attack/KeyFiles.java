@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.real.node;
+package org.alphadelta.chaos.attack;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,14 +13,14 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.Passphrase;
 
 /** Finds private keys in the homes of a life, and in the copies that their operators have saved. */
-final class KeyFiles {
+public final class KeyFiles {
   private static final List<String> FOLDERS =
       List.of("/keys", ".saved-keys", ".signer-keys", ".signer-keys/keys");
 
   private KeyFiles() {}
 
   /** Decrypts a key of the node with this home, or returns empty if no file has it now. */
-  static Optional<Signer> find(Path home, PublicKey key) {
+  public static Optional<Signer> find(Path home, PublicKey key) {
     for (String folder : FOLDERS) {
       try (Stream<Path> files = Files.list(Path.of(home + folder))) {
         for (Path file : files.filter(one -> one.toString().endsWith(".key")).toList()) {
