@@ -8,6 +8,7 @@ import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +39,9 @@ class LifeGeneratorTest {
       assertThat(Tolerance.holds(life)).as(text).isTrue();
       assertThat(life.life()).hasSizeBetween(5, 8);
       assertThat(life.life().getLast().kind()).isEqualTo(Operation.Kind.JOIN);
+      if (life.life().getFirst().kind() == Operation.Kind.ROTATE) {
+        assertThat(life.rules()).map(Rule::does).contains(Rule.RETIRED_KEYS);
+      }
       assertThat(life.faults()).allMatch(fault -> fault.duration().isPresent());
     }
   }

@@ -23,6 +23,7 @@ import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Operation.Kind;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
@@ -44,8 +45,7 @@ public final class LifeGenerator {
 
   /** These need a process or a schedule of their own, or would change an operation's outcome. */
   private static final Set<String> UNFIT =
-      Set.of(
-          "twin", "costly-proposal", "false-readiness", Rule.ROTATE_AGAIN, Tolerance.RETIRED_KEYS);
+      Set.of("twin", "costly-proposal", "false-readiness", Rule.RETIRED_KEYS);
 
   private static final Set<Kind> BRIEF = Set.of(Kind.BACKUP, Kind.STOP, Kind.TRANSFER);
   private static final List<UpgradeStep> STEPS =
@@ -56,6 +56,9 @@ public final class LifeGenerator {
   private final List<String> founders;
   private final String liar;
   private final List<Operation> life = new ArrayList<>();
+
+  /** The operations during which the liar has keys that have left. */
+  private final List<Integer> thefts = new ArrayList<>();
 
   private LifeGenerator(Catalog catalog, long seed) {
     this.catalog = catalog;
@@ -82,13 +85,24 @@ public final class LifeGenerator {
       rules.addAll(
           BRIEF.contains(life.getLast().kind()) ? List.of() : rules(stage, life.getLast()));
       stage = stage.after(life.getLast());
+      if ((departures() > 0 || !stage.stayers().isEmpty())
+          && stage.network() != NetworkId.MAINNET) {
+        thefts.add(life.size());
+      }
     }
     d.life = life;
-    Tolerance.retiredKeys(d.network, d.deployment, life)
-        .filter(any -> catalog.find(Tolerance.RETIRED_KEYS).isPresent())
-        .map(span -> new RuleDraft(Tolerance.RETIRED_KEYS).by(OUTSIDER).during(span).build())
-        .ifPresent(rules::add);
+    if (!thefts.isEmpty()) {
+      Span span = new Span(thefts.getFirst(), thefts.getLast());
+      rules.add(new RuleDraft(Rule.RETIRED_KEYS).by(liar).during(span).build());
+    }
     d.rules = RuleDraft.join(List.of(), rules);
+  }
+
+  private long departures() {
+    return life.stream()
+        .flatMap(one -> one.change().stream())
+        .filter(change -> !change.kind().setsRole())
+        .count();
   }
 
   private Stage deployment() {
@@ -141,7 +155,7 @@ public final class LifeGenerator {
     return switch (kind) {
       case ADD, ROLE -> node.with("role", word("governor", "public"));
       case REPLACE -> node.with("with", new Text(newcomer));
-      case JOIN -> node.with("pins", word("first", "latest", "recent"));
+      case JOIN -> node.with("pins", pins(stage));
       case UPGRADE, PROPOSE -> {
         Arguments terms =
             Arguments.NONE
@@ -149,21 +163,15 @@ public final class LifeGenerator {
                 .with("accounts", word("inherited", "inherited", "listed"));
         yield dice.oneIn(2) ? terms : terms.with("no", new Arguments.Words(dice.some(1, members)));
       }
-      case ACTIVATE, WAIT -> Arguments.NONE;
-      case REMOVE,
-          ROTATE,
-          LEAVE,
-          TRANSFER,
-          BACKUP,
-          RESTORE,
-          LOSE_DISK,
-          LOSE_SIGNER,
-          MOVE,
-          FAIL_OVER,
-          STOP,
-          START ->
-          node;
+      case ACTIVATE -> Arguments.NONE;
+      default -> node;
     };
+  }
+
+  /** Two changes may retire a quorum of the newest chains, and an upgrade retires the old one. */
+  private Text pins(Stage stage) {
+    String oldest = thefts.isEmpty() || stage.pair() == PairName.SOURCE ? "first" : "latest";
+    return departures() > 1 ? word("recent") : word(oldest, oldest, "latest", "recent");
   }
 
   private Text word(String... choices) {

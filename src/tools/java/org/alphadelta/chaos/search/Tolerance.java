@@ -4,19 +4,15 @@ import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
@@ -26,7 +22,6 @@ import org.alphadelta.core.chain.NetworkId;
  * shows no bug, so a search must not drift there.
  */
 final class Tolerance {
-  static final String RETIRED_KEYS = "retired-keys";
 
   private static final Set<String> FORGETTING =
       Set.of(HostFault.RESTORED_DISK.label(), HostFault.FLIPPED_BIT.label());
@@ -152,34 +147,5 @@ final class Tolerance {
     List<String> sure = stage.signing().stream().filter(node -> !absent.contains(node)).toList();
     return Quorum.agreement(sure.size(), stage.committee().members().size())
         && sure.stream().filter(node -> !stage.deployment().pruned().contains(node)).count() > 1;
-  }
-
-  /**
-   * Returns the operations during which the keys that have left may lie. They begin with the first
-   * such key, and end before a node trusts a pin file whose quorum may have left.
-   */
-  static Optional<Span> retiredKeys(
-      Scenario.Network founders, Deployment deployment, List<Operation> life) {
-    Stage stage = Stage.first(founders, deployment);
-    List<Integer> numbers = new ArrayList<>();
-    int left = 0;
-    for (int number = 1; number <= life.size(); number++) {
-      Operation one = life.get(number - 1);
-      boolean joins = one.kind() == Operation.Kind.JOIN;
-      boolean trusts =
-          joins
-              ? !one.pins().equals("recent")
-              : one.kind() == Operation.Kind.LOSE_DISK || !one.newcomers().isEmpty();
-      stage = stage.after(one);
-      boolean upgraded = stage.pair() != PairName.SOURCE;
-      if ((trusts && left > 1) || (joins && upgraded && one.pins().equals("first"))) {
-        break;
-      }
-      left += one.change().filter(change -> !change.kind().setsRole()).isPresent() ? 1 : 0;
-      if ((left > 0 || !stage.stayers().isEmpty()) && stage.network() != NetworkId.MAINNET) {
-        numbers.add(number);
-      }
-    }
-    return numbers.stream().findFirst().map(first -> new Span(first, numbers.getLast()));
   }
 }
