@@ -45,14 +45,8 @@ final class AnnouncedAgreement extends NamedProperty {
       findings.violation(
           chain,
           status.height(),
-          other
-              + " and "
-              + sent.from()
-              + " announce different blocks at height "
-              + status.height()
-              + " of "
-              + Words.of(chain)
-              + ".",
+          "%s and %s announce different blocks at height %s of %s."
+              .formatted(other, sent.from(), status.height(), Words.of(chain)),
           other,
           sent.from());
     }

@@ -145,13 +145,8 @@ final class CreditsConserved extends NamedProperty {
                       findings.violation(
                           name,
                           chain.height(),
-                          "The accounts hold "
-                              + found
-                              + " credits at "
-                              + Words.at(name, chain.height())
-                              + ", but the genesis less all fees leaves "
-                              + expected
-                              + "."));
+                          "The accounts hold %s credits at %s, but the genesis less all fees leaves %s."
+                              .formatted(found, Words.at(name, chain.height()), expected)));
         });
   }
 

@@ -116,13 +116,9 @@ final class DecidesWithinRounds extends NamedProperty {
       findings.violation(
           block.chain(),
           block.height(),
-          "In the calm period, "
-              + Words.at(block.chain(), block.height())
-              + " took "
-              + Words.count(taken, "round")
-              + " instead of at most "
-              + rounds
-              + ".",
+          "In the calm period, %s took %s instead of at most %s."
+              .formatted(
+                  Words.at(block.chain(), block.height()), Words.count(taken, "round"), rounds),
           block.node());
     }
   }

@@ -33,14 +33,8 @@ final class DeltaGated extends NamedProperty {
       findings.violation(
           sighting.chain(),
           1,
-          node
-              + " signed on "
-              + Words.of(sighting.chain())
-              + " at "
-              + Words.at(alpha.name(), reached)
-              + ", before the gate at height "
-              + gate
-              + ".",
+          "%s signed on %s at %s, before the gate at height %s."
+              .formatted(node, Words.of(sighting.chain()), Words.at(alpha.name(), reached), gate),
           node);
     }
   }
@@ -54,17 +48,10 @@ final class DeltaGated extends NamedProperty {
     long least = anchors.getOrDefault(block.chain(), gate(block.chain(), run));
     anchors.put(block.chain(), block.anchor());
     if (block.anchor() < least) {
-      findings.violation(
-          block.chain(),
-          block.height(),
-          "The block at "
-              + Words.at(block.chain(), block.height())
-              + " refers to Alpha height "
-              + block.anchor()
-              + (block.height() == 1 ? ", below the gate at " : ", below its parent's ")
-              + least
-              + ".",
-          block.node());
+      String limit = block.height() == 1 ? "the gate at " : "its parent's ";
+      findings
+          .about(block)
+          .accept("refers to Alpha height " + block.anchor() + ", below " + limit + least);
     }
   }
 

@@ -73,12 +73,8 @@ final class DepartedKeysSilent extends NamedProperty {
       findings.violation(
           seat.chain(),
           signedAt,
-          node
-              + " signed at "
-              + Words.at(seat.chain(), signedAt)
-              + ", although it left after height "
-              + last
-              + ".",
+          "%s signed at %s, although it left after height %s."
+              .formatted(node, Words.at(seat.chain(), signedAt), last),
           node);
     }
   }

@@ -76,12 +76,8 @@ final class FinalIsKept extends NamedProperty {
       findings.violation(
           copy.chain(),
           height,
-          copy.node()
-              + " stored "
-              + Words.at(copy.chain(), height)
-              + " after height "
-              + before
-              + ".",
+          "%s stored %s after height %s."
+              .formatted(copy.node(), Words.at(copy.chain(), height), before),
           copy.node());
     }
   }
@@ -109,12 +105,8 @@ final class FinalIsKept extends NamedProperty {
       findings.violation(
           opened.chain(),
           had,
-          node
-              + " had stored "
-              + Words.at(opened.chain(), had)
-              + ", but restarted at height "
-              + opened.height()
-              + ".",
+          "%s had stored %s, but restarted at height %s."
+              .formatted(node, Words.at(opened.chain(), had), opened.height()),
           node);
     }
     Position signed = signedAtStop.getOrDefault(copy, Position.NONE);
@@ -125,14 +117,9 @@ final class FinalIsKept extends NamedProperty {
       findings.violation(
           opened.chain(),
           signed.height(),
-          node
-              + " had signed "
-              + signed
-              + " on "
-              + Words.of(opened.chain())
-              + ", but restarted with a signing state of "
-              + opened.lastSigned().get().position()
-              + ".",
+          "%s had signed %s on %s, but restarted with a signing state of %s."
+              .formatted(
+                  node, signed, Words.of(opened.chain()), opened.lastSigned().get().position()),
           node);
     }
   }
@@ -172,14 +159,12 @@ final class FinalIsKept extends NamedProperty {
     findings.violation(
         request.chain(),
         promise.height(),
-        request.node()
-            + " told a client that transaction "
-            + request.transaction().id().brief()
-            + " was final at "
-            + Words.at(request.chain(), promise.height())
-            + ", but "
-            + why
-            + ".",
+        "%s told a client that transaction %s was final at %s, but %s."
+            .formatted(
+                request.node(),
+                request.transaction().id().brief(),
+                Words.at(request.chain(), promise.height()),
+                why),
         request.node());
   }
 }

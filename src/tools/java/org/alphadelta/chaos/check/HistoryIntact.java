@@ -46,11 +46,8 @@ final class HistoryIntact extends NamedProperty {
     } else if (run.entry() != expected) {
       gap();
       findings.unknown(
-          "The history has a gap: entry "
-              + run.entry()
-              + " stands in the place of entry "
-              + expected
-              + ".");
+          "The history has a gap: entry %s stands in the place of entry %s."
+              .formatted(run.entry(), expected));
     } else if (expected == 0 && !(event instanceof Event.RunStarted)) {
       gap();
       findings.unknown("The history does not begin with the start of a run.");
@@ -85,13 +82,8 @@ final class HistoryIntact extends NamedProperty {
     findings.violation(
         chain,
         message.position().height(),
-        line
-            + "it shows "
-            + Words.of(chain, message)
-            + " by "
-            + signer
-            + ", which does not match the line's digest"
-            + (forged ? " or the signature." : "."),
+        "%sit shows %s by %s, which does not match the line's digest%s"
+            .formatted(line, Words.of(chain, message), signer, forged ? " or the signature." : "."),
         signer);
   }
 

@@ -82,12 +82,8 @@ final class HonestHealth extends NamedProperty {
       Optional<String> stuck = whyStuck(node, reports.removeFirst(), run);
       if (stuck.isPresent()) {
         findings.violation(
-            node
-                + " reported good health for "
-                + Words.seconds(millis)
-                + ", but it "
-                + stuck.get()
-                + ".",
+            "%s reported good health for %s, but it %s."
+                .formatted(node, Words.seconds(millis), stuck.get()),
             node);
         reports.clear();
       }

@@ -93,13 +93,8 @@ final class MinBlockInterval extends NamedProperty {
     findings.violation(
         chain.name(),
         height,
-        "The block at "
-            + Words.at(chain.name(), height)
-            + " came "
-            + apartMillis
-            + " ms after its parent, but the minimum interval is "
-            + least(chain)
-            + " ms.",
+        "The block at %s came %s ms after its parent, but the minimum interval is %s ms."
+            .formatted(Words.at(chain.name(), height), apartMillis, least(chain)),
         node);
   }
 }

@@ -41,12 +41,11 @@ final class NoDoubleSignature extends NamedProperty {
       String node = run.nameOf(message.author());
       findings.violation(
           new Result.Finding(
-              node
-                  + " signed "
-                  + Words.of(sighting.chain(), message)
-                  + ", and another one for "
-                  + Words.value(sighting.conflictsWith().get())
-                  + ".",
+              "%s signed %s, and another one for %s."
+                  .formatted(
+                      node,
+                      Words.of(sighting.chain(), message),
+                      Words.value(sighting.conflictsWith().get())),
               List.of(node),
               List.of(node),
               Optional.of(sighting.chain()),

@@ -55,10 +55,10 @@ final class OneDecisionPerProposal extends NamedProperty {
   }
 
   private static String says(Event.ProposalDecided decided) {
-    return decided.node()
-        + " concluded that proposal "
-        + decided.proposal().brief()
-        + " is "
-        + (decided.approved() ? "approved" : "rejected");
+    return "%s concluded that proposal %s is %s"
+        .formatted(
+            decided.node(),
+            decided.proposal().brief(),
+            decided.approved() ? "approved" : "rejected");
   }
 }

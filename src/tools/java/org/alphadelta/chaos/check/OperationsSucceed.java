@@ -50,12 +50,8 @@ final class OperationsSucceed extends NamedProperty {
             why ->
                 findings.violationUnless(
                     excuse(operation, number, why, run),
-                    "Operation "
-                        + number
-                        + " ("
-                        + operation.describe()
-                        + ") failed: "
-                        + Words.clause(why)));
+                    "Operation %s (%s) failed: %s"
+                        .formatted(number, operation.describe(), Words.clause(why))));
       }
     }
   }

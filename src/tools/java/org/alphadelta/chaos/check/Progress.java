@@ -119,11 +119,8 @@ final class Progress extends NamedProperty {
       findings.violation(
           first.chain().name(),
           first.chain().stored(first.node()) + 1,
-          "The run stalled with "
-              + standings(stalled)
-              + ", although no fault had acted for "
-              + Words.seconds(run.millis() - quietSinceMillis)
-              + ".",
+          "The run stalled with %s, although no fault had acted for %s."
+              .formatted(standings(stalled), Words.seconds(run.millis() - quietSinceMillis)),
           nodes(stalled));
     } else {
       findings.unknown(
@@ -232,11 +229,8 @@ final class Progress extends NamedProperty {
     for (Duty duty : open) {
       List<String> absent = absent(duty, run);
       if (!canDecide(duty, run) && !absent.isEmpty()) {
-        return "with "
-            + Words.list(absent)
-            + " faulty or down, the committee of "
-            + Words.of(duty.chain().name())
-            + " need not decide, so add validators or attack fewer of them";
+        return "with %s faulty or down, the committee of %s need not decide, so add validators or attack fewer of them"
+            .formatted(Words.list(absent), Words.of(duty.chain().name()));
       }
     }
     return activeRules.isEmpty()

@@ -54,23 +54,17 @@ final class RulesFired extends NamedProperty {
       long last = run.scenario().end().height();
       if (rule.window().counted() == ChainName.ALPHA && first > last && !run.scenario().isLife()) {
         findings.unknown(
-            "The rule "
-                + rule.id()
-                + " never fired, because it starts at height "
-                + first
-                + " and the run ends at height "
-                + last
-                + "; start it earlier, or raise end.height.");
+            "The rule %s never fired, because it starts at height %s and the run ends at height %s; start it earlier, or raise end.height."
+                .formatted(rule.id(), first, last));
       }
     }
     if (!idle.isEmpty() && calmCameEarly(run, idle)) {
       findings.unknown(
-          Words.list(idle.stream().map(Rule::id).toList())
-              + " never fired, because the calm period began after "
-              + Words.seconds(run.calmSinceMillis().orElseThrow())
-              + ", when the chain had only reached "
-              + Words.at(ChainName.ALPHA, heightAtCalm)
-              + "; raise calm.at-latest, or give a 'for' to a rule that stalls the chain.");
+          "%s never fired, because the calm period began after %s, when the chain had only reached %s; raise calm.at-latest, or give a 'for' to a rule that stalls the chain."
+              .formatted(
+                  Words.list(idle.stream().map(Rule::id).toList()),
+                  Words.seconds(run.calmSinceMillis().orElseThrow()),
+                  Words.at(ChainName.ALPHA, heightAtCalm)));
     } else if (!idle.isEmpty() && !run.ranItsCourse()) {
       findings.unknown(
           Words.list(idle.stream().map(Rule::id).toList())
@@ -93,11 +87,8 @@ final class RulesFired extends NamedProperty {
       if (effectiveHeights.getOrDefault(i + 1, Long.MAX_VALUE)
           > run.chain(ChainName.ALPHA).height()) {
         findings.unknown(
-            "The run ended before change "
-                + (i + 1)
-                + " ("
-                + changes.get(i).describe()
-                + ") had failed or taken effect; raise end.height, or move a later upgrade.");
+            "The run ended before change %s (%s) had failed or taken effect; raise end.height, or move a later upgrade."
+                .formatted(i + 1, changes.get(i).describe()));
         return;
       }
     }

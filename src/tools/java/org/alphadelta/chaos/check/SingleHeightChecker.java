@@ -73,12 +73,8 @@ public final class SingleHeightChecker {
     Consumer<String> wrong =
         why ->
             violation(
-                "honest validator "
-                    + message.author().brief()
-                    + " signed "
-                    + message.position()
-                    + ", but "
-                    + why);
+                "honest validator %s signed %s, but %s"
+                    .formatted(message.author().brief(), message.position(), why));
     if (sighting.conflictsWith().isPresent() && honest.contains(message.author())) {
       wrong.accept("it has signed a conflicting message");
     }

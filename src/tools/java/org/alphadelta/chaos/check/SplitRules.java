@@ -107,12 +107,9 @@ final class SplitRules extends NamedProperty {
       findings.violation(
           delta,
           height,
-          suspicion.node()
-              + " signed "
-              + Words.of(delta, suspicion.message())
-              + ", although that block skips the activation height "
-              + run.activation(pair)
-              + ".",
+          "%s signed %s, although that block skips the activation height %s."
+              .formatted(
+                  suspicion.node(), Words.of(delta, suspicion.message()), run.activation(pair)),
           suspicion.node());
     }
     return true;
@@ -193,11 +190,8 @@ final class SplitRules extends NamedProperty {
     }
     if (alphaSeen < run.activation(pair)) {
       findings.unknown(
-          "The run ended at height "
-              + alphaSeen
-              + ", before the upgrade's activation height "
-              + run.activation(pair)
-              + "; raise end.height.");
+          "The run ended at height %s, before the upgrade's activation height %s; raise end.height."
+              .formatted(alphaSeen, run.activation(pair)));
     }
     if (stayers.isPresent() && run.isSimulated()) {
       checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activation(pair), run, findings);
@@ -217,12 +211,8 @@ final class SplitRules extends NamedProperty {
                 findings.violation(
                     name,
                     chain.stored(node),
-                    node
-                        + " went on to "
-                        + Words.at(name, chain.stored(node))
-                        + ", although it left after height "
-                        + last
-                        + ".",
+                    "%s went on to %s, although it left after height %s."
+                        .formatted(node, Words.at(name, chain.stored(node)), last),
                     node);
               }
             });

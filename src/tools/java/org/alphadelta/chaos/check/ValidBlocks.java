@@ -68,12 +68,8 @@ final class ValidBlocks extends NamedProperty {
     findings.violation(
         chain,
         height,
-        node
-            + " stored an invalid block at "
-            + Words.at(chain, height)
-            + ": "
-            + Words.clause(why)
-            + ".",
+        "%s stored an invalid block at %s: %s."
+            .formatted(node, Words.at(chain, height), Words.clause(why)),
         node);
   }
 

@@ -30,14 +30,8 @@ final class Words {
   /** Returns a phrase such as "a prevote for nil in round 0 at height 7 of Alpha". */
   static String of(ChainName chain, OwnMessage message) {
     Position at = message.position();
-    return "a "
-        + at.step()
-        + " for "
-        + value(message)
-        + " in round "
-        + at.round()
-        + " at "
-        + at(chain, at.height());
+    return "a %s for %s in round %s at %s"
+        .formatted(at.step(), value(message), at.round(), at(chain, at.height()));
   }
 
   static String value(OwnMessage message) {
