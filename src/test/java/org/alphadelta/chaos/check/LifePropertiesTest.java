@@ -105,6 +105,7 @@ class LifePropertiesTest {
   @CsvSource({
     "40, 1000, , INVALID",
     "40, 1000, proposal-open, INVALID",
+    "40, 1000, evidence-found, INVALID",
     "40, 1000, chain-stalled, VALID",
     "25, 1000, , VALID",
     "3, 60000, , VALID"

@@ -64,7 +64,7 @@ final class HonestHealth extends NamedProperty {
 
   private static boolean isNoFault(String code) {
     return Labeled.of(ConditionCode.class, code)
-        .filter(one -> one.severity() == Severity.INFO)
+        .filter(one -> one.severity() == Severity.INFO || one == ConditionCode.EVIDENCE_FOUND)
         .isPresent();
   }
 
