@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ListCommand extends ChaosCommand {
   private static final List<String> KINDS =
-      List.of("behaviours", "faults", "properties", "scenarios");
+      List.of("behaviours", "faults", "operations", "properties", "scenarios");
 
   /** One table of the text output. The shipped scenarios have no category. */
   private record Section(String kind, String title, Optional<Category> category) {

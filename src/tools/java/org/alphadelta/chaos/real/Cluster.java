@@ -9,6 +9,7 @@ import org.alphadelta.api.json.NodeApi.SeatJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.Terminal;
 
 /**
  * The machines and the PostgreSQL server of one clustered validator. It follows
@@ -39,11 +40,11 @@ final class Cluster implements AutoCloseable {
         .adn(
             "cluster init --home %s --machine %s --no-tls --database %s --listen %s",
             first.path(), first.name(), "127.0.0.1:" + database.port(), address(first));
-    machines.stream().skip(1).forEach(machine -> add(machine, first));
+    machines.stream().skip(1).forEach(machine -> add(machine, first).orThrow());
   }
 
   /** Creates a machine's home from that of another one. */
-  synchronized void add(NodeHome machine, NodeHome from) {
+  synchronized Terminal.Outcome add(NodeHome machine, NodeHome from) {
     List<String> settings = new ArrayList<>(run.homes().advertised(machine.name()));
     settings.add("adn.p2p.port=" + machine.member().p2pPort());
     settings.add("adn.rest.port=" + machine.member().restPort());
@@ -52,9 +53,9 @@ final class Cluster implements AutoCloseable {
       settings.add("adn.p2p.peers=" + String.join(",", run.homes().peers(machine.name())));
     }
     signer.ifPresent(host -> settings.add(host.port(machine)));
-    run.terminal()
+    return run.terminal()
         .on(from.build())
-        .adn(
+        .type(
             "cluster add %s --home %s --out %s --listen %s %s",
             machine.name(),
             from.path(),

@@ -152,10 +152,13 @@ final class Homes {
 
   /** Returns the network for which a node's home is made: that of its pin file. */
   private NetworkId firstNetwork(String name) {
-    return arrival(name)
-        .filter(one -> one.kind() != Operation.Kind.JOIN || !one.pins().equals("first"))
-        .map(one -> scenario.stageAfter(scenario.life().indexOf(one)).network())
-        .orElse(scenario.deployment().startsAs());
+    Optional<Operation> arrival = arrival(name);
+    Stage then = scenario.stageAfter(arrival.map(scenario.life()::indexOf).orElse(0));
+    boolean pinsFirst =
+        arrival
+            .filter(one -> one.kind() == Operation.Kind.JOIN && then.pinned(one) == PairName.SOURCE)
+            .isPresent();
+    return pinsFirst ? scenario.deployment().startsAs() : then.network();
   }
 
   /**

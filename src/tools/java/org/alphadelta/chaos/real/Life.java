@@ -197,7 +197,7 @@ final class Life {
   private Path pins(Operation join) {
     PairName pair = crew.stage().pair();
     if (!join.pins().equals("recent")) {
-      return run.homes().pins(join.pins().equals("first") ? PairName.SOURCE : pair);
+      return run.homes().pins(crew.stage().pinned(join));
     }
     Path file = run.homes().node(join.node()).beside("pins.json");
     crew.insist(

@@ -122,7 +122,10 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     crew.wipe(node);
     signer().filter(SignerHost::isLocal).ifPresent(this::recover);
     if (isClustered()) {
-      crew.services().cluster(node.name()).add(node, crew.machines(node.name()).get(1));
+      NodeHome other = crew.machines(node.name()).get(1);
+      crew.insist(
+          "a new home for " + node.name(),
+          () -> crew.services().cluster(node.name()).add(node, other));
     } else {
       init();
     }

@@ -40,7 +40,7 @@ public record Operation(Kind kind, Arguments arguments) {
         Parameter.optional(
                 "pins",
                 Type.WORD,
-                "The pin file: that of the first genesis (the default), of the latest, or one with a recent block.")
+                "The pin file: that of the first genesis (the default), of the latest, or one with a recent block. On mainnet, the first is that of mainnet.")
             .oneOf(List.of("first", "latest", "recent")),
         Parameter.optional(
             "peers",

@@ -109,6 +109,17 @@ public record Stage(
         rejected);
   }
 
+  /**
+   * Returns the chains whose pin file a joiner gets. The mainnet build takes no pin file of another
+   * network.
+   */
+  public PairName pinned(Operation join) {
+    return join.pins().equals("first")
+            && (network != NetworkId.MAINNET || join.arguments().flag("stays"))
+        ? PairName.SOURCE
+        : pair;
+  }
+
   private Stage joining(Operation join) {
     boolean stays = join.arguments().flag("stays");
     Set<String> following =
@@ -127,10 +138,7 @@ public record Stage(
             backups,
             proposed,
             rejected)
-        .placing(
-            List.of(join.node()),
-            stays && join.pins().equals("first") ? PairName.SOURCE : pair,
-            committee);
+        .placing(List.of(join.node()), stays ? pinned(join) : pair, committee);
   }
 
   private Stage placing(List<String> nodes, PairName place, Scenario.Network members) {
