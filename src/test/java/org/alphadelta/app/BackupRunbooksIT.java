@@ -27,7 +27,6 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Recorder;
-import org.alphadelta.harness.ReportedBlocks;
 import org.alphadelta.harness.SignatureRegistry;
 import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.TransferLoad;
@@ -166,7 +165,7 @@ class BackupRunbooksIT {
 
   private void record(GenesisPairId pair) {
     signatures = new SignatureRegistry(pair, network.committee(), Ed25519.verifier());
-    Recorder recorder = new Recorder(pair, signatures, new ReportedBlocks());
+    Recorder recorder = new Recorder(pair, signatures);
     open.push(recorder);
     recorder.listenTo(network.members());
   }

@@ -26,7 +26,6 @@ import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Recorder;
-import org.alphadelta.harness.ReportedBlocks;
 import org.alphadelta.harness.SignatureRegistry;
 import org.alphadelta.harness.Waiting;
 
@@ -141,7 +140,7 @@ final class SeatMaintenance {
   }
 
   private Report measure(int moves, int restarts) {
-    try (Recorder recorder = new Recorder(network.pair(), signatures, new ReportedBlocks())) {
+    try (Recorder recorder = new Recorder(network.pair(), signatures)) {
       network.archiveClasses();
       List<LiveMember> nodes = Stream.concat(others.stream(), machines.stream()).toList();
       nodes.forEach(network::start);

@@ -167,7 +167,7 @@ public final class Postgres implements AutoCloseable {
   }
 
   /** Takes a base backup of the running server. */
-  public void save() {
+  public synchronized void save() {
     SystemCommand.run(List.of("rm", "-rf", folder.resolve("saved").toString()));
     backUp(port, folder.resolve("saved"));
   }
@@ -176,7 +176,7 @@ public final class Postgres implements AutoCloseable {
    * Simulates a disk snapshot. Crashes the server, copies its data directory for {@link #restore},
    * and restarts the server.
    */
-  public void saveDisk() {
+  public synchronized void saveDisk() {
     kill();
     SystemCommand.run(List.of("cp", "-aT", data(), folder.resolve("saved").toString()));
     begin();
@@ -218,7 +218,7 @@ public final class Postgres implements AutoCloseable {
   }
 
   /** Restarts the server from the saved backup. */
-  public void restore() {
+  public synchronized void restore() {
     kill();
     SystemCommand.run(List.of("rm", "-rf", data()));
     SystemCommand.run(List.of("mv", folder.resolve("saved").toString(), data()));
@@ -230,7 +230,7 @@ public final class Postgres implements AutoCloseable {
    *
    * @param way the port through which the standby connects to this server
    */
-  public Postgres standby(int way) throws IOException {
+  public synchronized Postgres standby(int way) throws IOException {
     Postgres standby = inNewFolder();
     standby.backUp(way, standby.folder.resolve("data"), "-R");
     standby.configure(LOOPBACK);
@@ -281,8 +281,14 @@ public final class Postgres implements AutoCloseable {
     asOwner("pg_ctl", "-D", data(), "-w", "-m", "immediate", "stop");
   }
 
+  /** Kills and starts the server. Queries and backups of other threads wait meanwhile. */
+  public synchronized void restart() {
+    kill();
+    begin();
+  }
+
   /** Runs psql as the superuser and returns its output. */
-  public String sql(String database, String... arguments) {
+  public synchronized String sql(String database, String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -322,7 +328,7 @@ public final class Postgres implements AutoCloseable {
 
   /** Stops the server and deletes its files. A shutdown hook also calls this. */
   @Override
-  public void close() {
+  public synchronized void close() {
     if (Files.exists(folder.resolve("data").resolve("postmaster.pid"))) {
       kill();
     }

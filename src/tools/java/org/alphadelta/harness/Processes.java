@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class Processes implements AutoCloseable {
   private final Map<String, Process> running = new LinkedHashMap<>();
   private final Map<String, Path> logs = new LinkedHashMap<>();
   private final Map<String, StartedProcess> started = new LinkedHashMap<>();
+  private final Map<String, Map<String, String>> variables = new HashMap<>();
   private final Signals signals = new Signals();
   private boolean closed;
 
@@ -48,6 +50,11 @@ public final class Processes implements AutoCloseable {
     this.environment = Map.copyOf(environment);
   }
 
+  /** Sets additional environment variables for all later starts under a name. */
+  public synchronized void setVariables(String name, Map<String, String> more) {
+    variables.put(name, more);
+  }
+
   /** Starts a process whose output is appended to a log file. */
   public synchronized Process start(String name, List<String> command, Path log) {
     if (closed) {
@@ -58,7 +65,9 @@ public final class Processes implements AutoCloseable {
       throw new IllegalStateException(name + " is already running as process " + earlier.pid());
     }
     try {
-      Process process = Launch.start(command, environment, log);
+      Map<String, String> all = new HashMap<>(environment);
+      all.putAll(variables.getOrDefault(name, Map.of()));
+      Process process = Launch.start(command, all, log);
       running.put(name, process);
       logs.put(name, log);
       started.put(name, StartedProcess.of(name, process.toHandle()));

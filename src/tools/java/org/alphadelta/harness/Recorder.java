@@ -9,32 +9,29 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * A passive peer that stays connected to every validator and records the signatures and chain heads
- * that it receives. It sends nothing but pongs. Apart from the wire protocol, it shares no code
- * with the nodes that it checks.
+ * A passive peer that stays connected to every validator and records the signatures that it
+ * receives. It sends nothing but pongs. Apart from the wire protocol, it shares no code with the
+ * nodes that it checks.
  */
 public final class Recorder implements AutoCloseable {
   private static final long AGAIN_MILLIS = 50;
 
   private final GenesisPairId pair;
   private final SignatureRegistry signatures;
-  private final ReportedBlocks blocks;
+
   private final KeyPair nodeKey = KeyPair.generate(new SecureRandom());
   private final List<Thread> threads = new ArrayList<>();
   private final Map<String, WireClient> clients = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final AtomicLong connections = new AtomicLong();
 
-  public Recorder(GenesisPairId pair, SignatureRegistry signatures, ReportedBlocks blocks) {
+  public Recorder(GenesisPairId pair, SignatureRegistry signatures) {
     this.pair = pair;
     this.signatures = signatures;
-    this.blocks = blocks;
   }
 
   public void listenTo(List<LiveMember> members) {
@@ -46,25 +43,17 @@ public final class Recorder implements AutoCloseable {
     }
   }
 
-  /** Returns the total number of connections established so far. */
-  long connections() {
-    return connections.get();
-  }
-
-  /** Returns the number of validators that are connected now. */
-  public int connected() {
-    return clients.size();
-  }
-
   private void listen(LiveMember member) {
     try {
       while (!closed.await(AGAIN_MILLIS, TimeUnit.MILLISECONDS)) {
         try (WireClient client =
             WireClient.dial(member.p2pPort(), pair, nodeKey, Optional.empty())) {
-          connections.incrementAndGet();
+
           clients.put(member.name(), client);
           while (closed.getCount() > 0) {
-            received(member, client.next());
+            if (client.next() instanceof PeerMessage.ConsensusFrame frame) {
+              signatures.record(frame.chain(), frame.message());
+            }
           }
         } catch (IOException gone) {
           // It was killed, or is not up yet; reconnect.
@@ -74,14 +63,6 @@ public final class Recorder implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  private void received(LiveMember from, PeerMessage message) {
-    if (message instanceof PeerMessage.ConsensusFrame frame) {
-      signatures.record(frame.chain(), frame.message());
-    } else if (message instanceof PeerMessage.ChainStatus status) {
-      blocks.report(status.chain(), status.height(), status.head(), from.name());
     }
   }
 

@@ -15,8 +15,11 @@ import java.util.stream.Stream;
  * @param setting the file that holds the offset in seconds, which the process reads once a second
  */
 public record SettableClock(Path library, Path setting) {
+  /** The longest time until a process sees a new setting. */
+  public static final Duration LAG = Duration.ofSeconds(2);
+
   private static final Path LIBRARIES = Path.of("/usr/lib");
-  private static final int DEPTH = 4;
+  private static final int DEPTH = 3;
 
   /**
    * Returns a clock that initially shows the true time, or empty if libfaketime is not installed.

@@ -29,7 +29,7 @@ public final class SystemCommand {
     return "root".equals(System.getProperty("user.name"));
   }
 
-  /** Runs a command to completion and returns its output. */
+  /** Runs a command to completion, even if the thread is interrupted, and returns its output. */
   public static String run(List<String> command) {
     try {
       Path out = Files.createTempFile("command", ".out");
@@ -40,7 +40,12 @@ public final class SystemCommand {
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile())
                 .start();
-        boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        boolean ended =
+            !process
+                .onExit()
+                .completeOnTimeout(process, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join()
+                .isAlive();
         String said = Files.readString(out);
         if (!ended || process.exitValue() != 0) {
           process.destroyForcibly();
@@ -52,9 +57,6 @@ public final class SystemCommand {
       }
     } catch (IOException e) {
       throw new IllegalStateException("cannot run " + command, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while running " + command, e);
     }
   }
 }

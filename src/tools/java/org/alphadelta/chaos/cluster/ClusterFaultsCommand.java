@@ -1,17 +1,30 @@
 package org.alphadelta.chaos.cluster;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Joiner;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import org.alphadelta.chaos.real.FailOver;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.Interruption;
+import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.run.RunDirectory;
+import org.alphadelta.chaos.run.ScenarioRunner;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.chaos.scenario.Limits;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cli.HelpOptions;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
-import org.alphadelta.harness.Postgres;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,6 +42,8 @@ import picocli.CommandLine.Spec;
             + "recovers without signing twice or losing a block.",
     footer = {"  adn chaos cluster --rounds 2 --faults kill,failover"})
 public final class ClusterFaultsCommand extends HelpOptions implements Callable<Integer> {
+  private static final long SECONDS_PER_ROUND = 600;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
@@ -47,7 +62,7 @@ public final class ClusterFaultsCommand extends HelpOptions implements Callable<
       split = ",",
       paramLabel = "FAULT",
       description = "Faults to choose from: ${COMPLETION-CANDIDATES} (default: all).")
-  private List<MachineFault> faults = List.of(MachineFault.values());
+  private List<ClusterFault> faults = List.of(ClusterFault.values());
 
   @Option(
       names = "--pause-seconds",
@@ -70,41 +85,70 @@ public final class ClusterFaultsCommand extends HelpOptions implements Callable<
 
   @Override
   public Integer call() throws IOException {
-    if (rounds < 1 || pauseSeconds < 1 || blockInterval < 1) {
+    if (rounds < 1 || rounds > Limits.OPERATIONS || pauseSeconds < 1 || blockInterval < 1) {
       throw OperatorError.usage(
-          "--rounds, --pause-seconds and --block-interval-ms must each be at least 1.");
+          "--rounds must be from 1 to "
+              + Limits.OPERATIONS
+              + ", and --pause-seconds and --block-interval-ms at least 1.");
     }
-    if (Postgres.programs().isEmpty()) {
-      throw OperatorError.usage(
-          "PostgreSQL is not in /usr/lib/postgresql. Install the Debian package postgresql.");
-    }
-    List<MachineFault> possible = possible();
+    List<ClusterFault> possible = possible();
     if (possible.isEmpty()) {
       throw OperatorError.usage(
           "None of these faults can be injected on this machine. Choose others with "
               + "--faults.");
     }
-    ClusterPlan plan =
-        new ClusterPlan(
-            rounds,
-            seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL),
-            possible,
-            Duration.ofSeconds(pauseSeconds),
-            blockInterval,
-            !idle,
-            homes.directory("adn-cluster"));
-    say("homes and logs: " + plan.directory());
-    ClusterVerdict verdict = new ClusterRun(plan, this::say).run();
-    verdict.problems().forEach(this::say);
-    say("repeat: " + plan.repeat());
-    spec.commandLine().getOut().println(output.json() ? verdict.json() : text(verdict));
-    return verdict.ok() ? ExitCode.DONE : ExitCode.NO;
+    Scenario scenario = scenario(possible);
+    RunDirectory directory = RunDirectory.create(homes.directory("adn-cluster"));
+    say("homes, logs and report: " + directory.path());
+    ClusterFigures figures = new ClusterFigures(scenario, this::say);
+    try (Interruption interruption = new Interruption()) {
+      Outcome run =
+          new ScenarioRunner(ChaosCatalog.builtIn(), figures, interruption, this::say)
+              .run(scenario, Mode.REAL, directory);
+      run.result().problems().forEach(this::say);
+      say("repeat: " + run.replay());
+      ObjectNode json = figures.json(run.result()::violations);
+      spec.commandLine()
+          .getOut()
+          .println(
+              output.json()
+                  ? json
+                  : Joiner.on(", ").withKeyValueSeparator(' ').join(json.properties()));
+      return Outcome.exitCode(run.verdict());
+    }
   }
 
-  private List<MachineFault> possible() {
-    List<MachineFault> possible = new ArrayList<>();
-    for (MachineFault fault : faults) {
-      Optional<String> lacks = fault.lacks();
+  /** Returns a life in which each fault comes once before any comes again. */
+  Scenario scenario(List<ClusterFault> possible) {
+    long chosen = seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL);
+    Random random = new Random(chosen);
+    List<String> life = new ArrayList<>();
+    while (life.size() < rounds) {
+      possible.forEach(
+          fault ->
+              life.add(
+                  "{ does = fail-over, node = v1, fault = "
+                      + fault
+                      + (fault == ClusterFault.PAUSE
+                          ? ", pause = " + pauseSeconds + "s }"
+                          : " }")));
+      Collections.shuffle(life.subList(life.size() - possible.size(), life.size()), random);
+    }
+    String text =
+        String.join(
+            "\n",
+            "seed = " + chosen,
+            "network { clustered = [v1], machines = 3, block-interval = " + blockInterval + "ms }",
+            idle ? "load.transfers-per-second = 0" : "",
+            "life = " + life.subList(0, rounds),
+            "end.at-most = " + rounds * (pauseSeconds + SECONDS_PER_ROUND) + "s");
+    return ChaosCatalog.builtIn().read(new ScenarioSource("cluster", text), Set.of(Mode.REAL));
+  }
+
+  private List<ClusterFault> possible() {
+    List<ClusterFault> possible = new ArrayList<>();
+    for (ClusterFault fault : faults) {
+      Optional<String> lacks = FailOver.lacks(fault);
       if (lacks.isEmpty()) {
         possible.add(fault);
       } else {
@@ -112,15 +156,6 @@ public final class ClusterFaultsCommand extends HelpOptions implements Callable<
       }
     }
     return possible;
-  }
-
-  private static String text(ClusterVerdict verdict) {
-    List<String> words = new ArrayList<>();
-    verdict
-        .json()
-        .fields()
-        .forEachRemaining(field -> words.add(field.getKey() + " " + field.getValue()));
-    return String.join(", ", words);
   }
 
   private void say(String line) {

@@ -72,4 +72,19 @@ public record Result(
   public List<PropertyResult> violated() {
     return properties.stream().filter(property -> property.verdict() == Verdict.INVALID).toList();
   }
+
+  /** Returns one sentence for each violation, and for each reason why the verdict is unknown. */
+  public List<String> problems() {
+    return properties.stream()
+        .flatMap(one -> one.findings().stream())
+        .map(Finding::sentence)
+        .toList();
+  }
+
+  public long violations(String property) {
+    return violated().stream()
+        .filter(one -> one.name().equals(property))
+        .mapToLong(one -> one.findings().size())
+        .sum();
+  }
 }

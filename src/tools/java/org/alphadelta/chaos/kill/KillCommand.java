@@ -75,7 +75,7 @@ public final class KillCommand extends HelpOptions implements Callable<Integer> 
       Outcome run =
           new ScenarioRunner(ChaosCatalog.builtIn(), counts, interruption, this::say)
               .run(plan.scenario(), Mode.REAL, directory);
-      KillVerdict.problems(run).forEach(this::say);
+      run.result().problems().forEach(this::say);
       say("repeat: " + plan.repeat());
       spec.commandLine().getOut().println(output.json() ? counts.json(run) : counts.text(run));
       return Outcome.exitCode(run.verdict());

@@ -3,13 +3,11 @@ package org.alphadelta.chaos.kill;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -55,21 +53,6 @@ final class KillVerdict implements Consumer<Entry> {
     }
   }
 
-  /** Returns one sentence for each violation, and for each reason why the verdict is unknown. */
-  static List<String> problems(Outcome run) {
-    return run.result().properties().stream()
-        .flatMap(property -> property.findings().stream())
-        .map(Result.Finding::sentence)
-        .toList();
-  }
-
-  private static long violations(Outcome run, String property) {
-    return run.result().violated().stream()
-        .filter(violated -> violated.name().equals(property))
-        .mapToLong(violated -> violated.findings().size())
-        .sum();
-  }
-
   String text(Outcome run) {
     return kills
         + " kills in "
@@ -79,9 +62,9 @@ final class KillVerdict implements Consumer<Entry> {
         + ", "
         + votes
         + " votes recorded, "
-        + violations(run, "no-double-signature")
+        + run.result().violations("no-double-signature")
         + " double signatures, "
-        + violations(run, "final-is-kept")
+        + run.result().violations("final-is-kept")
         + " lost blocks, "
         + (resumed ? "resumed" : "not resumed");
   }
@@ -94,12 +77,12 @@ final class KillVerdict implements Consumer<Entry> {
     ObjectNode byChain = json.putObject("heights");
     heights.forEach((chain, height) -> byChain.put(chain.label(), height));
     json.put("votes_recorded", votes);
-    json.put("double_signatures", violations(run, "no-double-signature"));
-    json.put("lost_blocks", violations(run, "final-is-kept"));
+    json.put("double_signatures", run.result().violations("no-double-signature"));
+    json.put("lost_blocks", run.result().violations("final-is-kept"));
     json.put("transfers", transfers);
     json.put("resumed", resumed);
     json.put("seconds", millis / 100 / 10.0);
-    problems(run).forEach(json.putArray("problems")::add);
+    run.result().problems().forEach(json.putArray("problems")::add);
     return json;
   }
 }

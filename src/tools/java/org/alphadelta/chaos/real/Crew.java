@@ -222,9 +222,13 @@ final class Crew {
     return stage.committee().members().contains(node) || stage.stayers().contains(node);
   }
 
+  /** Acts on a machine's process, on the loop's thread. */
+  void tell(NodeHome machine, Consumer<NodeProcess> action) {
+    onLoop(() -> action.accept(nodes.get(machine.name())));
+  }
+
   void start(NodeHome machine) {
-    NodeProcess process = nodes.get(machine.name());
-    onLoop(() -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::release));
+    tell(machine, process -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::release));
   }
 
   void stop(NodeHome machine) {
@@ -235,7 +239,8 @@ final class Crew {
     end(machine, NodeProcess::kill);
   }
 
-  private void end(NodeHome machine, Consumer<NodeProcess> signal) {
+  /** Brings about the exit of a machine, which stays down until {@link #start}. */
+  void end(NodeHome machine, Consumer<NodeProcess> signal) {
     NodeProcess process = nodes.get(machine.name());
     onLoop(
         () -> {
@@ -251,6 +256,16 @@ final class Crew {
     kill(machine);
     run.terminal().shell("rm -r %s", machine.path());
     onLoop(nodes.get(machine.name()).record()::rebuilt);
+  }
+
+  /** Returns the newest height at which a block or a relay has shown a validator's signature. */
+  long signed(ChainName chain, String node) {
+    return run.loop()
+        .ask(
+            () ->
+                machines(node).stream()
+                    .map(one -> nodes.get(one.name()).lastSigned(chain).height())
+                    .reduce(chains.signed(chain, node), Math::max));
   }
 
   void awaitHeight(ChainName chain, long height) {

@@ -147,7 +147,7 @@ final class Life {
       case LOSE_DISK -> maintenance(node).loseDisk();
       case LOSE_SIGNER -> maintenance(node).loseSigner();
       case MOVE -> maintenance(node).move();
-      case FAIL_OVER -> maintenance(node).failOver();
+      case FAIL_OVER -> new FailOver(run, crew, node).perform(operation);
       case STOP -> crew.machines(node).reversed().forEach(crew::stop);
       case START -> {
         if (operation.arguments().flag("without-parameters")) {

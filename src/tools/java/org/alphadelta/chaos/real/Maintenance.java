@@ -192,15 +192,6 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     build.adn("backup restore %s --home %s", file, node.path());
   }
 
-  void failOver() {
-    NodeHome holder = crew.holder(node.name());
-    crew.kill(holder);
-    crew.await(
-        "another machine of " + node.name() + " to take the seat",
-        () -> crew.machines(node.name()).stream().anyMatch(Cluster::holdsSeat));
-    crew.start(holder);
-  }
-
   /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */
   private void resume() {
     crew.start(node);
@@ -210,7 +201,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     }
   }
 
-  private void recover() {
+  void recover() {
     crew.insist(
         "the recovery of " + node.name(),
         () -> build().type("signer recover --home %s %s --yes", node.path(), evidence()));
@@ -228,10 +219,12 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
    * operator accepts the risk.
    */
   private List<String> evidence() {
-    PairName pair = crew.place(node.name());
+    PairName pair = crew.place(run.scenario().nodeOf(node.name()));
     List<String> options =
         new ArrayList<>(
-            crew.canDecide(pair, node.name()) ? List.of() : List.of("--accept-double-signing"));
+            crew.canDecide(pair, run.scenario().nodeOf(node.name()))
+                ? List.of()
+                : List.of("--accept-double-signing"));
     crew.witnesses(pair)
         .filter(other -> !other.node().key().equals(node.node().key()))
         .findFirst()

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -59,6 +60,8 @@ final class NodeProcess {
   private Optional<Process> process = Optional.empty();
   private Optional<NodeWatcher> watcher = Optional.empty();
   private List<StoredChain> onDisk = List.of();
+  private OptionalInt expectedExit = OptionalInt.empty();
+  private boolean cutOff;
   private int starts;
   private long sinceMillis;
 
@@ -164,6 +167,20 @@ final class NodeProcess {
                         + "   # "
                         + home.name()));
     process.ifPresent(signal);
+  }
+
+  /** Announces that the process will stop itself with this exit code. */
+  void expectExit(int exitCode) {
+    expectedExit = OptionalInt.of(exitCode);
+  }
+
+  /** Makes the relays lose all messages from and to this node, or ends that. */
+  void cutOff(boolean cut) {
+    cutOff = cut;
+  }
+
+  boolean isCutOff() {
+    return cutOff;
   }
 
   void freeze(String reason) {
@@ -289,7 +306,8 @@ final class NodeProcess {
     watcher.ifPresent(NodeWatcher::close);
     record.stopped();
     enter(State.DYING);
-    StopCause cause = ordered ? orderedCause : coroner.explain(this, ended.exitValue());
+    StopCause cause = ordered ? orderedCause : explain(ended.exitValue());
+    expectedExit = OptionalInt.empty();
     String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + lastWords());
     run.record(new Event.NodeStopped(home.name(), cause, detail));
     if (!ordered && cause != StopCause.PLANNED) {
@@ -297,6 +315,12 @@ final class NodeProcess {
     }
     enter(State.DOWN);
     proceed();
+  }
+
+  private StopCause explain(int exitCode) {
+    return expectedExit.equals(OptionalInt.of(exitCode))
+        ? StopCause.PLANNED
+        : coroner.explain(this, exitCode);
   }
 
   private void enter(State next) {

@@ -148,6 +148,20 @@ public final class RealRun {
         && OtherBuilds.isNeededFor(NetworkId.TESTNET)) {
       lacks.add("This build cannot run the scenario's networks. Unset ADN_BUILD.");
     }
+    scenario.life().stream()
+        .flatMap(one -> one.fault().stream())
+        .distinct()
+        .forEach(
+            fault ->
+                FailOver.lacks(fault)
+                    .ifPresent(
+                        what ->
+                            lacks.add(
+                                "The fault "
+                                    + fault
+                                    + " needs "
+                                    + what
+                                    + ". Choose another 'fault'.")));
     return lacks;
   }
 

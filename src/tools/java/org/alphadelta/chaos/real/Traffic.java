@@ -143,7 +143,8 @@ final class Traffic implements Link.Listener {
     if (over) {
       return;
     }
-    if (link.isOpen() && nodes.get(link.to()).isRunning()) {
+    boolean cut = nodes.get(link.from()).isCutOff() || nodes.get(link.to()).isCutOff();
+    if (!cut && link.isOpen() && nodes.get(link.to()).isRunning()) {
       link.write(frame);
       run.record(new Event.MessageDelivered(sent));
     } else {

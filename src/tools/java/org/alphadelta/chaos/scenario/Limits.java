@@ -13,7 +13,7 @@ public final class Limits {
   static final int VALIDATORS = 100;
   static final int JOINERS = 10;
   static final int CHANGES = 50;
-  static final int OPERATIONS = 500;
+  public static final int OPERATIONS = 500;
   static final int MACHINES = 5;
   static final int OUTSIDERS = 10;
   static final int TRANSFERS_PER_SECOND = 1_000;

@@ -73,8 +73,11 @@ public record Operation(Kind kind, Arguments arguments) {
         "Destroys the disk of a validator's signer, and recovers it from its saved keys.", node()),
     MOVE("Moves a node that still works to a new machine.", node()),
     FAIL_OVER(
-        "Kills the signing machine of a clustered validator, and starts it again once another one signs.",
-        node()),
+        "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.",
+        node(),
+        Parameter.optional("fault", Type.WORD, "What goes wrong. The default is kill.")
+            .oneOf(Stream.of(ClusterFault.values()).map(ClusterFault::label).toList()),
+        Parameter.optional("pause", Type.DURATION, "The least time that the fault 'pause' lasts.")),
     STOP("Stops all machines of a node in good order.", node()),
     START(
         "Starts a stopped node, which must catch up.",
@@ -193,6 +196,12 @@ public record Operation(Kind kind, Arguments arguments) {
     return arguments.flag("copy");
   }
 
+  /** Returns the fault of a {@code fail-over}, and empty for any other operation. */
+  public Optional<ClusterFault> fault() {
+    return Labeled.of(ClusterFault.class, arguments.text("fault").orElse("kill"))
+        .filter(any -> kind == Kind.FAIL_OVER);
+  }
+
   public boolean inherits() {
     return !arguments.text("accounts").equals(Optional.of("listed"));
   }
@@ -204,6 +213,7 @@ public record Operation(Kind kind, Arguments arguments) {
 
   /** Returns a phrase such as "rotate v1" or "upgrade to mainnet". */
   public String describe() {
-    return (kind.label() + " " + target().map(network -> "to " + network).orElse(node())).strip();
+    return (kind.label() + " " + target().map(network -> "to " + network).orElse(node())).strip()
+        + arguments.text("fault").map(fault -> " with " + fault).orElse("");
   }
 }

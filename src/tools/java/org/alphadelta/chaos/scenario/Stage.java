@@ -285,11 +285,17 @@ public record Stage(
                       node + " has no signer. Add it to 'network.remote-signers'."));
       case FAIL_OVER ->
           idle.or(
-              () ->
-                  unless(
-                      isClustered(node),
-                      node
-                          + " is not clustered at this point. Add it to 'network.clustered', and fail over before a handover."));
+                  () ->
+                      unless(
+                          isClustered(node),
+                          node
+                              + " is not clustered at this point. Add it to 'network.clustered', and fail over before a handover."))
+              .or(
+                  () ->
+                      unless(
+                          deployment.relays()
+                              || !operation.fault().equals(Optional.of(ClusterFault.PEERS_CUT)),
+                          "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
       case WAIT ->
           unless(
               proposed.isPresent() || operation.arguments().number("before-activation").isEmpty(),
