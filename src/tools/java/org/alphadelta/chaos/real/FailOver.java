@@ -128,8 +128,11 @@ public final class FailOver {
     awaitSignatures();
   }
 
+  /** Marks the start of a takeover. Only a history with messages shows its end. */
   private void struck(NodeHome machine) {
-    crew.record(new Event.Inspected(machine.name(), STRUCK, true, "had the seat at the fault"));
+    if (run.scenario().deployment().relays()) {
+      crew.record(new Event.Inspected(machine.name(), STRUCK, true, "had the seat at the fault"));
+    }
   }
 
   private void pause(Duration least) {
