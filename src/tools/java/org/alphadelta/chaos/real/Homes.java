@@ -51,7 +51,8 @@ import org.alphadelta.wire.ListenAddress;
  */
 final class Homes {
 
-  private static final List<String> PRUNING = List.of("adn.ledger.keep-blocks=60");
+  static final int KEPT_BLOCKS = 60;
+  private static final List<String> PRUNING = List.of("adn.ledger.keep-blocks=" + KEPT_BLOCKS);
   private static final List<String> SNAPSHOTS = List.of("adn.state.snapshot-heights=25");
 
   private final Scenario scenario;

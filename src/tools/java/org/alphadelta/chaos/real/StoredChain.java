@@ -51,6 +51,8 @@ record StoredChain(ChainName chain, long height, Optional<OwnMessage> lastSigned
         if (block.isPresent()) {
           blocks.accept(block.get());
           height = next;
+        } else if (homes.isPruned(node.name()) && next <= store.height() - Homes.KEPT_BLOCKS) {
+          height = from - 1; // Pruning spares a few old blocks, so the unbroken range begins later.
         } else if (height >= from
             || !(homes.isPruned(node.name())
                 || (from == 1 && node.node().part() == Roster.Part.JOINER))) {
