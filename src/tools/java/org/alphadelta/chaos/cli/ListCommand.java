@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 /** {@code adn chaos list}: prints the catalogue and the shipped scenarios. */
 @Command(
     name = "list",
-    description = "List the behaviours, faults and properties, and the shipped scenarios.",
+    description =
+        "List the behaviours, faults, operations and properties, and the shipped scenarios.",
     footer = {
       "  adn chaos list scenarios",
       "  adn chaos list behaviours --with my-attacks.jar -o json"
@@ -51,7 +52,8 @@ public final class ListCommand extends ChaosCommand {
   @Parameters(
       paramLabel = "KIND",
       arity = "0..1",
-      description = "behaviours, faults, properties or scenarios (default: all of them).")
+      description =
+          "behaviours, faults, operations, properties or scenarios (default: all of them).")
   private Optional<String> kind = Optional.empty();
 
   @Override
