@@ -26,6 +26,8 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             ProofDefences.ROWS,
             WalletDefences.ROWS,
             TokenDefences.ROWS,
+            SpecDefences.VOTING_ROWS,
+            SpecDefences.SWAP_ROWS,
             InheritanceRuleDefences.ROWS,
             InheritanceFetchDefences.ROWS,
             CheckpointDefences.ROWS,

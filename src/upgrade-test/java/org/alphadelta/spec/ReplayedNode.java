@@ -1,0 +1,229 @@
+package org.alphadelta.spec;
+
+import static org.alphadelta.core.chain.ChainKind.ALPHA;
+import static org.alphadelta.core.chain.ChainKind.DELTA;
+import static org.alphadelta.spec.SpecNetwork.SOURCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.chain.ReplayedPair;
+import org.alphadelta.actor.node.ReplayedOrders;
+import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SafetyViolation;
+import org.alphadelta.consensus.signing.SignRequest;
+import org.alphadelta.consensus.signing.SigningOwner;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SourceAccounts;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockRules;
+import org.alphadelta.ledger.BlockVerdict;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningOrigin;
+import org.alphadelta.swap.ChainSwapEvent;
+import org.alphadelta.swap.ReplayedSwap;
+
+/**
+ * An honest validator of {@code Swap.tla}. Its rules, signing states and swap files are the node's
+ * own, on a disk in memory. This class only passes messages between them, in place of the actors.
+ */
+final class ReplayedNode {
+  private static final HomeLayout HOME = new HomeLayout(Path.of("/home/v"));
+  private static final UpgradeProtocol.Retry RETRY =
+      new UpgradeProtocol.Retry(UpgradeProtocol.Occasion.TIME);
+  private static final int MAX_DISK_OPERATIONS = 200;
+
+  final Map<ChainKind, ReplayedChain> source;
+  final Map<ChainKind, ChainOrigin> inherited = new EnumMap<>(ChainKind.class);
+  private final List<ChainSwapEvent> journal = new ArrayList<>();
+  private final ValidatorKeys keys;
+  private final GenesisPair target;
+  private FaultyDisk disk = new FaultyDisk();
+
+  // A crash loses these.
+  ReplayedOrders orders;
+  ReplayedSwap swap;
+  private ReplayedPair pair;
+  private final Map<ChainId, SigningOwner> owners = new HashMap<>();
+
+  ReplayedNode(ValidatorKeys keys, Map<ChainKind, ReplayedChain> source, GenesisPair target) {
+    this.keys = keys;
+    this.source = source;
+    this.target = target;
+    new ChainDirectory(disk, HOME, SOURCE.id()).ensure(SOURCE);
+    new ChainPointer(disk, HOME).pointAt(SOURCE.id());
+    SigningOrigin origin = new SigningOrigin(disk, HOME, keys.identity());
+    origin.declareNew();
+    origin.start(SOURCE.id());
+    for (ChainKind kind : ChainKind.values()) {
+      new ParameterStore(disk, HOME).write(target.of(kind).parameters().canonical());
+    }
+    start();
+  }
+
+  private void start() {
+    owners.clear();
+    orders = new ReplayedOrders();
+    pair = new ReplayedPair(keys, kind -> source.get(kind).head());
+    NodeEnvironment environment =
+        new NodeEnvironment(disk, HOME, TestChains.VERIFIER, Optional.empty(), Pairs.pins(SOURCE));
+    swap = new ReplayedSwap(environment.withKeys(Optional.of(keys)), journal, this::receive);
+  }
+
+  private void receive(UpgradeProtocol.Notification order) {
+    orders.receive(order);
+    if (order instanceof UpgradeProtocol.RetireSource retire) {
+      pair.leaveAlpha(retire.height());
+    }
+  }
+
+  /** Kills the node at the first disk operation that leaves this many files, and restarts it. */
+  void crash(int files) {
+    FaultyDisk before = disk.afterKill();
+    disk = before.copy();
+    for (int operation = 1; files().size() < files; operation++) {
+      assertThat(operation).isLessThan(MAX_DISK_OPERATIONS);
+      disk = before.copy().strike(operation, FaultyDisk.Fault.CRASH_AFTER);
+      assertThatThrownBy(
+              () -> {
+                start();
+                retry();
+              })
+          .isInstanceOf(FaultyDisk.Crash.class);
+      disk = disk.afterKill();
+    }
+    start();
+  }
+
+  void retry() {
+    swap.handle(RETRY);
+  }
+
+  /** Passes on the confirmations that the actors keep resending. Nothing on disk changes. */
+  void resend() throws IOException {
+    if (inherited.containsKey(DELTA)) {
+      pair.closedElsewhere();
+    }
+    for (ChainKind kind : ChainKind.values()) {
+      if (!pair.limits(kind).isEmpty() && mark(kind).isPresent()) {
+        pair.marked(kind);
+        if (kind == ALPHA) {
+          orders.alphaMarked(SOURCE.id());
+        }
+      }
+    }
+  }
+
+  void writeMark(ChainKind kind) throws IOException, SafetyViolation {
+    for (long limit : pair.limits(kind)) {
+      owner(SOURCE.id().chain(kind)).stopAfter(limit);
+    }
+  }
+
+  boolean mayMark(ChainKind kind) throws IOException {
+    return mark(kind).isEmpty() && !pair.limits(kind).isEmpty();
+  }
+
+  boolean hasLeftBoth() {
+    return pair.isClosed();
+  }
+
+  Optional<Long> mark(ChainKind kind) throws IOException {
+    return signState(SOURCE.id().chain(kind)).load().orElseThrow().lastHeight();
+  }
+
+  /** Returns whether the node would sign the next height of a source chain. */
+  boolean signs(ChainKind kind) throws IOException, SafetyViolation {
+    ChainHead head = source.get(kind).head();
+    return pair.startsNextHeight(kind)
+        && owner(head.chain()).keyFor(head.nextHeight(), head.committee()).isPresent();
+  }
+
+  /** Validates the block after {@code head}, and signs it through the signing state. */
+  VoteSignature precommit(ChainHead head, Block block, AlphaView alpha)
+      throws IOException, SafetyViolation {
+    assertThat(BlockRules.check(head, block, alpha, TestChains.VERIFIER))
+        .isInstanceOf(BlockVerdict.Valid.class);
+    SigningOwner owner = owner(head.chain());
+    PublicKey key = owner.keyFor(block.height(), head.committee()).orElseThrow();
+    Vote vote = new Vote(VoteType.PRECOMMIT, block.height(), 0, Optional.of(block.hash()), key);
+    SigningOwner.Outcome outcome = owner.sign(SignRequest.of(vote, Optional.empty(), List.of()));
+    return new VoteSignature(key, ((SigningOwner.Outcome.Signed) outcome).message().signature());
+  }
+
+  /**
+   * Takes the accounts from the node's own chains if they have come far enough, or from a peer's.
+   */
+  void inherit(ChainKind kind, Map<ChainKind, ReplayedChain> peer) {
+    inherited.put(
+        kind, heir(target, kind, source).or(() -> heir(target, kind, peer)).orElseThrow());
+  }
+
+  /** Returns a target chain with the accounts from these source chains, once they have split. */
+  static Optional<ChainOrigin> heir(
+      GenesisPair target, ChainKind kind, Map<ChainKind, ReplayedChain> chains) {
+    var stores =
+        new SourceAccounts.Stores(
+            SOURCE.alpha(), chains.get(ALPHA), Optional.of(chains.get(DELTA)));
+    return SourceAccounts.find(target, kind, stores, TestChains.VERIFIER)
+        .map(found -> GenesisGenerator.origin(target.of(kind), found.tree()));
+  }
+
+  /** Returns the specification's names of the target's files that exist. */
+  List<String> files() {
+    GenesisPairId id = target.id();
+    PublicKey key = keys.keyIn(target.committee()).orElseThrow();
+    return Stream.of(
+            Map.entry(
+                "attestation",
+                new AttestationSlot(disk, HOME, id.network(), id.generation(), key)
+                    .read()
+                    .isPresent()),
+            Map.entry(
+                "signing states",
+                signState(id.chain(ALPHA)).exists() && signState(id.chain(DELTA)).exists()),
+            Map.entry("genesis", disk.exists(HOME.genesis(id))),
+            Map.entry("pointer", new ChainPointer(disk, HOME).read().equals(Optional.of(id))))
+        .filter(Map.Entry::getValue)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private SigningOwner owner(ChainId chain) {
+    return owners.computeIfAbsent(
+        chain, id -> SigningOwner.of(id, keys, signState(id), Optional.empty()));
+  }
+
+  private FileSignState signState(ChainId chain) {
+    return new FileSignState(disk, HOME, chain, keys.identity());
+  }
+}

@@ -1,0 +1,45 @@
+package org.alphadelta.swap;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.UpgradeProtocol;
+
+/**
+ * One run of {@link ChainSwap} without its actor. Unlike {@link Saga}, it takes no step unasked.
+ */
+public final class ReplayedSwap {
+  private final SwapWork work;
+  private final List<ChainSwapEvent> journal;
+  private final Consumer<UpgradeProtocol.Notification> node;
+  private ChainSwapState state = ChainSwapState.EMPTY;
+
+  /** Recovers from the journal, to which it will append. */
+  public ReplayedSwap(
+      NodeEnvironment environment,
+      List<ChainSwapEvent> journal,
+      Consumer<UpgradeProtocol.Notification> node) {
+    this.work = new SwapWork(environment, network -> true);
+    this.journal = journal;
+    this.node = node;
+    journal.forEach(event -> state = state.after(event));
+    work.afterRecovery(state).forEach(node);
+  }
+
+  public void handle(UpgradeProtocol.Command command) {
+    SwapDecision decision =
+        work.toDecide(state, command)
+            .map(question -> state.decide(question, work.occasion()))
+            .orElseGet(SwapDecision::nothing);
+    if (decision instanceof SwapDecision.Decided(List<ChainSwapEvent> events)) {
+      journal.addAll(events);
+      events.forEach(event -> state = state.after(event));
+      work.after(state, events).forEach(node);
+    }
+  }
+
+  public Optional<Upgrade> upgrade() {
+    return state.line().stream().findFirst();
+  }
+}
