@@ -89,7 +89,7 @@ final class LifeFacts {
 
   private boolean trustsRetiredQuorum(String pins, PairName latest) {
     return !pins.equals("recent")
-        && scenario.rules().stream().anyMatch(rule -> rule.does().equals("retired-keys"))
+        && scenario.rules().stream().anyMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS))
         && run.chains().stream()
             .filter(chain -> pins.equals("first") || chain.name().pair() == latest)
             .anyMatch(ChainFacts::hasRetiredQuorum);

@@ -53,10 +53,9 @@ record StoredChain(ChainName chain, long height, Optional<OwnMessage> lastSigned
           height = next;
         } else if (homes.isPruned(node.name()) && next <= store.height() - Homes.KEPT_BLOCKS) {
           height = from - 1; // Pruning spares a few old blocks, so the unbroken range begins later.
-        } else if (height >= from
-            || !(homes.isPruned(node.name())
-                || (from == 1 && node.node().part() == Roster.Part.JOINER))) {
-          break;
+        } else if (!homes.isPruned(node.name())
+            && (height >= from || from > 1 || node.node().part() != Roster.Part.JOINER)) {
+          break; // Only pruning leaves gaps, between the blocks that prove changes and upgrades.
         }
       }
       return Optional.of(new StoredChain(chain, height, lastSigned(homes, node, chain)));
