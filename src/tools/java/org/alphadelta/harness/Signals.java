@@ -77,6 +77,5 @@ final class Signals implements AutoCloseable {
   @Override
   public void close() throws IOException {
     commands.close();
-    shell.onExit().join();
   }
 }
