@@ -22,7 +22,8 @@ import org.alphadelta.governance.Progression;
  * @param pair the newest chains
  * @param committee the validators of the newest chains
  * @param places the chains of each node that has been started. A cluster is one node here.
- * @param observers the joiners that follow upgrades, as far as their build can
+ * @param observers the joiners and former validators that follow upgrades, as far as their build
+ *     can
  * @param stayers the validators of older chains
  * @param backups the nodes that have a backup
  * @param proposed the upgrade that awaits its activation height
@@ -81,8 +82,7 @@ public record Stage(
   public Stage after(Operation operation) {
     String node = operation.node();
     return switch (operation.kind()) {
-      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
-          placing(operation.newcomers(), pair, operation.change().orElseThrow().applyTo(committee));
+      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE -> changing(operation.change().orElseThrow());
       case JOIN -> joining(operation);
       case PROPOSE -> proposing(operation);
       case UPGRADE -> proposing(operation).activated();
@@ -122,23 +122,31 @@ public record Stage(
 
   private Stage joining(Operation join) {
     boolean stays = join.arguments().flag("stays");
-    Set<String> following =
-        stays || committee.members().contains(join.node())
-            ? observers
-            : Set.copyOf(Sets.union(observers, Set.of(join.node())));
-    return new Stage(
+    Stage joined = placing(List.of(join.node()), stays ? pinned(join) : pair, committee);
+    return stays ? joined : joined.observing(join.node());
+  }
+
+  private Stage changing(Change change) {
+    return placing(change.newcomer().stream().toList(), pair, change.applyTo(committee))
+        .observing(change.node());
+  }
+
+  /** Counts a node among the observers, unless it is a validator. */
+  private Stage observing(String node) {
+    return committee.members().contains(node)
+        ? this
+        : new Stage(
             pair,
             network,
             committee,
             deployment,
             places,
-            following,
+            Set.copyOf(Sets.union(observers, Set.of(node))),
             stayers,
             stopped,
             backups,
             proposed,
-            rejected)
-        .placing(List.of(join.node()), stays ? pinned(join) : pair, committee);
+            rejected);
   }
 
   private Stage placing(List<String> nodes, PairName place, Scenario.Network members) {
