@@ -1,7 +1,6 @@
 package org.alphadelta.harness;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -62,27 +61,9 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
   }
 
   private List<String> options(String... accounts) {
-    return Stream.concat(parameters().stream(), Stream.of(accounts)).toList();
-  }
-
-  private List<String> parameters() {
-    return List.of(
-        "--block-interval-ms",
-        String.valueOf(blockIntervalMillis),
-        "--min-block-interval-ms",
-        "0",
-        "--delta-min-alpha-blocks",
-        String.valueOf(DELTA_GATE),
-        "--voting-period",
-        String.valueOf(votingPeriod),
-        "--notice",
-        String.valueOf(NOTICE),
-        "--freeze",
-        "2",
-        "--horizon",
-        "1000000",
-        "--resubmission-pause",
-        "0");
+    return Terminal.words(
+        "%s --voting-period %s --notice %s --freeze 2 --horizon 1000000 --resubmission-pause 0 %s",
+        LiveNetwork.withoutPause(blockIntervalMillis), votingPeriod, NOTICE, List.of(accounts));
   }
 
   /**

@@ -1,9 +1,9 @@
 package org.alphadelta.harness;
 
+import com.google.common.reflect.Reflection;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import org.alphadelta.store.disk.Disk;
@@ -27,12 +27,7 @@ public final class InterceptedDisk {
    */
   public static Disk of(
       Disk real, BiConsumer<String, Path> before, BiConsumer<String, Path> after) {
-    return intercepted(Disk.class, new Interceptor(real, Path.of(""), before, after));
-  }
-
-  private static <T> T intercepted(Class<T> port, Interceptor interceptor) {
-    return port.cast(
-        Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, interceptor));
+    return Reflection.newProxy(Disk.class, new Interceptor(real, Path.of(""), before, after));
   }
 
   private record Interceptor(
@@ -47,7 +42,7 @@ public final class InterceptedDisk {
         Object result = method.invoke(real, arguments);
         after.accept(method.getName(), path);
         return result instanceof DiskFile opened
-            ? intercepted(DiskFile.class, new Interceptor(opened, path, before, after))
+            ? Reflection.newProxy(DiskFile.class, new Interceptor(opened, path, before, after))
             : result;
       } catch (InvocationTargetException e) {
         throw e.getCause();

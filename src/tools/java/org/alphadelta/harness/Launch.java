@@ -97,11 +97,8 @@ public record Launch(
    * works only with jars.
    */
   public static Launch ofBuiltJar() {
-    Properties properties = new Properties();
-    Properties all = System.getProperties();
-    all.stringPropertyNames()
-        .forEach(name -> properties.setProperty(name, all.getProperty(name, "")));
-    String built = all.getProperty("adn.jar", "");
+    Properties properties = (Properties) System.getProperties().clone();
+    String built = properties.getProperty("adn.jar", "");
     if (!built.isEmpty() && Files.exists(Path.of(built))) {
       properties.setProperty("java.class.path", built);
     }

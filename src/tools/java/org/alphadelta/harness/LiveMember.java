@@ -21,7 +21,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -34,13 +33,8 @@ import org.alphadelta.crypto.Passphrase;
 public record LiveMember(
     String name, Path home, int p2pPort, int restPort, String address, NodeHttpClient node) {
   public static LiveMember of(String name, Path home, int p2pPort, int restPort, String address) {
-    return new LiveMember(
-        name,
-        home,
-        p2pPort,
-        restPort,
-        address,
-        NodeHttpClient.at(URI.create("http://127.0.0.1:" + restPort)));
+    NodeHttpClient node = NodeHttpClient.at(URI.create("http://127.0.0.1:" + restPort));
+    return new LiveMember(name, home, p2pPort, restPort, address, node);
   }
 
   /** Returns the node's status, or empty if it does not respond. */
@@ -136,11 +130,7 @@ public record LiveMember(
   }
 
   public PublicKey key() {
-    return Stream.of(NetworkId.values())
-        .filter(network -> address.startsWith(network.addressPrefix() + "1"))
-        .map(network -> Address.parse(network, address).key())
-        .findFirst()
-        .orElseThrow();
+    return Address.ofAnyNetwork(address).orElseThrow().key();
   }
 
   public KeyPair validatorKeys() {

@@ -5,15 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Digits;
 
 /** Measures the resident memory of a process. */
 public final class Memory {
-  private static final Pattern LINE = Pattern.compile("(VmRSS|VmHWM):\\s+([0-9]+) kB");
-  private static final Pattern ANONYMOUS = Pattern.compile("RssAnon:\\s+([0-9]+) kB");
   private static final long KIB_PER_MIB = 1024;
 
   /** Current and peak resident memory in MiB. Without {@code /proc}, both are the current value. */
@@ -27,8 +24,7 @@ public final class Memory {
    */
   public static long anonymousMib(long pid) throws IOException {
     Path status = Path.of("/proc", String.valueOf(pid), "status");
-    Matcher match = ANONYMOUS.matcher(Files.exists(status) ? Files.readString(status) : "");
-    return match.find() ? Digits.toLong(match.group(1)) / KIB_PER_MIB : 0;
+    return Files.exists(status) ? mib(Files.readAllLines(status), "RssAnon") : 0;
   }
 
   /**
@@ -40,31 +36,25 @@ public final class Memory {
     if (Files.exists(status)) {
       return parse(Files.readAllLines(status));
     }
-    long now = ps(pid).orElse(0) / KIB_PER_MIB;
+    long now = ps(pid) / KIB_PER_MIB;
     return new Resident(now, now);
   }
 
   public static Resident parse(List<String> lines) {
-    long now = 0;
-    long most = 0;
-    for (String line : lines) {
-      Matcher match = LINE.matcher(line);
-      if (match.matches()) {
-        long mib = Digits.toLong(match.group(2)) / KIB_PER_MIB;
-        if (match.group(1).equals("VmRSS")) {
-          now = mib;
-        } else {
-          most = mib;
-        }
-      }
-    }
-    return new Resident(now, Math.max(now, most));
+    long now = mib(lines, "VmRSS");
+    return new Resident(now, Math.max(now, mib(lines, "VmHWM")));
   }
 
-  private static OptionalLong ps(long pid) throws IOException {
+  /** Returns a figure of {@code /proc/PID/status} in MiB, or 0 if it is absent. */
+  private static long mib(List<String> lines, String name) {
+    Matcher match = Pattern.compile(name + ":\\s+([0-9]+) kB").matcher(String.join("\n", lines));
+    return match.find() ? Digits.toLong(match.group(1)) / KIB_PER_MIB : 0;
+  }
+
+  private static long ps(long pid) throws IOException {
     Process process = new ProcessBuilder("ps", "-o", "rss=", "-p", String.valueOf(pid)).start();
     String text =
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    return text.matches("[0-9]+") ? OptionalLong.of(Digits.toLong(text)) : OptionalLong.empty();
+    return text.matches("[0-9]+") ? Digits.toLong(text) : 0;
   }
 }

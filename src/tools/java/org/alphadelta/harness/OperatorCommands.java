@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +18,7 @@ public final class OperatorCommands {
 
   /** Runs a command, which must succeed, and returns the JSON that it prints. */
   public static JsonNode json(List<String> arguments) {
-    List<String> all = new ArrayList<>(arguments);
-    all.addAll(List.of("-o", "json"));
-    return Json.parse(run(all));
+    return Json.parse(run(Terminal.words("%s -o json", arguments)));
   }
 
   /** Runs a command, which must succeed, and returns its standard output. */
@@ -29,15 +26,15 @@ public final class OperatorCommands {
     Terminal.Outcome outcome = attempt(arguments);
     if (outcome.exitCode() != 0) {
       throw new IllegalStateException(
-          "adn "
-              + arguments
-              + " exited with code "
-              + outcome.exitCode()
-              + ": "
-              + outcome.err()
-              + outcome.out());
+          "adn %s exited with code %s: %s"
+              .formatted(arguments, outcome.exitCode(), outcome.err() + outcome.out()));
     }
     return outcome.out();
+  }
+
+  /** Runs a command (see {@link Terminal#words}), and returns whether its exit code is 0. */
+  public static boolean succeeds(String line, Object... values) {
+    return attempt(Terminal.words(line, values)).exitCode() == 0;
   }
 
   static Terminal.Outcome attempt(List<String> arguments) {

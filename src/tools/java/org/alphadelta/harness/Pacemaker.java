@@ -1,10 +1,11 @@
 package org.alphadelta.harness;
 
+import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.AccountJson;
@@ -94,18 +95,12 @@ public final class Pacemaker implements AutoCloseable {
   }
 
   private void run() {
-    try {
-      boolean sent = false;
-      for (int turn = 0;
-          !closed.await((sent ? pause : IDLE).toMillis(), TimeUnit.MILLISECONDS);
-          turn++) {
-        sent = false;
-        for (int i = 0; i < nodes.size() && limit > 0 && !sent; i++) {
-          sent = tick(nodes.get((turn + i) % nodes.size()));
-        }
+    boolean sent = false;
+    for (int turn = 0; !awaitUninterruptibly(closed, sent ? pause : IDLE); turn++) {
+      sent = false;
+      for (int i = 0; i < nodes.size() && limit > 0 && !sent; i++) {
+        sent = tick(nodes.get((turn + i) % nodes.size()));
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

@@ -44,14 +44,8 @@ public final class Ports {
     if (found.size() < count) {
       throw new MissionFailed(
           "ports",
-          "only "
-              + found.size()
-              + " ports are free from "
-              + FIRST
-              + " to "
-              + LAST
-              + ", but the run needs "
-              + count);
+          "only %s ports are free from %s to %s, but the run needs %s"
+              .formatted(found.size(), FIRST, LAST, count));
     }
     return List.copyOf(found);
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.harness;
 
+import static org.alphadelta.harness.Terminal.words;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,10 +70,9 @@ public record ProposedUpgrade(
     Directories.delete(parameters);
     Generation next = successor(source);
     List<String> all = new ArrayList<>(options);
-    governors.forEach(
-        member ->
-            all.addAll(
-                List.of("--governor", new Address(next.network(), member.key()).toString())));
+    for (LiveMember member : governors) {
+      all.addAll(words("--governor %s", new Address(next.network(), member.key())));
+    }
     GenesisPairId target = HomeSetup.QUIET.genesis(parameters, next, Optional.of(source), all).id();
 
     LiveMember proposer = network.members().getFirst();
@@ -106,19 +107,10 @@ public record ProposedUpgrade(
   public static void propose(LiveNetwork network, LiveMember proposer, long activation) {
     Path parameters = network.directory().resolve("successor");
     Path terms = parameters.resolve(proposer.name() + "-" + activation + ".terms");
-    Path home = proposer.home();
-    adn(
-        "proposal",
-        "draft",
-        terms,
-        "--params",
-        parameters,
-        "--home",
-        home,
-        "--activation-height",
-        activation,
-        "--readiness-required");
-    adn("proposal", "submit", terms, "--params", parameters, "--home", home);
+    List<String> files = words("%s --params %s --home %s", terms, parameters, proposer.home());
+    OperatorCommands.json(
+        words("proposal draft %s --activation-height %s --readiness-required", files, activation));
+    OperatorCommands.json(words("proposal submit %s", files));
   }
 
   private static List<ProposalJson> proposals(LiveMember member) {

@@ -1,8 +1,8 @@
 package org.alphadelta.harness;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,6 @@ public final class Recorder implements AutoCloseable {
   private final SignatureRegistry signatures;
 
   private final KeyPair nodeKey = KeyPair.generate(new SecureRandom());
-  private final List<Thread> threads = new ArrayList<>();
   private final Map<String, WireClient> clients = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -36,33 +35,24 @@ public final class Recorder implements AutoCloseable {
 
   public void listenTo(List<LiveMember> members) {
     for (LiveMember member : members) {
-      Thread thread = new Thread(() -> listen(member), "recorder-" + member.name());
-      thread.setDaemon(true);
-      threads.add(thread);
-      thread.start();
+      Thread.ofPlatform().daemon().name("recorder-" + member.name()).start(() -> listen(member));
     }
   }
 
   private void listen(LiveMember member) {
-    try {
-      while (!closed.await(AGAIN_MILLIS, TimeUnit.MILLISECONDS)) {
-        try (WireClient client =
-            WireClient.dial(member.p2pPort(), pair, nodeKey, Optional.empty())) {
-
-          clients.put(member.name(), client);
-          while (closed.getCount() > 0) {
-            if (client.next() instanceof PeerMessage.ConsensusFrame frame) {
-              signatures.record(frame.chain(), frame.message());
-            }
+    while (!Uninterruptibles.awaitUninterruptibly(closed, AGAIN_MILLIS, TimeUnit.MILLISECONDS)) {
+      try (WireClient client = WireClient.dial(member.p2pPort(), pair, nodeKey, Optional.empty())) {
+        clients.put(member.name(), client);
+        while (closed.getCount() > 0) {
+          if (client.next() instanceof PeerMessage.ConsensusFrame frame) {
+            signatures.record(frame.chain(), frame.message());
           }
-        } catch (IOException gone) {
-          // It was killed, or is not up yet; reconnect.
-        } finally {
-          clients.remove(member.name());
         }
+      } catch (IOException gone) {
+        // It was killed, or is not up yet; reconnect.
+      } finally {
+        clients.remove(member.name());
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -70,6 +60,5 @@ public final class Recorder implements AutoCloseable {
   public void close() {
     closed.countDown();
     clients.values().forEach(WireClient::close);
-    threads.forEach(Thread::interrupt);
   }
 }

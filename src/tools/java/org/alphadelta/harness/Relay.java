@@ -1,5 +1,6 @@
 package org.alphadelta.harness;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -168,7 +169,7 @@ public final class Relay implements AutoCloseable {
     close(socket);
   }
 
-  private static void close(Socket socket) {
+  private static void close(Closeable socket) {
     try {
       socket.close();
     } catch (IOException e) {
@@ -182,11 +183,7 @@ public final class Relay implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      listener.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    close(listener);
     open.forEach(Relay::close);
     heal();
   }

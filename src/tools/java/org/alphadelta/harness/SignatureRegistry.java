@@ -28,16 +28,7 @@ import org.alphadelta.core.chain.GenesisPairId;
  */
 public final class SignatureRegistry {
   /** A height, round and step on one chain, at which one key may sign at most one message. */
-  private record Slot(ChainKind kind, PublicKey key, Position position)
-      implements Comparable<Slot> {
-    private static final Comparator<Slot> ORDER =
-        Comparator.comparing(Slot::kind).thenComparing(Slot::key).thenComparing(Slot::position);
-
-    @Override
-    public int compareTo(Slot other) {
-      return ORDER.compare(this, other);
-    }
-  }
+  private record Slot(ChainKind kind, PublicKey key, Position position) {}
 
   /**
    * The numbers of signed messages that have been recorded so far. {@code seen} includes repeated
@@ -52,7 +43,9 @@ public final class SignatureRegistry {
   private final GenesisPairId pair;
   private final Committee committee;
   private final SignatureVerifier verifier;
-  private final NavigableMap<Slot, OwnMessage> slots = new TreeMap<>();
+  private final NavigableMap<Slot, OwnMessage> slots =
+      new TreeMap<>(
+          Comparator.comparing(Slot::kind).thenComparing(Slot::key).thenComparing(Slot::position));
   private final List<String> doubles = new ArrayList<>();
   private long seen;
   private long votes;
@@ -111,15 +104,8 @@ public final class SignatureRegistry {
     }
     if (held.isPresent()) {
       doubles.add(
-          kind
-              + " "
-              + message.position()
-              + " of "
-              + message.author().hex()
-              + ": "
-              + held.get()
-              + " and "
-              + message);
+          "%s %s of %s: %s and %s"
+              .formatted(kind, slot.position(), slot.key().hex(), held.get(), message));
       return;
     }
     slots.put(slot, message);

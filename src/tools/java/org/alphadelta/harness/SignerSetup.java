@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,10 +46,7 @@ public record SignerSetup(Path directory, Function<List<String>, JsonNode> adn) 
 
   /** Returns the arguments of {@code adn} for an {@code adn signer} command. */
   public List<String> command(String... arguments) {
-    List<String> all = new ArrayList<>(List.of("signer"));
-    all.addAll(List.of(arguments));
-    all.addAll(List.of("--home", directory.toString()));
-    return all;
+    return Terminal.words("signer %s --home %s", List.of(arguments), directory);
   }
 
   /**

@@ -38,11 +38,7 @@ public record SmallDisk(Path home) implements AutoCloseable {
   }
 
   public void free() {
-    try {
-      Files.deleteIfExists(filler());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Directories.delete(filler());
   }
 
   private Path filler() {

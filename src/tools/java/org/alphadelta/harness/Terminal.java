@@ -131,13 +131,8 @@ public final class Terminal {
 
   /** Notes an adn command that the caller starts in the background itself. */
   public void started(List<String> words, Path log) {
-    note(
-        typed(
-            "adn "
-                + SystemCommand.quoted(words)
-                + " >>"
-                + SystemCommand.quoted(log.toString())
-                + " 2>&1 &"));
+    String output = SystemCommand.quoted(log.toString());
+    note(typed("adn " + SystemCommand.quoted(words) + " >>" + output + " 2>&1 &"));
   }
 
   /**
@@ -186,7 +181,8 @@ public final class Terminal {
     return Stream.of(List.of("env"), variables, adn).flatMap(List::stream).toList();
   }
 
-  private static List<String> words(String line, Object... values) {
+  /** Returns the words of a command line, in which each {@code %s} stands for the next value. */
+  public static List<String> words(String line, Object... values) {
     Iterator<Object> next = List.of(values).iterator();
     List<String> words = new ArrayList<>();
     for (String word : Splitter.on(' ').split(line)) {

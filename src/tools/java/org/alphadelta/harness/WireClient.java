@@ -71,22 +71,8 @@ public final class WireClient implements AutoCloseable {
   public static WireClient dial(
       int port, GenesisPairId pair, KeyPair nodeKey, Optional<Signer> validator)
       throws IOException {
-    return dial(new Socket(), port, pair, nodeKey, validator);
-  }
-
-  /**
-   * Connects to a node's peer port over the given unconnected socket and performs the handshake.
-   * The caller may have bound the socket to a local address.
-   */
-  public static WireClient dial(
-      Socket plain, int port, GenesisPairId pair, KeyPair nodeKey, Optional<Signer> validator)
-      throws IOException {
-    return dial(
-        plain,
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-        new Wanted.Pair(pair),
-        nodeKey,
-        validator);
+    InetSocketAddress to = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    return dial(new Socket(), to, new Wanted.Pair(pair), nodeKey, validator);
   }
 
   /** Connects the given socket to a peer port on any machine and performs the handshake. */
