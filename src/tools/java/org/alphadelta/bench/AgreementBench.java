@@ -22,9 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "agreement",
     description = {
-      "Measures the throughput and latency of real validators on this machine. A "
-          + "transfer counts",
-      "once it is signed, verified and stored durably. A baseline (see 'adn bench " + "floor') is",
+      "Measures the throughput and latency of real validators on this machine. A transfer counts",
+      "once it is signed, verified and stored durably. A baseline (see 'adn bench floor') is",
       "measured first. Between machines, compare only the ratios to that baseline."
     },
     footer = {

@@ -2,29 +2,19 @@ package org.alphadelta.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.harness.OutputOption;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import org.alphadelta.harness.ToolCommand;
 
 /**
  * The base of benchmark commands. It validates the options, runs the measurement and prints the
  * report.
  */
-abstract class Benchmark extends HelpOptions implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Mixin private final OutputOption output = new OutputOption();
-
+abstract class Benchmark extends ToolCommand {
   /** Returns a one-line error message for the first invalid option, if there is one. */
   abstract Optional<String> usageError();
 
@@ -38,35 +28,28 @@ abstract class Benchmark extends HelpOptions implements Callable<Integer> {
       throw OperatorError.usage(usageError.get());
     }
     String report = Json.write(measure()).utf8();
-    PrintWriter out = spec.commandLine().getOut();
-    if (output.json()) {
-      out.println(report);
+    if (wantsJson()) {
+      print(report);
     } else {
-      print(out, "", Json.parse(report));
+      printFigures("", Json.parse(report));
     }
-    out.flush();
     return ExitCode.DONE;
-  }
-
-  /** Prints a line of progress on stderr. */
-  final void say(String line) {
-    spec.commandLine().getErr().println(line);
   }
 
   /**
    * Prints a JSON report as text, one value per line. A nested value is prefixed with the names of
    * the JSON objects that contain it.
    */
-  private static void print(PrintWriter out, String prefix, JsonNode figures) {
+  private void printFigures(String prefix, JsonNode figures) {
     for (Map.Entry<String, JsonNode> figure : figures.properties()) {
       String name = prefix + figure.getKey().replace('_', ' ') + ": ";
       JsonNode value = figure.getValue();
       if (value.isObject()) {
-        print(out, name, value);
+        printFigures(name, value);
       } else if (value.path(0).isObject()) {
-        value.forEach(each -> print(out, prefix, each));
+        value.forEach(each -> printFigures(prefix, each));
       } else {
-        out.println(name + value);
+        print(name + value);
       }
     }
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.bench;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.FileDisk;
 
 /**
  * A minimal consensus protocol that serves as a benchmark baseline. It does only the unavoidable
@@ -55,13 +57,11 @@ final class FloorRound {
   /** The block that this validator proposes, and the size of each transaction in it. */
   record Load(Bytes block, int transactionBytes) {}
 
-  /** The files to which votes and blocks are synced. */
-  record Files(DiskFile votes, DiskFile blocks) {}
-
   /**
    * Creates the protocol state of one validator.
    *
    * @param self this validator's index in {@code validators}
+   * @param directory holds the files to which votes and blocks are synced
    * @param broadcast sends a message to all other validators, and also delivers proposals to this
    *     one
    */
@@ -69,15 +69,15 @@ final class FloorRound {
       int self,
       List<KeyPair> validators,
       Load load,
-      Files files,
+      Path directory,
       Consumer<FloorMessage> broadcast) {
     this.self = self;
     this.validators = List.copyOf(validators);
     this.signer = validators.get(self).javaSigner();
     this.block = load.block();
     this.transactionBytes = load.transactionBytes();
-    this.votes = files.votes();
-    this.blocks = files.blocks();
+    this.votes = new FileDisk().create(directory.resolve("votes" + self));
+    this.blocks = new FileDisk().create(directory.resolve("blocks" + self));
     this.broadcast = broadcast;
   }
 

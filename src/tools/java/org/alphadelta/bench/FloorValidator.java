@@ -13,25 +13,15 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.FileDisk;
 
 /**
  * The process of one validator in the baseline benchmark ({@link Floor}). The process prints its
  * {@link FloorResult} when its measurement is over. It keeps running until it is killed, because
  * the other validators may still need its votes.
  */
-final class FloorValidator {
+record FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
   private static final long POLL_MILLIS = 100;
   private static final long TIMEOUT_SECONDS = 120;
-
-  private final FloorRound round;
-  private final BlockingQueue<FloorMessage> inbox;
-
-  private FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
-    this.round = round;
-    this.inbox = inbox;
-  }
 
   /**
    * Runs a validator. The arguments are its index, all ports, transactions per block, bytes per
@@ -45,16 +35,12 @@ final class FloorValidator {
     Bytes block = FloorBlock.of(Digits.toInt(arguments[2]), transactionBytes, self);
     BlockingQueue<FloorMessage> inbox = new LinkedBlockingQueue<>();
     FloorLinks links = FloorLinks.connect(self, ports, keys.get(self), inbox);
-    Disk disk = new FileDisk();
-    Path directory = Path.of(arguments[6]);
     FloorRound round =
         new FloorRound(
             self,
             keys,
             new FloorRound.Load(block, transactionBytes),
-            new FloorRound.Files(
-                disk.create(directory.resolve("votes" + self)),
-                disk.create(directory.resolve("blocks" + self))),
+            Path.of(arguments[6]),
             message -> {
               links.broadcast(message);
               if (message.step() == FloorMessage.Step.PROPOSE) {

@@ -33,9 +33,6 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
   /** A request to persist events. The reply is sent once all are durable. */
   record Record(List<GovernorEvent> events, ActorRef<Done> replyTo) {}
 
-  /** Holds the future that completes when the actor has recovered its state from the journal. */
-  record Recovery(CompletableFuture<Recovered> end) {}
-
   /**
    * The result of recovering the actor from its journal: the recovered state, the number of records
    * read, and the time taken.
@@ -49,18 +46,21 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
   /** A fixed timestamp for all events. It encodes to as many bytes as a real timestamp. */
   private static final Instant RECORDED = Instant.parse("2026-01-01T00:00:00Z");
 
-  private final Recovery recovery;
+  /** Completes when the actor has recovered its state from the journal. */
+  private final CompletableFuture<Recovered> recovery;
+
   private final MonotonicClock clock = MonotonicClock.system();
   private final long begin = clock.nanos();
   private final StreamStates states;
   private long records;
 
-  static Behavior<Record> create(Recovery recovery) {
+  static Behavior<Record> create(CompletableFuture<Recovered> recovery) {
     return Behaviors.setup(
         context -> new GovernorRecorder(context, recovery, new StreamStates(JournalAnchor.EMPTY)));
   }
 
-  private GovernorRecorder(ActorContext<Record> context, Recovery recovery, StreamStates states) {
+  private GovernorRecorder(
+      ActorContext<Record> context, CompletableFuture<Recovered> recovery, StreamStates states) {
     super(
         context,
         new Journaling(NodeEvents.codecs(), InstantSource.fixed(RECORDED), position -> {}, states));
@@ -77,7 +77,7 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
   @Override
   protected void recovered(GovernorState state) {
     Journaled<?, ?> journal = states.all().stream().findFirst().orElse(start());
-    recovery.end().complete(new Recovered(journal, records, clock.nanos() - begin));
+    recovery.complete(new Recovered(journal, records, clock.nanos() - begin));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.alphadelta.bench;
 
+import static org.alphadelta.harness.Terminal.words;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.File;
@@ -32,18 +34,14 @@ final class Jmh {
     try (TemporaryFolder temporary = TemporaryFolder.create()) {
       Path folder = temporary.path();
       String classPath = folder + File.pathSeparator + System.getProperty("java.class.path", "");
-      List<String> compile = new ArrayList<>(List.of("-proc:none", "-cp", classPath));
-      compile.addAll(generate(folder));
-      tool("javac", compile);
+      tool("javac", words("-proc:none -cp %s %s", classPath, generate(folder)));
       String time = Math.ceilDiv(millis, ITERATIONS) + "ms";
-      String iterations = String.valueOf(ITERATIONS);
       Path results = folder.resolve("results.json");
-      List<String> run =
-          new ArrayList<>(
-              List.of("-XX:+UseSerialGC", "-Xmx512m", "-Djmh.ignoreLock=true", "-cp", classPath));
-      run.addAll(List.of("org.openjdk.jmh.Main", "-bm", "avgt", "-tu", "ns", "-foe", "true"));
-      run.addAll(List.of("-wi", iterations, "-w", time, "-i", iterations, "-r", time));
-      run.addAll(List.of("-f", String.valueOf(forks), "-rf", "json", "-rff", results.toString()));
+      List<String> run = new ArrayList<>();
+      run.addAll(words("-XX:+UseSerialGC -Xmx512m -Djmh.ignoreLock=true -cp %s", classPath));
+      run.addAll(words("org.openjdk.jmh.Main -bm avgt -tu ns -foe true"));
+      run.addAll(words("-wi %s -w %s -i %s -r %s", ITERATIONS, time, ITERATIONS, time));
+      run.addAll(words("-f %s -rf json -rff %s", forks, results));
       Stream.of(MicroPart.values())
           .forEach(part -> run.addAll(List.of("-p", "part=" + part.name())));
       tool("java", run);

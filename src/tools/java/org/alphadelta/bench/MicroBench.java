@@ -16,10 +16,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "micro",
     description = {
-      "Runs JMH microbenchmarks and reports nanoseconds per operation. It times a "
-          + "consensus step",
-      "and the counting of a vote, with 4 and 100 validators. Per transfer, it "
-          + "times verification,",
+      "Runs JMH microbenchmarks and reports nanoseconds per operation. It times a consensus step",
+      "and the counting of a vote, with 4 and 100 validators. Per transfer, it times verification,",
       "mempool admission, execution, the state root update, encoding and decoding."
     },
     footer = {"  adn bench micro --millis 500"})

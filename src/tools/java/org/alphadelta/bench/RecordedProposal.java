@@ -3,6 +3,7 @@ package org.alphadelta.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -34,7 +35,8 @@ record RecordedProposal(int number) {
 
   private static final ChainId CHAIN =
       new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, hash("chain"));
-  private static final List<PublicKey> KEYS = keys();
+  private static final List<PublicKey> KEYS =
+      IntStream.range(0, VOTERS).mapToObj(i -> new PublicKey(hash("voter " + i).bytes())).toList();
   private static final Committee SUCCESSOR =
       Committee.of(List.of(new Member(KEYS.getFirst(), Role.GOVERNOR)));
   private static final int VOTING_PERIOD = 100;
@@ -113,14 +115,6 @@ record RecordedProposal(int number) {
         hash("state"),
         1,
         anchor);
-  }
-
-  private static List<PublicKey> keys() {
-    List<PublicKey> keys = new ArrayList<>();
-    for (int voter = 0; voter < VOTERS; voter++) {
-      keys.add(new PublicKey(hash("voter " + voter).bytes()));
-    }
-    return List.copyOf(keys);
   }
 
   private static Hash hash(String text) {

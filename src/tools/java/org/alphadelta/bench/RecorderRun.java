@@ -22,8 +22,7 @@ import org.alphadelta.store.disk.FileDisk;
 final class RecorderRun implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  private final GovernorRecorder.Recovery recovery =
-      new GovernorRecorder.Recovery(new CompletableFuture<>());
+  private final CompletableFuture<GovernorRecorder.Recovered> recovery = new CompletableFuture<>();
   private final ActorSystem<GovernorRecorder.Record> system;
 
   /**
@@ -57,16 +56,10 @@ final class RecorderRun implements AutoCloseable {
                         .withFallback(ConfigFactory.defaultReferenceUnresolved())
                         .resolve()),
                 AdnSerialization.ofEvents(NodeEvents.codecs())));
-    system
-        .getWhenTerminated()
-        .thenRun(
-            () ->
-                recovery
-                    .end()
-                    .completeExceptionally(
-                        new IllegalStateException(
-                            "the actor system stopped before the journal was recovered")));
-    recovery.end().join();
+    var stopped =
+        new IllegalStateException("the actor system stopped before the journal was recovered");
+    system.getWhenTerminated().thenRun(() -> recovery.completeExceptionally(stopped));
+    recovery.join();
   }
 
   private static Map<String, Object> inLevelDb(Path journal) {
@@ -75,7 +68,7 @@ final class RecorderRun implements AutoCloseable {
   }
 
   GovernorRecorder.Recovered recovered() {
-    return recovery.end().join();
+    return recovery.join();
   }
 
   /** Persists the events and blocks until they are durable. */

@@ -125,17 +125,10 @@ final class StateBench extends Benchmark {
     long begin = clock.nanos();
     for (int i = 0; i < PROOFS; i++) {
       PublicKey owner = BenchChain.key(random.nextInt(count));
-      checkState(
-          state
-              .prove(
-                  new StateKey(
-                      Mappings.program(state.kind()),
-                      Mappings.ACCOUNT,
-                      new Address(state.network(), owner).toString()))
-              .orElseThrow()
-              .verify(state.root()),
-          "the state proof does not verify for account %s",
-          owner);
+      String address = new Address(state.network(), owner).toString();
+      StateKey key = new StateKey(Mappings.program(state.kind()), Mappings.ACCOUNT, address);
+      boolean verifies = state.prove(key).orElseThrow().verify(state.root());
+      checkState(verifies, "the state proof does not verify for account %s", owner);
     }
     return (clock.nanos() - begin) / 1e3 / PROOFS;
   }

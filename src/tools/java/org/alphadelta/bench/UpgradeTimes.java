@@ -21,15 +21,12 @@ record UpgradeTimes(
     @Numeric long fromGateToFirstDeltaBlockMillis) {
 
   String line() {
-    return situation
-        + ", "
-        + accounts
-        + " accounts: first new Alpha block after "
-        + toFirstAlphaBlockMillis
-        + " ms, first Delta block after "
-        + toFirstDeltaBlockMillis
-        + " ms, "
-        + fromGateToFirstDeltaBlockMillis
-        + " ms after Alpha allowed it to start";
+    return "%s, %s accounts: first new Alpha block after %s ms, first Delta block after %s ms, %s ms after Alpha allowed it to start"
+        .formatted(
+            situation,
+            accounts,
+            toFirstAlphaBlockMillis,
+            toFirstDeltaBlockMillis,
+            fromGateToFirstDeltaBlockMillis);
   }
 }
