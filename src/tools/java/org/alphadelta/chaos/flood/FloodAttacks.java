@@ -120,8 +120,15 @@ final class FloodAttacks {
       case SLOW_ADMIN -> FloodConnections.slowRequests(Victim::admin);
       case MUTATED_FRAMES -> FloodFrames.unsolicited(FloodMutations.of(samples(), target.seed()));
       case FUTURE_HEIGHT, FUTURE_ROUND, GARBAGE, EVIDENCE, ALL ->
-          new FloodVotes(kind, target.pair(), target.key(), working, target.seed());
+          session -> votes(kind, working, session.victim()).at(session);
     };
+  }
+
+  /** Returns the attack of one connection on which a committee member sends batches of votes. */
+  private FloodAttack votes(FloodKind kind, ToLongFunction<ChainKind> working, Victim victim) {
+    long seed = target.seed() + victim.p2p().getPort();
+    FloodSource source = new FloodSource(target.pair(), target.key(), working, seed);
+    return new FloodFrames(() -> source.next(kind), FrameKind.PONG, 0);
   }
 
   private FloodGovernance governance(ToLongFunction<ChainKind> working) {
@@ -162,9 +169,7 @@ final class FloodAttacks {
             new GenesisMessage.CertificatesRequest(NetworkId.DEVNET, 0));
     FloodSource votes =
         new FloodSource(target.pair(), accounts.getFirst(), chain -> 7, target.seed());
-    return Stream.concat(
-            small.stream().map(message -> FloodBatch.of(List.of(message)).bytes()),
-            Stream.of(votes.vote()))
+    return Stream.concat(small.stream().map(FloodBatch::frame), Stream.of(votes.futureRound()))
         .toList();
   }
 }

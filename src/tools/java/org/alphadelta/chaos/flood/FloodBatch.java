@@ -1,9 +1,11 @@
 package org.alphadelta.chaos.flood;
 
-import java.io.ByteArrayOutputStream;
-import java.util.Arrays;
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.primitives.Bytes;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.alphadelta.core.Signature;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.PeerMessage;
@@ -28,7 +30,12 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
    * forged.
    */
   static FloodBatch of(List<? extends PeerMessage> messages) {
-    return new FloodBatch(encoded(messages), messages.size(), new int[0]);
+    return of(messages.stream().map(FloodBatch::frame), messages.size());
+  }
+
+  /** Returns a batch of these bytes, which need not be valid frames. */
+  static FloodBatch of(Stream<byte[]> frames, int messages) {
+    return new FloodBatch(Bytes.concat(frames.toArray(byte[][]::new)), messages, new int[0]);
   }
 
   /**
@@ -36,30 +43,17 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
    * in the message are randomized each time the batch is sent.
    */
   static FloodBatch forging(PeerMessage message, int items, List<Signature> signatures) {
-    byte[] bytes = encoded(List.of(message));
+    byte[] bytes = frame(message);
     int[] forged = new int[signatures.size()];
-    int from = 0;
     for (int i = 0; i < forged.length; i++) {
-      from = position(bytes, signatures.get(i).bytes().toArray(), from);
-      forged[i] = from;
+      forged[i] = Bytes.indexOf(bytes, signatures.get(i).bytes().toArray());
+      checkState(forged[i] >= 0, "the encoded frame does not contain the signature to be forged");
     }
     return new FloodBatch(bytes, items, forged);
   }
 
-  private static byte[] encoded(List<? extends PeerMessage> messages) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    messages.forEach(message -> out.writeBytes(Frames.encode(message).toArray()));
-    return out.toByteArray();
-  }
-
-  private static int position(byte[] all, byte[] part, int from) {
-    for (int at = from; at <= all.length - part.length; at++) {
-      if (Arrays.equals(all, at, at + part.length, part, 0, part.length)) {
-        return at;
-      }
-    }
-    throw new IllegalStateException(
-        "the encoded frame does not contain the signature to be forged");
+  static byte[] frame(PeerMessage message) {
+    return Frames.encode(message).toArray();
   }
 
   /** Returns the bytes to send next, with newly forged signatures. */

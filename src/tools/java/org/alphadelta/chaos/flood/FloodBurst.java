@@ -92,13 +92,10 @@ public final class FloodBurst implements AutoCloseable {
 
   private AttackSession session(
       Wanted pair, Victim victim, String from, Optional<Signer> validator) {
-    return new AttackSession(
-        victim,
-        pair,
+    var attacker =
         new AttackSession.Attacker(
-            InetAddresses.forString(from), KeyPair.generate(RANDOM), validator),
-        over,
-        score);
+            InetAddresses.forString(from), KeyPair.generate(RANDOM), validator);
+    return new AttackSession(victim, pair, attacker, over, score);
   }
 
   private static void attack(FloodAttack attack, AttackSession session) {

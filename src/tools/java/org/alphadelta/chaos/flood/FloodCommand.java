@@ -4,20 +4,16 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.harness.HomesOption;
-import org.alphadelta.harness.OutputOption;
+import org.alphadelta.harness.ToolCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -31,7 +27,7 @@ import picocli.CommandLine.TypeConversionException;
             + "committee member. Checks that the flooded validators stay up, stay within their "
             + "memory budget, serve clients and keep deciding blocks.",
     footer = {"  adn chaos flood --kind each --seconds 2 --pace report"})
-public final class FloodCommand extends HelpOptions implements Callable<Integer> {
+public final class FloodCommand extends ToolCommand {
   /** The flood kinds selected with {@code --kind}. */
   record Choice(List<FloodKind> kinds) {}
 
@@ -65,8 +61,6 @@ public final class FloodCommand extends HelpOptions implements Callable<Integer>
     report,
     require
   }
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--seconds",
@@ -124,8 +118,6 @@ public final class FloodCommand extends HelpOptions implements Callable<Integer>
 
   @Mixin private final HomesOption homes = new HomesOption();
 
-  @Mixin private final OutputOption output = new OutputOption();
-
   @Override
   public Integer call() throws IOException {
     if (seconds < 1 || blockInterval < 1 || measurements < 1 || measurements > 2) {
@@ -140,20 +132,16 @@ public final class FloodCommand extends HelpOptions implements Callable<Integer>
     FloodPlan plan =
         new FloodPlan(
             kind.kinds(), seconds, seed, blockInterval, committee, homes.directory("adn-flood"));
-    log("homes and logs: " + plan.directory());
+    say("homes and logs: " + plan.directory());
     boolean paceRequired = pace == PaceMode.require;
     List<FloodVerdict> verdicts =
-        new FloodRun(plan, paceRequired && measurements == 2, this::log).run();
-    log("repeat: " + plan.repeat() + " --pace " + pace);
-    if (output.json()) {
-      spec.commandLine().getOut().println(FloodVerdict.json(verdicts, paceRequired));
+        new FloodRun(plan, paceRequired && measurements == 2, this::say).run();
+    say("repeat: " + plan.repeat() + " --pace " + pace);
+    if (wantsJson()) {
+      print(FloodVerdict.json(verdicts, paceRequired));
     } else {
-      verdicts.forEach(verdict -> spec.commandLine().getOut().println(verdict.text()));
+      verdicts.forEach(verdict -> print(verdict.text()));
     }
     return FloodVerdict.passed(plan.kinds(), verdicts, paceRequired) ? ExitCode.DONE : ExitCode.NO;
-  }
-
-  private void log(String line) {
-    spec.commandLine().getErr().println(line);
   }
 }

@@ -134,9 +134,7 @@ final class FloodConnections {
     } catch (SSLException e) {
       throw new IllegalStateException("cannot create a TLS ClientHello", e);
     }
-    byte[] hello = new byte[out.flip().remaining()];
-    out.get(hello);
-    return hello;
+    return Arrays.copyOf(out.array(), out.position());
   }
 
   /**
@@ -157,7 +155,7 @@ final class FloodConnections {
   }
 
   private static FloodAttack singleBytes(int betweenPauses) {
-    byte[] frame = FloodBatch.of(List.of(new PeerMessage.Ping(1))).next();
+    byte[] frame = FloodBatch.frame(new PeerMessage.Ping(1));
     return session -> {
       try (WireClient connection = session.handshake()) {
         session.listen(connection, FrameKind.PONG, 0);

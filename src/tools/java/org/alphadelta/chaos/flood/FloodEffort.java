@@ -1,8 +1,8 @@
 package org.alphadelta.chaos.flood;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Measures the attackers' CPU use during attacks, and burns the same amount of CPU between attacks.
@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * CPU. Burning CPU between attacks keeps the block rates with and without an attack comparable.
  */
 final class FloodEffort {
-  private static final long SLICE_MILLIS = 5;
+  private static final Duration SLICE = Duration.ofMillis(5);
 
   private long burstNanos;
   private long burstCpuNanos;
@@ -48,17 +48,10 @@ final class FloodEffort {
   private void spend(CountDownLatch over) {
     long begin = System.nanoTime();
     long cpu = cpuNanos();
-    try {
-      while (over.getCount() > 0) {
-        if (cpuNanos() - cpu >= share() * (System.nanoTime() - begin)) {
-          boolean ended = over.await(SLICE_MILLIS, TimeUnit.MILLISECONDS);
-          if (ended) {
-            return;
-          }
-        }
+    while (over.getCount() > 0) {
+      if (cpuNanos() - cpu >= share() * (System.nanoTime() - begin)) {
+        Uninterruptibles.sleepUninterruptibly(SLICE);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

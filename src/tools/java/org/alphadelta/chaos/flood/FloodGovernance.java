@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -122,12 +120,11 @@ final class FloodGovernance {
     return following(
         next ->
             List.of(
-                sign(member, next, new Payload.SubmitProposal(valid)),
+                sign(next, new Payload.SubmitProposal(valid)),
                 sign(
-                    member,
                     next + 1,
                     new Payload.WithdrawProposal(valid.id(chain, member.publicKey(), next))),
-                sign(member, next + 2, new Payload.SubmitProposal(invalid))));
+                sign(next + 2, new Payload.SubmitProposal(invalid))));
   }
 
   /**
@@ -138,21 +135,17 @@ final class FloodGovernance {
   Supplier<FloodBatch> voteChanges(Optional<Signer> other) {
     Signer proposer = other.orElse(member);
     long sequence = other.isPresent() ? 0 : attacked.nextSequence().getAsLong();
-    SignedTransaction proposal = sign(proposer, sequence, new Payload.SubmitProposal(valid));
+    SignedTransaction proposal =
+        attacked.sign(proposer, sequence, new Payload.SubmitProposal(valid));
     Hash id = valid.id(chain, proposer.publicKey(), sequence);
     return following(
-        next ->
-            Stream.concat(
-                    Stream.of(proposal),
-                    LongStream.range(next, next + VOTES)
-                        .mapToObj(
-                            i ->
-                                sign(
-                                    member,
-                                    i,
-                                    new Payload.CastVote(
-                                        id, i % 2 == 0 ? Ballot.NO : Ballot.ABSTAIN))))
-                .toList());
+        next -> {
+          List<SignedTransaction> all = new ArrayList<>(List.of(proposal));
+          for (long i = next; i < next + VOTES; i++) {
+            all.add(sign(i, new Payload.CastVote(id, i % 2 == 0 ? Ballot.NO : Ballot.ABSTAIN)));
+          }
+          return all;
+        });
   }
 
   /** Signs the transactions anew every few milliseconds, from the member's next sequence number. */
@@ -166,7 +159,7 @@ final class FloodGovernance {
         Duration.ofMillis(FRESH_MILLIS));
   }
 
-  private SignedTransaction sign(Signer key, long sequence, Payload payload) {
-    return SignedTransaction.sign(new Transaction(chain, key.publicKey(), sequence, payload), key);
+  private SignedTransaction sign(long sequence, Payload payload) {
+    return attacked.sign(member, sequence, payload);
   }
 }

@@ -7,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
@@ -56,14 +58,10 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   public synchronized long applyAsLong(ChainKind kind) {
     long now = System.nanoTime();
     if (seen.isEmpty() || now - seenNanos > FRESH_NANOS) {
-      seen = statusOf(observer);
+      seen = observer.status();
       seenNanos = now;
     }
     return 1 + seen.map(status -> height(status, kind)).orElse(0L);
-  }
-
-  private static Optional<StatusJson> statusOf(LiveMember node) {
-    return node.status();
   }
 
   private static long height(StatusJson status, ChainKind kind) {
@@ -75,7 +73,8 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * not respond.
    */
   double blocks() {
-    return statusOf(observer)
+    return observer
+        .status()
         .map(s -> (double) height(s, ChainKind.ALPHA) + height(s, ChainKind.DELTA))
         .orElse(Double.NaN);
   }
@@ -100,15 +99,10 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   boolean bothChainsAdvance() {
     long alpha = observer.height(ChainKind.ALPHA);
     long delta = observer.height(ChainKind.DELTA);
+    Predicate<LiveMember> advanced =
+        v -> v.height(ChainKind.ALPHA) > alpha && v.height(ChainKind.DELTA) > delta;
     return Math.min(alpha, delta) >= 0
-        && Waiting.until(
-            CATCH_UP,
-            () ->
-                resources.victims().stream()
-                    .allMatch(
-                        v ->
-                            v.height(ChainKind.ALPHA) > alpha
-                                && v.height(ChainKind.DELTA) > delta));
+        && Waiting.until(CATCH_UP, () -> resources.victims().stream().allMatch(advanced));
   }
 
   /** Returns the highest resident memory of any attacked node since {@link #resetPeaks}, in MiB. */
@@ -136,21 +130,19 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   /** Returns the largest number of evidence items that any attacked node holds. */
   long evidence() {
     return resources.victims().stream()
-        .mapToLong(v -> statusOf(v).map(StatusJson::evidence).orElse(0))
+        .mapToLong(v -> v.status().map(StatusJson::evidence).orElse(0))
         .max()
         .orElse(0);
   }
 
   /** Returns the name and exit code of each node that has exited. */
   List<String> exited() {
-    return resources.network().members().stream()
-        .filter(member -> resources.network().exitCode(member).isPresent())
-        .map(
-            member ->
-                member.name()
-                    + " with exit code "
-                    + resources.network().exitCode(member).orElseThrow())
-        .toList();
+    List<String> exited = new ArrayList<>();
+    for (LiveMember member : resources.network().members()) {
+      Optional<Integer> exitCode = resources.network().exitCode(member);
+      exitCode.ifPresent(code -> exited.add(member.name() + " with exit code " + code));
+    }
+    return exited;
   }
 
   /**
@@ -165,7 +157,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
         problems.add("/readyz of " + victim.name() + " did not respond with status 200");
       }
       long half = System.nanoTime();
-      if (!statusSucceeds(victim)) {
+      if (!OperatorCommands.succeeds("status --home %s -o json", victim.home())) {
         problems.add("adn status of " + victim.name() + " failed");
       }
       slowest = Math.max(slowest, Math.max(half - begin, System.nanoTime() - half));
@@ -176,23 +168,11 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   private static boolean isReady(int port) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout((int) TIMEOUT.toMillis());
-      socket
-          .getOutputStream()
-          .write(
-              "GET /readyz HTTP/1.1\r\nHost: node\r\nConnection: close\r\n\r\n"
-                  .getBytes(StandardCharsets.US_ASCII));
+      String request = "GET /readyz HTTP/1.1\r\nHost: node\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       return response.startsWith("HTTP/1.1 200");
     } catch (IOException refused) {
-      return false;
-    }
-  }
-
-  private static boolean statusSucceeds(LiveMember victim) {
-    try {
-      OperatorCommands.run(List.of("status", "--home", victim.home().toString(), "-o", "json"));
-      return true;
-    } catch (IllegalStateException refused) {
       return false;
     }
   }
@@ -206,7 +186,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     long begin = System.nanoTime();
     resources.network().start(joiner);
     Waiting.until(
-        TIMEOUT, () -> statusOf(joiner).filter(status -> status.genesis().verified()).isPresent());
+        TIMEOUT, () -> joiner.status().filter(status -> status.genesis().verified()).isPresent());
     double seconds = (System.nanoTime() - begin) / 1e9;
     resources.network().kill(joiner);
     return seconds;

@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.flood;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -41,12 +40,8 @@ public record FloodPlan(
 
   /** Returns the command line that repeats this run. */
   String repeat() {
-    return lenientFormat(
-        "./adn chaos flood --kind %s --seconds %s --seed %s --block-interval-ms %s --committee %s",
-        kinds.stream().map(FloodKind::toString).collect(Collectors.joining(",")),
-        seconds,
-        seed,
-        blockIntervalMillis,
-        committee);
+    String labels = kinds.stream().map(FloodKind::toString).collect(Collectors.joining(","));
+    return "./adn chaos flood --kind %s --seconds %s --seed %s --block-interval-ms %s --committee %s"
+        .formatted(labels, seconds, seed, blockIntervalMillis, committee);
   }
 }

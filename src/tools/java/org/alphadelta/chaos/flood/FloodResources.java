@@ -12,10 +12,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.ledger.Mappings;
@@ -84,10 +82,8 @@ final class FloodResources {
 
   /** Returns the genesis options. No pause between blocks or proposals slows the attacker down. */
   private static List<String> genesisOptions(FloodPlan plan, List<KeyPair> simulated) {
-    List<String> options = new ArrayList<>();
-    options.addAll(List.of("--block-interval-ms", String.valueOf(plan.blockIntervalMillis())));
-    options.addAll(List.of("--min-block-interval-ms", "0", "--resubmission-pause", "0"));
-    options.addAll(List.of("--delta-min-alpha-blocks", String.valueOf(ChainTiming.DELTA_GATE)));
+    List<String> options = new ArrayList<>(LiveNetwork.withoutPause(plan.blockIntervalMillis()));
+    options.addAll(List.of("--resubmission-pause", "0"));
     for (KeyPair key : simulated) {
       options.addAll(
           List.of("--public", new Address(NetworkId.DEVNET, key.publicKey()).toString()));
@@ -119,10 +115,6 @@ final class FloodResources {
     return network.members().subList(0, 3);
   }
 
-  GenesisPairId pair() {
-    return network.pair();
-  }
-
   /** Starts one period of a flood against the three victims. */
   FloodBurst burst(FloodKind kind, FloodAttack attack) {
     return new FloodBurst(target, victims().stream().map(Victim::of).toList(), kind, attack);
@@ -134,10 +126,10 @@ final class FloodResources {
   }
 
   private long nextSequence() {
+    String accounts = "/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT;
     return victims()
         .getFirst()
-        .ask(
-            "/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT + "/" + fourth().address())
+        .ask(accounts + "/" + fourth().address())
         .flatMap(json -> Json.readEntry(json.toString(), StateApi.AccountJson.class).value())
         .map(StateApi.AccountJson::nextSequence)
         .orElse(0L);

@@ -9,8 +9,11 @@ import java.util.stream.Stream;
 /**
  * Runs each kind of flood that a {@link FloodPlan} lists. Successive floods reuse the same test
  * network, unless it has failed to recover from the previous flood.
+ *
+ * @param remeasure whether to repeat a flood kind on a new network if it passed every safety check
+ *     but the block rate was too low
  */
-public final class FloodRun {
+record FloodRun(FloodPlan plan, boolean remeasure, Consumer<String> log) {
   /**
    * The minimum duration of a repeated measurement. A flood is measured a second time if the block
    * rate was too low the first time. In a shorter measurement, one block more or less could decide
@@ -18,27 +21,11 @@ public final class FloodRun {
    */
   private static final int SECOND_MEASUREMENT_SECONDS = 12;
 
-  private final FloodPlan plan;
-  private final boolean remeasure;
-  private final Consumer<String> log;
-  private int networks;
-
-  /**
-   * Creates a run of the flood test.
-   *
-   * @param remeasure whether to repeat a flood kind on a new network if it passed every safety
-   *     check but the block rate was too low
-   */
-  public FloodRun(FloodPlan plan, boolean remeasure, Consumer<String> log) {
-    this.plan = plan;
-    this.remeasure = remeasure;
-    this.log = log;
-  }
-
   /** Returns the verdict of every measurement, in the order in which they ran. */
-  public List<FloodVerdict> run() throws IOException {
+  List<FloodVerdict> run() throws IOException {
     List<FloodVerdict> verdicts = new ArrayList<>();
     boolean second = false;
+    int networks = 0;
     for (FloodKind.Network network : FloodKind.Network.values()) {
       List<FloodKind> left =
           new ArrayList<>(plan.kinds().stream().filter(k -> k.network() == network).toList());

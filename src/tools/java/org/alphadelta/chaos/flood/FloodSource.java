@@ -1,12 +1,13 @@
 package org.alphadelta.chaos.flood;
 
-import java.io.ByteArrayOutputStream;
+import com.google.common.primitives.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
@@ -16,7 +17,6 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -38,7 +38,6 @@ final class FloodSource {
   private final ToLongFunction<ChainKind> working;
   private final Random random;
   private final List<byte[]> ready = new ArrayList<>();
-  private long made;
 
   /**
    * Creates a source of votes that are signed with {@code key}.
@@ -53,7 +52,7 @@ final class FloodSource {
   }
 
   /** Returns the next batch of encoded frames for the attacker to send in this kind of flood. */
-  byte[] next(FloodKind kind) {
+  FloodBatch next(FloodKind kind) {
     return switch (kind) {
       case FUTURE_HEIGHT -> futureHeights();
       case FUTURE_ROUND -> batch(this::futureRound);
@@ -64,13 +63,6 @@ final class FloodSource {
           throw new IllegalArgumentException(
               "the flood kind " + kind + " does not consist of votes");
     };
-  }
-
-  /** Returns one signed vote as an encoded frame. */
-  byte[] vote() {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    futureRound(out);
-    return out.toByteArray();
   }
 
   /**
@@ -84,24 +76,11 @@ final class FloodSource {
     return CORRECTLY_SIGNED.get(random.nextInt(CORRECTLY_SIGNED.size()));
   }
 
-  /**
-   * Returns the number of votes and malformed frames created so far. Two conflicting votes count as
-   * one.
-   */
-  long made() {
-    return made;
+  private static FloodBatch batch(Supplier<byte[]> maker) {
+    return FloodBatch.of(Stream.generate(maker).limit(BATCH), BATCH);
   }
 
-  private byte[] batch(Consumer<ByteArrayOutputStream> maker) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (int i = 0; i < BATCH; i++) {
-      maker.accept(out);
-      made++;
-    }
-    return out.toByteArray();
-  }
-
-  private byte[] futureHeights() {
+  private FloodBatch futureHeights() {
     if (ready.isEmpty()) {
       for (int i = 0; i < READY_MADE; i++) {
         ChainKind kind = anyChain();
@@ -113,45 +92,41 @@ final class FloodSource {
               case 2 -> Long.MAX_VALUE - random.nextInt(1_000);
               default -> above + (random.nextLong() >>> 2);
             };
-        ready.add(frame(kind, signed(kind, vote(height, random.nextInt(3), anyValue()))));
+        ready.add(signed(kind, height, random.nextInt(3)));
       }
     }
-    return batch(out -> out.writeBytes(ready.get(random.nextInt(ready.size()))));
+    return batch(() -> ready.get(random.nextInt(ready.size())));
   }
 
-  private void futureRound(ByteArrayOutputStream out) {
+  /** Returns one signed vote as an encoded frame. */
+  byte[] futureRound() {
     ChainKind kind = anyChain();
     int round = random.nextBoolean() ? random.nextInt(MOST_ROUND) : random.nextInt(20);
-    out.writeBytes(frame(kind, signed(kind, vote(height(kind), round, anyValue()))));
+    return signed(kind, height(kind), round);
   }
 
-  private void twice(ByteArrayOutputStream out) {
+  /** Returns two conflicting votes, which count as one message. */
+  private byte[] twice() {
     ChainKind kind = anyChain();
     long height = height(kind);
     int round = random.nextInt(ROUNDS_WITH_DOUBLES);
-    for (int i = 0; i < 2; i++) {
-      out.writeBytes(frame(kind, signed(kind, vote(height, round, anyValue()))));
-    }
+    return Bytes.concat(signed(kind, height, round), signed(kind, height, round));
   }
 
-  private byte[] garbage() {
-    made++;
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private FloodBatch garbage() {
     if (random.nextBoolean()) {
       byte[] noise = new byte[1 + random.nextInt(MOST_GARBAGE_BYTES)];
       random.nextBytes(noise);
-      out.writeBytes(noise);
-      return out.toByteArray();
+      return FloodBatch.of(Stream.of(noise), 1);
     }
-    for (int i = 0; i < BATCH; i++) {
-      ChainKind kind = anyChain();
-      byte[] signature = new byte[Signature.LENGTH];
-      random.nextBytes(signature);
-      Vote vote = vote(height(kind), 0, anyValue());
-      out.writeBytes(frame(kind, new SignedVote(vote, Signature.of(signature))));
-      made++;
-    }
-    return out.toByteArray();
+    return FloodBatch.of(Stream.generate(this::forged).limit(BATCH), BATCH + 1);
+  }
+
+  private byte[] forged() {
+    ChainKind kind = anyChain();
+    byte[] signature = new byte[Signature.LENGTH];
+    random.nextBytes(signature);
+    return frame(kind, new SignedVote(vote(height(kind), 0), Signature.of(signature)));
   }
 
   private ChainKind anyChain() {
@@ -162,22 +137,19 @@ final class FloodSource {
     return Math.max(1, working.applyAsLong(kind));
   }
 
-  private Optional<Hash> anyValue() {
-    return Optional.of(FloodStatements.anyHash(random));
-  }
-
-  private Vote vote(long height, int round, Optional<Hash> value) {
+  private Vote vote(long height, int round) {
+    Optional<Hash> value = Optional.of(FloodStatements.anyHash(random));
     VoteType type = random.nextBoolean() ? VoteType.PREVOTE : VoteType.PRECOMMIT;
     return new Vote(type, height, round, value, key.publicKey());
   }
 
-  private SignedVote signed(ChainKind kind, Vote vote) {
-    return new SignedVote(vote, key.sign(vote.signingBytes(pair.chain(kind))));
+  private byte[] signed(ChainKind kind, long height, int round) {
+    Vote vote = vote(height, round);
+    return frame(kind, new SignedVote(vote, key.sign(vote.signingBytes(pair.chain(kind)))));
   }
 
   private static byte[] frame(ChainKind kind, SignedVote vote) {
-    return Frames.encode(
-            new PeerMessage.ConsensusFrame(kind, new ConsensusMessage.VoteMessage(vote)))
-        .toArray();
+    return FloodBatch.frame(
+        new PeerMessage.ConsensusFrame(kind, new ConsensusMessage.VoteMessage(vote)));
   }
 }

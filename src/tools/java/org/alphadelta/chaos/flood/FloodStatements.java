@@ -13,6 +13,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
@@ -65,19 +66,13 @@ final class FloodStatements {
   }
 
   private GenesisMessage.Endpoints endpoints(List<KeyPair> some, long serial) {
-    return new GenesisMessage.Endpoints(
-        some.stream()
-            .map(
-                key ->
-                    SignedEndpoint.sign(
-                        new Endpoint(
-                            pair.network(),
-                            key.publicKey(),
-                            key.publicKey(),
-                            new ListenAddress("127.0.1." + (1 + random.nextInt(254)), DISCARD_PORT),
-                            serial),
-                        key))
-            .toList());
+    List<SignedEndpoint> all = new ArrayList<>();
+    for (KeyPair key : some) {
+      var address = new ListenAddress("127.0.1." + (1 + random.nextInt(254)), DISCARD_PORT);
+      PublicKey own = key.publicKey();
+      all.add(SignedEndpoint.sign(new Endpoint(pair.network(), own, own, address, serial), key));
+    }
+    return new GenesisMessage.Endpoints(all);
   }
 
   /**
@@ -107,28 +102,25 @@ final class FloodStatements {
     List<FloodBatch> all = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {
       for (int above = 0; above < 4; above++) {
-        BlockProposal proposal =
-            new BlockProposal(
-                working.applyAsLong(kind) + above,
-                random.nextInt(3),
-                anyHash(random),
-                Optional.empty(),
-                author.publicKey());
+        long height = working.applyAsLong(kind) + above;
+        int round = random.nextInt(3);
+        Hash id = anyHash(random);
         byte[] body = new byte[BODY_BYTES];
         random.nextBytes(body);
-        SignedProposal signed =
-            new SignedProposal(
-                proposal, author.sign(proposal.signingBytes(pair.chain(kind))), Optional.empty());
-        all.add(
-            FloodBatch.of(
-                List.of(
-                    new PeerMessage.ConsensusFrame(
-                        kind,
-                        new ConsensusMessage.ProposalMessage(
-                            signed, Optional.of(Bytes.of(body)))))));
+        PeerMessage message = proposal(pair.chain(kind), author, height, round, id, Bytes.of(body));
+        all.add(FloodBatch.of(List.of(message)));
       }
     }
     return all;
+  }
+
+  /** Signs a proposal of a new block, whose {@code id} need not match its {@code body}. */
+  static PeerMessage proposal(
+      ChainId chain, Signer key, long height, int round, Hash id, Bytes body) {
+    BlockProposal value = new BlockProposal(height, round, id, Optional.empty(), key.publicKey());
+    var signed = new SignedProposal(value, key.sign(value.signingBytes(chain)), Optional.empty());
+    return new PeerMessage.ConsensusFrame(
+        chain.kind(), new ConsensusMessage.ProposalMessage(signed, Optional.of(body)));
   }
 
   static Hash anyHash(Random random) {

@@ -23,8 +23,8 @@ public record FloodTarget(
     return genesis.id();
   }
 
-  SignedTransaction sign(long sequence, Payload payload) {
+  SignedTransaction sign(Signer by, long sequence, Payload payload) {
     return SignedTransaction.sign(
-        new Transaction(pair().chain(ChainKind.ALPHA), key.publicKey(), sequence, payload), key);
+        new Transaction(pair().chain(ChainKind.ALPHA), by.publicKey(), sequence, payload), by);
   }
 }

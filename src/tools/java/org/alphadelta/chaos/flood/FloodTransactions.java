@@ -13,12 +13,9 @@ import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerMessage;
 
@@ -90,16 +87,8 @@ final class FloodTransactions {
   }
 
   private List<SignedTransaction> transfers(KeyPair from, long first, int count) {
-    PublicKey to = accounts.getFirst().publicKey();
-    ChainId chain = target.pair().chain(ChainKind.ALPHA);
-    return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                SignedTransaction.sign(
-                    new Transaction(
-                        chain, from.publicKey(), first + i, new Payload.TransferPublic(to, 1)),
-                    from))
-        .toList();
+    Payload payment = new Payload.TransferPublic(accounts.getFirst().publicKey(), 1);
+    return IntStream.range(0, count).mapToObj(i -> target.sign(from, first + i, payment)).toList();
   }
 
   private List<FloodBatch> batches(List<SignedTransaction> transfers, boolean forged) {
@@ -125,7 +114,9 @@ final class FloodTransactions {
     List<SignedTransaction> funding = new ArrayList<>();
     costs.forEach(
         (to, cost) ->
-            funding.add(target.sign(first + funding.size(), new Payload.TransferPublic(to, cost))));
+            funding.add(
+                target.sign(
+                    target.key(), first + funding.size(), new Payload.TransferPublic(to, cost))));
     return funding;
   }
 }

@@ -62,24 +62,12 @@ public record FloodVerdict(
     expect(all, pace.before() > 0, "before", pace.before(), "more than 0 blocks/s");
     expect(all, pace.during() > 0, "during", pace.during(), "more than 0 blocks/s");
     expect(all, pace.after() > 0, "after", pace.after(), "more than 0 blocks/s");
-    expect(
-        all,
-        residentMib > 0 && residentMib < MOST_MIB,
-        "resident_mb",
-        residentMib,
-        "less than " + MOST_MIB);
-    expect(
-        all,
-        joinerSeconds < MOST_JOINER_SECONDS,
-        "joiner_seconds",
-        joinerSeconds,
-        "less than " + MOST_JOINER_SECONDS);
-    expect(
-        all,
-        statusMillis < MOST_STATUS_MILLIS,
-        "status_ms",
-        statusMillis,
-        "less than " + MOST_STATUS_MILLIS);
+    boolean fits = residentMib > 0 && residentMib < MOST_MIB;
+    expect(all, fits, "resident_mb", residentMib, "less than " + MOST_MIB);
+    boolean joined = joinerSeconds < MOST_JOINER_SECONDS;
+    expect(all, joined, "joiner_seconds", joinerSeconds, "less than " + MOST_JOINER_SECONDS);
+    boolean answered = statusMillis < MOST_STATUS_MILLIS;
+    expect(all, answered, "status_ms", statusMillis, "less than " + MOST_STATUS_MILLIS);
     problems = List.copyOf(all);
   }
 

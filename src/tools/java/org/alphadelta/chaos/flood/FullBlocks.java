@@ -4,9 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.sim.SimStore;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
@@ -119,14 +116,8 @@ final class FullBlocks {
   private PeerMessage message(Block block, Signer proposer) {
     simulated.ifPresent(
         others -> others.proposed(ChainKind.ALPHA, block.hash(), block.canonical()));
-    BlockProposal value =
-        new BlockProposal(block.height(), 0, block.hash(), Optional.empty(), proposer.publicKey());
-    SignedProposal signed =
-        new SignedProposal(
-            value, proposer.sign(value.signingBytes(head.chain())), Optional.empty());
-    return new PeerMessage.ConsensusFrame(
-        ChainKind.ALPHA,
-        new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical())));
+    return FloodStatements.proposal(
+        head.chain(), proposer, block.height(), 0, block.hash(), block.canonical());
   }
 
   private boolean areStale() {

@@ -1,15 +1,14 @@
 package org.alphadelta.chaos.flood;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.sim.SimStore;
-import org.alphadelta.consensus.message.BlockProposal;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Proposers;
@@ -139,9 +138,8 @@ final class SimulatedChain {
   }
 
   private PeerMessage vote(Vote real, KeyPair key) {
-    Vote vote = new Vote(real.type(), real.height(), real.round(), real.value(), key.publicKey());
-    SignedVote signed = new SignedVote(vote, key.sign(vote.signingBytes(head.chain())));
-    return new PeerMessage.ConsensusFrame(head.kind(), new ConsensusMessage.VoteMessage(signed));
+    return new PeerMessage.ConsensusFrame(
+        head.kind(), new Forger(head.chain(), key).vote(real, real.value()));
   }
 
   /**
@@ -165,18 +163,9 @@ final class SimulatedChain {
         .filter(bodies::containsKey)
         .or(() -> build(key))
         .map(
-            id -> {
-              BlockProposal value =
-                  new BlockProposal(
-                      head.nextHeight(), round, id, Optional.empty(), key.publicKey());
-              SignedProposal signed =
-                  new SignedProposal(
-                      value, key.sign(value.signingBytes(head.chain())), Optional.empty());
-              return new PeerMessage.ConsensusFrame(
-                  head.kind(),
-                  new ConsensusMessage.ProposalMessage(
-                      signed, Optional.ofNullable(bodies.get(id))));
-            });
+            id ->
+                FloodStatements.proposal(
+                    head.chain(), key, nextHeight(), round, id, requireNonNull(bodies.get(id))));
   }
 
   private Optional<Hash> build(KeyPair key) {

@@ -71,17 +71,12 @@ final class SimulatedValidators implements AutoCloseable {
     this.delta = new SimulatedChain(genesis.delta(), keys, Optional.of(alpha));
   }
 
-  /** Returns whether the committee consists of real nodes only. */
-  boolean isEmpty() {
-    return keys.isEmpty();
-  }
-
   /**
    * Keeps connections to a node. A new node signs nothing until more than a third of the committee
    * has answered it (consensus rule 25), so that many validators connect until {@link #introduced}.
    */
   void serve(LiveMember node) {
-    if (isEmpty()) {
+    if (keys.isEmpty()) {
       return;
     }
     PublicKey real = node.key();
