@@ -26,7 +26,7 @@ import org.alphadelta.core.Signature;
  * it saw a signature of its key that it did not make (consensus rule 25). It would also give away,
  * in its answers and polkas, the votes that a behaviour has withheld from a peer.
  */
-final class SelfFilter {
+public final class SelfFilter {
   private static final int MOST_SIGNATURES = 256;
 
   private final List<PublicKey> keys;
@@ -74,7 +74,7 @@ final class SelfFilter {
   }
 
   /** Removes the unwanted signatures of a key. A polka survives if it still has a quorum. */
-  static Optional<ConsensusMessage> without(
+  public static Optional<ConsensusMessage> without(
       PublicKey key, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) {
     return without(List.of(key), unwanted, quorum, message);
   }

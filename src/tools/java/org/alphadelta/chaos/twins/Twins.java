@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.alphadelta.chaos.behavior.SelfFilter;
 import org.alphadelta.chaos.check.SingleHeightChecker;
 import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.chaos.sim.VerificationCache;
@@ -23,7 +24,9 @@ import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
@@ -99,13 +102,16 @@ final class Twins {
       }
       committee = Committee.of(members);
     }
+
+    private PublicKey key(int node) {
+      return signers.get(node).publicKey();
+    }
   }
 
   private Twins(World world, TwinSchedule schedule) {
     this.world = world;
     this.schedule = schedule;
-    Proposers proposers =
-        (height, of, committee) -> world.signers.get(schedule.leader(of)).publicKey();
+    Proposers proposers = (height, of, committee) -> world.key(schedule.leader(of));
     this.checker =
         new SingleHeightChecker(world.chain, world.committee, world.honest, proposers, world.cache);
     EngineConfig config = new EngineConfig(world.chain, Timeouts.STANDARD, proposers);
@@ -117,7 +123,7 @@ final class Twins {
               config,
               new Engine.Storage(ports, ports, Optional.empty()),
               world.cache,
-              SimValue::names,
+              Twins::names,
               Optional.of(ValidatorKeys.of(signer)));
       timers.add(new EnumMap<>(TimeoutKind.class));
       blocks.add(Optional.empty());
@@ -178,12 +184,7 @@ final class Twins {
   }
 
   private boolean decided() {
-    for (int i = 1; i < TwinSchedule.VALIDATORS; i++) {
-      if (blocks.get(i).isEmpty()) {
-        return false;
-      }
-    }
-    return true;
+    return blocks.subList(1, TwinSchedule.VALIDATORS).stream().allMatch(Optional::isPresent);
   }
 
   private void fire(TimeoutKind kind) {
@@ -205,9 +206,7 @@ final class Twins {
       if (open) {
         var input = new EngineInput.Receive(world.peers.get(delivery.from()), delivery.message());
         checker.delivered(
-            world.signers.get(delivery.to()).publicKey(),
-            input.peer().validator().orElseThrow(),
-            delivery.message());
+            world.key(delivery.to()), input.peer().validator().orElseThrow(), delivery.message());
         handle(delivery.to(), input);
       }
     }
@@ -220,7 +219,7 @@ final class Twins {
   }
 
   private void perform(int node, Effect effect) {
-    PublicKey sender = world.signers.get(node).publicKey();
+    PublicKey sender = world.key(node);
     switch (effect) {
       case Effect.Broadcast e -> {
         checker.sent(sender, e.message());
@@ -235,15 +234,15 @@ final class Twins {
       case Effect.SendToMembers e -> {
         checker.sent(sender, e.message());
         for (int to = 0; to < TwinSchedule.NODES; to++) {
-          if (e.members().contains(world.signers.get(to).publicKey())) {
+          if (e.members().contains(world.key(to))) {
             post(node, to, e.message());
           }
         }
       }
       case Effect.Schedule e -> timers.get(node).put(e.timeout().kind(), e.timeout());
       case Effect.BuildBlock e -> {
-        SimValue value = new SimValue(1, SimValue.GENESIS, 10L * e.round() + node, true);
-        handle(node, new EngineInput.ValueBuilt(1, e.round(), value.id(), value.body()));
+        Bytes body = Bytes.utf8("the block of node " + node + " in round " + e.round());
+        handle(node, new EngineInput.ValueBuilt(1, e.round(), Sha256.plain(body), body));
       }
       case Effect.ValidateBlock e ->
           handle(node, new EngineInput.ValueValidated(e.height(), e.value(), Optional.empty()));
@@ -263,11 +262,15 @@ final class Twins {
   private void store(int node, Effect.Decided block) {
     blocks.set(node, Optional.of(block));
     if (!twin(node)) {
-      checker.stored(world.signers.get(node).publicKey(), block.certificate());
-      if (!SimValue.names(block.certificate().value(), block.body())) {
+      checker.stored(world.key(node), block.certificate());
+      if (!names(block.certificate().value(), block.body())) {
         checker.violation("node " + node + " stored a body that its certificate does not name");
       }
     }
+  }
+
+  private static boolean names(Hash value, Bytes body) {
+    return Sha256.plain(body).equals(value);
   }
 
   private static boolean twin(int node) {
@@ -284,9 +287,10 @@ final class Twins {
       return;
     }
 
+    // No quorum is high enough to save a polka that has the twins' signature.
     Optional<ConsensusMessage> observed =
         twin(to)
-            ? SelfFilter.without(message, world.signers.get(to).publicKey())
+            ? SelfFilter.without(world.key(to), signature -> true, Integer.MAX_VALUE, message)
             : Optional.of(message);
     boolean late =
         message instanceof ConsensusMessage.VoteMessage m

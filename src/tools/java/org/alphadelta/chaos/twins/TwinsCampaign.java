@@ -42,12 +42,8 @@ record TwinsCampaign(int first, int end, int step, Engines engines) {
       violations += outcome.violations().size();
       undecided += outcome.decided() ? 0 : 1;
       if ((!outcome.violations().isEmpty() || !outcome.decided()) && bad.size() < MAX_REPORTED) {
-        bad.add(
-            new Bad(
-                number,
-                outcome.decided()
-                    ? outcome.violations()
-                    : List.of("undecided " + outcome.violations())));
+        List<String> found = outcome.violations();
+        bad.add(new Bad(number, outcome.decided() ? found : List.of("undecided " + found)));
       }
     }
     return new Part(schedules, violations, undecided, bad);

@@ -1,19 +1,13 @@
 package org.alphadelta.chaos.twins;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.alphadelta.chaos.sim.Engines;
-import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.harness.OutputOption;
+import org.alphadelta.harness.ToolCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code adn chaos twins} command. It tests consensus against a validator that runs twice with
@@ -26,17 +20,13 @@ import picocli.CommandLine.Spec;
             + "key, under all 262,144 combinations of proposers and partitions in three "
             + "rounds.",
     footer = {"  adn chaos twins --schedule 97"})
-public final class TwinsCommand extends HelpOptions implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
+public final class TwinsCommand extends ToolCommand {
   @Option(
       names = "--schedule",
       description =
           "Run only the schedule (one combination of proposers and network partitions) "
               + "with this number, for example to reproduce a failure.")
   private Optional<Integer> schedule = Optional.empty();
-
-  @Mixin private final OutputOption output = new OutputOption();
 
   @Override
   public Integer call() {
@@ -47,15 +37,11 @@ public final class TwinsCommand extends HelpOptions implements Callable<Integer>
     int end = schedule.map(s -> s + 1).orElse(TwinSchedule.ALL);
     TwinsCampaign.Result result = new TwinsCampaign(first, end, 1, Engines.REAL).run();
     for (TwinsCampaign.Bad bad : result.bad()) {
-      report(bad.schedule(), bad.violations());
+      bad.violations().forEach(v -> say("schedule " + bad.schedule() + ": " + v));
+      say("repeat: ./adn chaos twins --schedule " + bad.schedule());
     }
-    spec.commandLine().getOut().println(output.json() ? json(result) : text(result));
+    print(wantsJson() ? json(result) : text(result));
     return result.violations() == 0 && result.undecided() == 0 ? ExitCode.DONE : ExitCode.NO;
-  }
-
-  private void report(int number, List<String> violations) {
-    violations.forEach(v -> spec.commandLine().getErr().println("schedule " + number + ": " + v));
-    spec.commandLine().getErr().println("repeat: ./adn chaos twins --schedule " + number);
   }
 
   private static String json(TwinsCampaign.Result r) {
