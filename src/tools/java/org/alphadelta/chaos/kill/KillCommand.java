@@ -2,22 +2,18 @@ package org.alphadelta.chaos.kill;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.HomesOption;
-import org.alphadelta.harness.OutputOption;
+import org.alphadelta.harness.ToolCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code adn chaos kill}: repeatedly kills the processes of real validators. */
 @Command(
@@ -26,26 +22,17 @@ import picocli.CommandLine.Spec;
         "Kill validators of a real network under load, and check that none signs "
             + "twice or loses a block.",
     footer = {"  adn chaos kill --kills 4"})
-public final class KillCommand extends HelpOptions implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class KillCommand extends ToolCommand {
+  @Option(names = "--kills", description = "Number of kills (default: ${DEFAULT-VALUE}).")
+  private int kills = 100;
 
-  @Option(
-      names = "--kills",
-      description = "Number of kills (default: ${DEFAULT-VALUE}).",
-      defaultValue = "100")
-  private int kills;
-
-  @Option(
-      names = "--validators",
-      description = "Number of validators (default: ${DEFAULT-VALUE}).",
-      defaultValue = "4")
-  private int validators;
+  @Option(names = "--validators", description = "Number of validators (default: ${DEFAULT-VALUE}).")
+  private int validators = 4;
 
   @Option(
       names = "--block-interval-ms",
-      description = "Time to wait before an empty block (default: ${DEFAULT-VALUE}).",
-      defaultValue = "150")
-  private long blockInterval;
+      description = "Time to wait before an empty block (default: ${DEFAULT-VALUE}).")
+  private long blockInterval = 150;
 
   @Option(
       names = "--seed",
@@ -54,20 +41,14 @@ public final class KillCommand extends HelpOptions implements Callable<Integer> 
 
   @Mixin private final HomesOption homes = new HomesOption();
 
-  @Mixin private final OutputOption output = new OutputOption();
-
   @Override
   public Integer call() throws IOException {
     if (kills < 1 || validators < KillPlan.FEWEST_VALIDATORS || blockInterval < 1) {
       throw OperatorError.usage(
           "--kills and --block-interval-ms must be at least 1, and --validators at least 4.");
     }
-    KillPlan plan =
-        new KillPlan(
-            kills,
-            validators,
-            seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL),
-            blockInterval);
+    long chosen = seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL);
+    KillPlan plan = new KillPlan(kills, validators, chosen, blockInterval);
     RunDirectory directory = RunDirectory.create(homes.directory("adn-kill"));
     say("homes, logs and report: " + directory.path());
     KillVerdict counts = new KillVerdict();
@@ -77,12 +58,8 @@ public final class KillCommand extends HelpOptions implements Callable<Integer> 
               .run(plan.scenario(), Mode.REAL, directory);
       run.result().problems().forEach(this::say);
       say("repeat: " + plan.repeat());
-      spec.commandLine().getOut().println(output.json() ? counts.json(run) : counts.text(run));
+      print(wantsJson() ? counts.json(run) : counts.text(run));
       return Outcome.exitCode(run.verdict());
     }
-  }
-
-  private void say(String line) {
-    spec.commandLine().getErr().println(line);
   }
 }

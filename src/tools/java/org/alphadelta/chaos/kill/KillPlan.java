@@ -47,18 +47,16 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
   /** The time that each block may take on average, beside its interval. */
   private static final Duration TIME_PER_BLOCK = Duration.ofSeconds(10);
 
+  /** The vote of its victim that a kill waits for, if any. */
+  private static final List<Optional<SigningStep>> STEPS =
+      List.of(
+          Optional.empty(), Optional.of(SigningStep.PREVOTE), Optional.of(SigningStep.PRECOMMIT));
+
   public KillPlan {
     if (kills < 1 || validators < FEWEST_VALIDATORS || blockIntervalMillis < 1) {
       throw new IllegalArgumentException(
-          "expected at least 1 kill of at least "
-              + FEWEST_VALIDATORS
-              + " validators, found "
-              + kills
-              + " of "
-              + validators
-              + " every "
-              + blockIntervalMillis
-              + " ms");
+          "expected at least 1 kill of at least %s validators, found %s of %s every %s ms"
+              .formatted(FEWEST_VALIDATORS, kills, validators, blockIntervalMillis));
     }
   }
 
@@ -87,14 +85,7 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
 
   private static Rule kill(int number, String victim, long height, Draws draws) {
     boolean early = draws.of("early").below(EARLY_IN) == 0;
-    Optional<SigningStep> signs =
-        draws
-            .of("step")
-            .among(
-                List.of(
-                    Optional.empty(),
-                    Optional.of(SigningStep.PREVOTE),
-                    Optional.of(SigningStep.PRECOMMIT)));
+    Optional<SigningStep> signs = draws.of("step").among(STEPS);
     Arguments node = Arguments.NONE.with("node", new Arguments.Text(victim));
     return new Rule(
         "kill-" + number,
@@ -134,13 +125,7 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
 
   /** Returns the command line that repeats this run, apart from thread scheduling. */
   public String repeat() {
-    return "./adn chaos kill --kills "
-        + kills
-        + " --validators "
-        + validators
-        + " --seed "
-        + seed
-        + " --block-interval-ms "
-        + blockIntervalMillis;
+    return "./adn chaos kill --kills %s --validators %s --seed %s --block-interval-ms %s"
+        .formatted(kills, validators, seed, blockIntervalMillis);
   }
 }

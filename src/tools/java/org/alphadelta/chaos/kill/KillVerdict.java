@@ -54,19 +54,15 @@ final class KillVerdict implements Consumer<Entry> {
   }
 
   String text(Outcome run) {
-    return kills
-        + " kills in "
-        + millis / 1_000
-        + " s, Alpha at height "
-        + heights.getOrDefault(ChainName.ALPHA, 0L)
-        + ", "
-        + votes
-        + " votes recorded, "
-        + run.result().violations("no-double-signature")
-        + " double signatures, "
-        + run.result().violations("final-is-kept")
-        + " lost blocks, "
-        + (resumed ? "resumed" : "not resumed");
+    return "%s kills in %s s, Alpha at height %s, %s votes recorded, %s double signatures, %s lost blocks, %s"
+        .formatted(
+            kills,
+            millis / 1_000,
+            heights.getOrDefault(ChainName.ALPHA, 0L),
+            votes,
+            run.result().violations("no-double-signature"),
+            run.result().violations("final-is-kept"),
+            resumed ? "resumed" : "not resumed");
   }
 
   ObjectNode json(Outcome run) {

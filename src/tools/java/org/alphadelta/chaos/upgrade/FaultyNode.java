@@ -12,6 +12,7 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -61,12 +62,8 @@ public final class FaultyNode {
         new FaultInjector(
             home, file, plan, passed -> StepHomes.beside(file).save(home.home(), passed));
     CliContext context = announced(Main.context(Shell.ofProcess()), injector::persist);
-    System.exit(
-        Main.node(
-                context,
-                NodeWiring.standard()
-                    .with(InterceptedDisk.of(new FileDisk(), injector::before, injector::after)))
-            .execute(arguments));
+    Disk disk = InterceptedDisk.of(new FileDisk(), injector::before, injector::after);
+    System.exit(Main.node(context, NodeWiring.standard().with(disk)).execute(arguments));
   }
 
   private static CliContext announced(CliContext context, Consumer<String> before) {

@@ -5,9 +5,7 @@ import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.home.Takeover;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
@@ -20,22 +18,18 @@ import org.alphadelta.store.disk.HomeLayout;
  */
 final class HandoverGoal extends TrialGoal {
   private final LiveNetwork network;
-  private final LiveMember member;
-  private final ProposedUpgrade upgrade;
   private final InheritedBalances balances;
 
   HandoverGoal(LiveNetwork network, InheritedBalances balances, Path scratch) {
     super(network.members().getFirst(), network.pair(), scratch);
     this.network = network;
-    this.member = network.members().getFirst();
-    this.upgrade = balances.upgrade();
     this.balances = balances;
   }
 
   @Override
   void begin() {
     super.begin();
-    upgrade.activate();
+    balances.upgrade().activate();
   }
 
   @Override
@@ -50,7 +44,7 @@ final class HandoverGoal extends TrialGoal {
 
   @Override
   Optional<String> wrong() {
-    GenesisPairId target = upgrade.target();
+    GenesisPairId target = balances.upgrade().target();
     Optional<GenesisPairId> found =
         Takeover.handedOver(new FileDisk(), new HomeLayout(member.home()));
     return found.equals(Optional.of(target))

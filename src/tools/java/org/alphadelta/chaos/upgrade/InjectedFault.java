@@ -1,10 +1,10 @@
 package org.alphadelta.chaos.upgrade;
 
-import java.util.Locale;
 import java.util.Set;
+import org.alphadelta.core.Labeled;
 
 /** The faults that can be injected at a {@link FaultPoint}. */
-public enum InjectedFault {
+public enum InjectedFault implements Labeled {
   KILLED_BEFORE,
   KILLED_AFTER,
   DISK_FULL,
@@ -40,9 +40,5 @@ public enum InjectedFault {
       case KILLED_BEFORE, KILLED_AFTER, PARAMETERS_GONE, PARAMETERS_DAMAGED ->
           throw new IllegalStateException(label() + " does not fail a disk operation");
     };
-  }
-
-  String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -22,8 +22,8 @@ import org.alphadelta.store.disk.HomeLayout;
  * checked through the node's REST API and in its home directory.
  */
 public abstract class TrialGoal {
-  private final LiveMember member;
-  private final GenesisPairId source;
+  final LiveMember member;
+  final GenesisPairId source;
 
   /**
    * The blocks of the pre-upgrade chains that the node had stored when the current fault test

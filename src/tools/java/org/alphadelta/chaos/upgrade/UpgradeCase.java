@@ -63,10 +63,7 @@ record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
 
   @Override
   public String toString() {
-    return fault.label()
-        + " at '"
-        + point
-        + "', "
-        + start.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    String state = start.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return fault.label() + " at '" + point + "', " + state;
   }
 }

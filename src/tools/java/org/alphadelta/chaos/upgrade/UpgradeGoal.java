@@ -13,9 +13,6 @@ import org.alphadelta.harness.LiveMember;
  * their accounts must have the right balances.
  */
 public final class UpgradeGoal extends TrialGoal {
-  private final LiveMember member;
-  private final GenesisPairId source;
-
   /** The Alpha and Delta chains that the node must run in the end. */
   private final GenesisPairId last;
 
@@ -34,8 +31,6 @@ public final class UpgradeGoal extends TrialGoal {
       Optional<InheritedBalances> balances) {
     super(member, source, scratch);
     this.balances = balances;
-    this.member = member;
-    this.source = source;
     this.last = last;
   }
 
@@ -73,11 +68,8 @@ public final class UpgradeGoal extends TrialGoal {
     return decisions == proposals
         ? balances.flatMap(inherited -> inherited.wrongAt(member))
         : Optional.of(
-            "found "
-                + decisions
-                + " decisions, expected one on each of "
-                + proposals
-                + " proposals");
+            "found %s decisions, expected one on each of %s proposals"
+                .formatted(decisions, proposals));
   }
 
   private int decisions() {

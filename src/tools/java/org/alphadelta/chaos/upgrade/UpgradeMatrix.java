@@ -1,5 +1,8 @@
 package org.alphadelta.chaos.upgrade;
 
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +24,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.upgrade.UpgradeCase.Start;
+import org.alphadelta.chaos.upgrade.UpgradeTrial.Outcome;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
@@ -65,20 +70,15 @@ final class UpgradeMatrix {
             SingleValidatorUpgrade.beforeVote(directory.resolve("vote"));
         SingleValidatorUpgrade leaving =
             SingleValidatorUpgrade.beforeHandover(directory.resolve("handover"))) {
-      Map<UpgradeCase.Start, UpgradeTrial> trials = new EnumMap<>(UpgradeCase.Start.class);
-      for (UpgradeCase.Start start : UpgradeCase.Start.values()) {
-        trials.put(
-            start,
-            switch (start) {
-              case BEFORE_ACTIVATION, BEFORE_GENESIS -> network.trial(start);
-              case BEFORE_VOTE -> voting.trial();
-              case BEFORE_HANDOVER -> leaving.trial();
-            });
-      }
+      Map<Start, UpgradeTrial> trials = new EnumMap<>(Start.class);
+      trials.put(Start.BEFORE_ACTIVATION, network.trial(Start.BEFORE_ACTIVATION));
+      trials.put(Start.BEFORE_GENESIS, network.trial(Start.BEFORE_GENESIS));
+      trials.put(Start.BEFORE_VOTE, voting.trial());
+      trials.put(Start.BEFORE_HANDOVER, leaving.trial());
       List<UpgradeCase> all =
           roundRobin(cases(inParallel(trials, (start, trial) -> trial.points())), seed);
       log.accept(all.size() + " cases");
-      UpgradeMatrixResult verdict = new UpgradeMatrixResult(all.size());
+      Map<UpgradeCase, Outcome> outcomes = new LinkedHashMap<>();
       inParallel(
               trials,
               (start, trial) ->
@@ -87,19 +87,17 @@ final class UpgradeMatrix {
                       all.stream().filter(one -> one.start() == start).toList(),
                       all.stream().limit(most).filter(one -> one.start() == start).count()))
           .values()
-          .forEach(outcomes -> outcomes.forEach(verdict::add));
-      verdict.ended((System.nanoTime() - began) / 1e9);
-      return verdict;
+          .forEach(outcomes::putAll);
+      return UpgradeMatrixResult.of(all.size(), outcomes, (System.nanoTime() - began) / 1e9);
     }
   }
 
   /** Runs fault tests on one node until {@code most} of them have actually injected their fault. */
-  private Map<UpgradeCase, UpgradeTrial.Outcome> run(
-      UpgradeTrial trial, List<UpgradeCase> cases, long most) {
-    Map<UpgradeCase, UpgradeTrial.Outcome> outcomes = new LinkedHashMap<>();
+  private Map<UpgradeCase, Outcome> run(UpgradeTrial trial, List<UpgradeCase> cases, long most) {
+    Map<UpgradeCase, Outcome> outcomes = new LinkedHashMap<>();
     for (int i = 0; i < cases.size() && outcomes.size() < most; i++) {
       UpgradeCase one = cases.get(i);
-      UpgradeTrial.Outcome outcome = onFreeCore(() -> trial.run(one));
+      Outcome outcome = onFreeCore(() -> trial.run(one));
       log.accept(sentence(one, outcome));
       if (outcome.reached() || outcome.problem().isPresent()) {
         outcomes.put(one, outcome);
@@ -121,19 +119,16 @@ final class UpgradeMatrix {
    * Applies {@code work} to each node under test, with one thread per node. While one node's test
    * is waiting, another can use the CPU.
    */
-  private static <T> Map<UpgradeCase.Start, T> inParallel(
-      Map<UpgradeCase.Start, UpgradeTrial> trials,
-      BiFunction<UpgradeCase.Start, UpgradeTrial, T> work) {
-    Map<UpgradeCase.Start, CompletableFuture<T>> begun = new EnumMap<>(UpgradeCase.Start.class);
+  private static <T> Map<Start, T> inParallel(
+      Map<Start, UpgradeTrial> trials, BiFunction<Start, UpgradeTrial, T> work) {
+    Map<Start, CompletableFuture<T>> begun = new EnumMap<>(Start.class);
     try (ExecutorService threads = Executors.newFixedThreadPool(trials.size())) {
       trials.forEach(
           (start, trial) ->
               begun.put(
                   start, CompletableFuture.supplyAsync(() -> work.apply(start, trial), threads)));
     }
-    Map<UpgradeCase.Start, T> results = new EnumMap<>(UpgradeCase.Start.class);
-    begun.forEach((start, result) -> results.put(start, result.join()));
-    return results;
+    return new EnumMap<>(Maps.transformValues(begun, CompletableFuture::join));
   }
 
   /**
@@ -164,10 +159,10 @@ final class UpgradeMatrix {
     return cases.stream().sorted(Comparator.comparing(one -> turn.getOrDefault(one, 0))).toList();
   }
 
-  private List<UpgradeCase> cases(Map<UpgradeCase.Start, List<FaultPoint>> passed) {
+  private List<UpgradeCase> cases(Map<Start, List<FaultPoint>> passed) {
     List<UpgradeCase> cases = new ArrayList<>();
     List<FaultPoint> known = new ArrayList<>();
-    for (Map.Entry<UpgradeCase.Start, List<FaultPoint>> start : passed.entrySet()) {
+    for (Map.Entry<Start, List<FaultPoint>> start : passed.entrySet()) {
       List<FaultPoint> points = new ArrayList<>(start.getValue());
       points.removeIf(point -> point.occurrence() > MOST_OCCURRENCES);
       points.removeAll(known);
@@ -191,20 +186,15 @@ final class UpgradeMatrix {
    * recognized.
    */
   static void requireEveryStep(List<FaultPoint> passed) {
+    List<String> events =
+        passed.stream().filter(FaultPoint::isEvent).map(FaultPoint::place).toList();
     List<UpgradeStep> missing =
         Stream.of(UpgradeStep.values())
             .skip(1)
             .filter(
-                step ->
-                    passed.stream()
-                        .noneMatch(
-                            point ->
-                                point.isEvent()
-                                    && point.place().startsWith("succession." + step + ".")))
+                step -> events.stream().noneMatch(e -> e.startsWith("succession." + step + ".")))
             .toList();
-    if (!missing.isEmpty()) {
-      throw new IllegalStateException("no run passes the upgrade steps " + missing);
-    }
+    checkState(missing.isEmpty(), "no run passes the upgrade steps %s", missing);
   }
 
   /**
@@ -219,20 +209,13 @@ final class UpgradeMatrix {
       missing.add(new FaultPoint(FaultPoint.FINAL_COPY, "rename", copy, 1));
     }
     missing.removeAll(passed);
-    if (!missing.isEmpty()) {
-      throw new IllegalStateException("no run passes the points " + missing);
-    }
+    checkState(missing.isEmpty(), "no run passes the points %s", missing);
   }
 
-  private static String sentence(UpgradeCase one, UpgradeTrial.Outcome outcome) {
+  private static String sentence(UpgradeCase one, Outcome outcome) {
     String how = !outcome.reached() ? "not reached" : outcome.blocked() ? "blocked, then ok" : "ok";
-    return String.format(
-        Locale.ROOT,
-        "%5.1f s  %s",
-        outcome.seconds(),
-        outcome
-            .problem()
-            .map(what -> "FAILED " + what)
-            .orElse(one + ": " + how + (outcome.fromFirstHome() ? ", from the initial home" : "")));
+    String passed = one + ": " + how + (outcome.fromFirstHome() ? ", from the initial home" : "");
+    String result = outcome.problem().map(what -> "FAILED " + what).orElse(passed);
+    return String.format(Locale.ROOT, "%5.1f s  %s", outcome.seconds(), result);
   }
 }

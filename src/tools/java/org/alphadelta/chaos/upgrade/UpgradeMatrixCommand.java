@@ -2,17 +2,14 @@ package org.alphadelta.chaos.upgrade;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.alphadelta.cli.HelpOptions;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.HomesOption;
-import org.alphadelta.harness.OutputOption;
+import org.alphadelta.harness.ToolCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code adn chaos upgrade}: injects crashes and disk errors at every step of an upgrade. */
 @Command(
@@ -21,10 +18,8 @@ import picocli.CommandLine.Spec;
         "Inject faults at every step of an upgrade, and check that the validator "
             + "recovers and completes it.",
     footer = {"  adn chaos upgrade --cases 6"})
-public final class UpgradeMatrixCommand extends HelpOptions implements Callable<Integer> {
+public final class UpgradeMatrixCommand extends ToolCommand {
   private static final String ALL = "all";
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--cases",
@@ -45,8 +40,6 @@ public final class UpgradeMatrixCommand extends HelpOptions implements Callable<
 
   @Mixin private final HomesOption homes = new HomesOption();
 
-  @Mixin private final OutputOption output = new OutputOption();
-
   @Override
   public Integer call() throws IOException {
     if (!cases.equals(ALL) && !cases.matches("[1-9][0-9]{0,8}")) {
@@ -58,18 +51,9 @@ public final class UpgradeMatrixCommand extends HelpOptions implements Callable<
     UpgradeMatrixResult verdict =
         new UpgradeMatrix(homes.directory("adn-upgrade"), matching, this::say).run(chosen, most);
     say(
-        "repeat: ./adn chaos upgrade --cases "
-            + cases
-            + " --seed "
-            + chosen
-            + " --matching \""
-            + matching
-            + "\"");
-    spec.commandLine().getOut().println(output.json() ? verdict.json() : verdict);
-    return verdict.ok() ? ExitCode.DONE : ExitCode.NO;
-  }
-
-  private void say(String line) {
-    spec.commandLine().getErr().println(line);
+        "repeat: ./adn chaos upgrade --cases %s --seed %s --matching \"%s\""
+            .formatted(cases, chosen, matching));
+    print(wantsJson() ? Json.write(verdict).utf8() : verdict);
+    return verdict.passed() ? ExitCode.DONE : ExitCode.NO;
   }
 }

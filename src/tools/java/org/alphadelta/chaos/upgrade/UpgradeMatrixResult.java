@@ -1,73 +1,49 @@
 package org.alphadelta.chaos.upgrade;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.chaos.upgrade.UpgradeTrial.Outcome;
 
-/** Result of a run of {@link UpgradeMatrix}. */
-final class UpgradeMatrixResult {
-  private final int available;
-  private final Map<String, Integer> byKind = new TreeMap<>();
-  private final List<String> failures = new ArrayList<>();
-  private int cases;
-  private int blocked;
-  private double seconds;
-  private double slowestSeconds;
-
-  /**
-   * Creates an empty result. {@code available} is the total number of fault tests from which a run
-   * can choose.
-   */
-  UpgradeMatrixResult(int available) {
-    this.available = available;
+/**
+ * The result of a run of {@link UpgradeMatrix}.
+ *
+ * @param available the total number of fault tests from which a run can choose
+ */
+record UpgradeMatrixResult(
+    int available,
+    int cases,
+    int ok,
+    int blocked,
+    Map<String, Integer> byKind,
+    @Numeric long seconds,
+    @Numeric long slowestCaseSeconds,
+    List<String> failures) {
+  static UpgradeMatrixResult of(int available, Map<UpgradeCase, Outcome> outcomes, double seconds) {
+    Map<String, Integer> byKind = new TreeMap<>();
+    outcomes.keySet().forEach(one -> byKind.merge(one.fault().label(), 1, Integer::sum));
+    Collection<Outcome> all = outcomes.values();
+    List<String> failures = all.stream().flatMap(one -> one.problem().stream()).toList();
+    return new UpgradeMatrixResult(
+        available,
+        all.size(),
+        all.size() - failures.size(),
+        (int) all.stream().filter(Outcome::blocked).count(),
+        byKind,
+        Math.round(seconds),
+        Math.round(all.stream().mapToDouble(Outcome::seconds).max().orElse(0)),
+        failures);
   }
 
-  synchronized void add(UpgradeCase one, UpgradeTrial.Outcome outcome) {
-    cases++;
-    slowestSeconds = Math.max(slowestSeconds, outcome.seconds());
-    byKind.merge(one.fault().label(), 1, Integer::sum);
-    if (outcome.blocked()) {
-      blocked++;
-    }
-    outcome.problem().ifPresent(failures::add);
-  }
-
-  void ended(double after) {
-    seconds = after;
-  }
-
-  boolean ok() {
+  boolean passed() {
     return cases > 0 && failures.isEmpty();
-  }
-
-  ObjectNode json() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("available", available);
-    json.put("cases", cases);
-    json.put("ok", cases - failures.size());
-    json.put("blocked", blocked);
-    ObjectNode kinds = json.putObject("by_kind");
-    byKind.forEach(kinds::put);
-    json.put("seconds", Math.round(seconds));
-    json.put("slowest_case_seconds", Math.round(slowestSeconds));
-    failures.forEach(json.putArray("failures")::add);
-    return json;
   }
 
   @Override
   public String toString() {
-    return cases
-        + " of "
-        + available
-        + " cases in "
-        + Math.round(seconds)
-        + " s, "
-        + blocked
-        + " temporarily blocked, "
-        + failures.size()
-        + " failed";
+    return "%s of %s cases in %s s, %s temporarily blocked, %s failed"
+        .formatted(cases, available, seconds, blocked, failures.size());
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.upgrade;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,13 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -108,20 +110,14 @@ final class UpgradeTrial {
 
   private Outcome run(UpgradeCase one, StepHomes.Entry entry) {
     long began = System.nanoTime();
-    boolean reached = true;
+    boolean fromFirstHome = entry.home().equals(firstHome);
     boolean blocked = false;
     Optional<String> problem = Optional.empty();
     try {
       begin(entry.home(), FaultyNode.options(one.fault(), entry.point(), file));
-      reached = comesToThePoint();
-      if (!reached) {
+      if (!comesToThePoint()) {
         // Skip the checks, because the fault could still strike during them.
-        return new Outcome(
-            false,
-            entry.home().equals(firstHome),
-            false,
-            Optional.empty(),
-            (System.nanoTime() - began) / 1e9);
+        return new Outcome(false, fromFirstHome, false, problem, (System.nanoTime() - began) / 1e9);
       }
       blocked = fail(one);
       require("node that reaches its goal", goal::isReached);
@@ -132,12 +128,8 @@ final class UpgradeTrial {
     } finally {
       network.kill(node);
     }
-    return new Outcome(
-        reached,
-        entry.home().equals(firstHome),
-        blocked,
-        problem.or(goal::wrongOnDisk).map(what -> one + ": " + what),
-        (System.nanoTime() - began) / 1e9);
+    problem = problem.or(goal::wrongOnDisk).map(what -> one + ": " + what);
+    return new Outcome(true, fromFirstHome, blocked, problem, (System.nanoTime() - began) / 1e9);
   }
 
   /**
@@ -164,10 +156,7 @@ final class UpgradeTrial {
     Directories.delete(file);
     goal.begin();
     // Without a launcher, so that a mainnet build which is not installed blocks no handover.
-    network.start(
-        node,
-        FaultyNode.class,
-        Stream.concat(options.stream(), Stream.of("-Dadn.launcher=")).toList());
+    network.start(node, FaultyNode.class, Terminal.words("%s -Dadn.launcher=", options));
   }
 
   private boolean comesToThePoint() {
@@ -219,9 +208,7 @@ final class UpgradeTrial {
     retry();
     require("node that reaches its goal", goal::isReached);
     List<Path> changed = files.changed();
-    if (!changed.isEmpty()) {
-      throw new IllegalStateException("files of the closed source chains have changed: " + changed);
-    }
+    checkState(changed.isEmpty(), "files of the closed source chains have changed: %s", changed);
   }
 
   private boolean hasArchivedDelta() {
@@ -236,16 +223,9 @@ final class UpgradeTrial {
    * accepts the command or the upgrade is no longer blocked.
    */
   private void retry() {
-    require("accepted retry", () -> isRetried() || !blocked());
-  }
-
-  private boolean isRetried() {
-    try {
-      OperatorCommands.run(List.of("upgrade", "retry", "--home", node.home().toString()));
-      return true;
-    } catch (IllegalStateException refused) {
-      return false;
-    }
+    require(
+        "accepted retry",
+        () -> OperatorCommands.succeeds("upgrade retry --home %s", node.home()) || !blocked());
   }
 
   private void requireExitCode(InjectedFault fault) {
@@ -259,22 +239,14 @@ final class UpgradeTrial {
               throw new IllegalStateException(
                   "found exit code " + code + ", expected a node that runs");
         };
-    if (code != expected) {
-      throw new IllegalStateException("found exit code " + code + ", expected " + expected);
-    }
+    checkState(code == expected, "found exit code %s, expected %s", code, expected);
   }
 
   private void require(String what, BooleanSupplier condition) {
     if (!Waiting.until(PATIENCE, POLL_INTERVAL, () -> pursued(condition))) {
       throw new IllegalStateException(
-          "timed out waiting for: "
-              + what
-              + " (after "
-              + PATIENCE.toSeconds()
-              + " s); the upgrade step is '"
-              + node.upgradeStep()
-              + "', see "
-              + network.log(node));
+          "timed out waiting for: %s (after %s s); the upgrade step is '%s', see %s"
+              .formatted(what, PATIENCE.toSeconds(), node.upgradeStep(), network.log(node)));
     }
   }
 

@@ -18,27 +18,19 @@ final class VoteGoal extends TrialGoal {
   private static final List<String> ONCE =
       List.of("vote-cast", "vote-recorded", "readiness-attested", "readiness-recorded");
 
-  private final LiveMember member;
   private final String proposal;
 
   VoteGoal(LiveMember member, GenesisPairId source, String proposal, Path scratch) {
     super(member, source, scratch);
-    this.member = member;
     this.proposal = proposal;
   }
 
   /** Repeats the vote until the node has accepted it, as an operator would. */
   @Override
   void pursue() {
-    if (member.status().isEmpty() || member.has(STREAM, "vote-cast")) {
-      return;
-    }
-    try {
-      OperatorCommands.run(
-          List.of(
-              "proposal", "vote", proposal, "yes", "--home", member.home().toString(), "--yes"));
-    } catch (IllegalStateException unanswered) {
-      // The node may exit at any moment, or may not be ready yet.
+    if (member.status().isPresent() && !member.has(STREAM, "vote-cast")) {
+      // This may fail, because the node may exit at any moment, or may not be ready yet.
+      OperatorCommands.succeeds("proposal vote %s yes --home %s --yes", proposal, member.home());
     }
   }
 
