@@ -45,7 +45,8 @@ class ConductRulesTest {
   private final Committee committee = HandMadeRun.ALL;
   private final ObservedVotes observed =
       new ObservedVotes(ChainName.ALPHA, CHAIN, Ed25519.verifier());
-  private final ConductRules rules = new ConductRules(observed, Proposers.ROTATING, true);
+  private final ConductRules rules =
+      new ConductRules(observed, Proposers.ROTATING, true, key -> key);
 
   ConductRulesTest() {
     for (int i = 0; i < 4; i++) {

@@ -24,6 +24,7 @@ import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Features;
 import org.alphadelta.chaos.search.LifeGenerator;
 import org.alphadelta.chaos.search.Runner;
@@ -119,7 +120,11 @@ class LifeSearchTest {
   @Test
   void shrinksALifeToWhatItsFailureNeeds() {
     Scenario smallest =
-        Shrinker.shrink(NOISY, buggy(), Duration.ofHours(1)).orElseThrow().smallest().scenario();
+        Failure.of(NOISY, buggy(), entry -> {}, property -> true, () -> false)
+            .map(failure -> Shrinker.shrink(failure, buggy(), () -> false))
+            .orElseThrow()
+            .smallest()
+            .scenario();
 
     assertThat(smallest.life()).map(Operation::describe).containsExactly("rotate v1", "move v1");
     assertThat(smallest.rules())

@@ -33,7 +33,13 @@ class ShrinkerTest {
           """);
 
   private static Scenario shrunk(Runner runner) {
-    return Shrinker.shrink(NOISY, runner, Duration.ofDays(1)).orElseThrow().smallest().scenario();
+    return shrink(NOISY, runner, Duration.ofDays(1)).orElseThrow().smallest().scenario();
+  }
+
+  private static Optional<Shrinker.Shrunk> shrink(
+      Scenario scenario, Runner runner, Duration limit) {
+    return Failure.of(scenario, runner, entry -> {}, property -> true, () -> false)
+        .map(failure -> Shrinker.shrink(failure, runner, Shrinker.after(limit)));
   }
 
   @Test
@@ -99,14 +105,13 @@ class ShrinkerTest {
 
   @Test
   void returnsTheBestSoFarWhenTheTimeIsUp() {
-    Shrinker.Shrunk shrunk =
-        Shrinker.shrink(NOISY, failingIf(s -> true), Duration.ZERO).orElseThrow();
+    Shrinker.Shrunk shrunk = shrink(NOISY, failingIf(s -> true), Duration.ZERO).orElseThrow();
     assertThat(shrunk.smallest().scenario().rules()).isEqualTo(NOISY.rules());
     assertThat(shrunk.complete()).isFalse();
   }
 
   @Test
   void aScenarioThatDoesNotFailIsNotShrunk() {
-    assertThat(Shrinker.shrink(NOISY, failingIf(s -> false), Duration.ofDays(1))).isEmpty();
+    assertThat(shrink(NOISY, failingIf(s -> false), Duration.ofDays(1))).isEmpty();
   }
 }

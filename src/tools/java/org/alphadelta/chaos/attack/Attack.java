@@ -1,7 +1,7 @@
 package org.alphadelta.chaos.attack;
 
 import java.util.Set;
-import org.alphadelta.chaos.behavior.Behavior;
+import org.alphadelta.chaos.behavior.BuiltIn;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
@@ -11,19 +11,16 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.wire.PeerMessage;
 
 /** A behaviour of this package, with its entry in the catalogue. */
-abstract class Attack implements Behavior {
+abstract class Attack extends BuiltIn {
   static final Set<Mode> REAL = Set.of(Mode.REAL);
 
   private final String name;
-  private final String description;
-  private final String mustHold;
   private final Set<Mode> runsOn;
   private final Set<Need> needs;
 
   Attack(String name, String description, String mustHold, Set<Mode> runsOn, Need... needs) {
+    super(description, mustHold);
     this.name = name;
-    this.description = description;
-    this.mustHold = mustHold;
     this.runsOn = runsOn;
     this.needs = Set.of(needs);
   }
@@ -31,16 +28,6 @@ abstract class Attack implements Behavior {
   @Override
   public final String name() {
     return name;
-  }
-
-  @Override
-  public final String description() {
-    return description;
-  }
-
-  @Override
-  public final String mustHold() {
-    return mustHold;
   }
 
   @Override

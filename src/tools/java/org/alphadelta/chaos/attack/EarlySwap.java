@@ -86,19 +86,16 @@ final class EarlySwap extends Attack {
         Forgeries.block(
             genesis, 1, genesis.header().stateRoot(), signer.publicKey(), Optional.empty());
     Forger forger = new Forger(genesis.header().chain(), signer);
-    lie(
-        context,
-        peer,
-        context.pair(),
-        new PeerMessage.UpgradeScheduled(height),
-        "announces the upgrade for height " + height);
+    PeerMessage announcement = new PeerMessage.UpgradeScheduled(height);
+    lie(context, peer, context.pair(), announcement, "announces the upgrade for height " + height);
     for (long at : List.of(1L, height)) {
       ConsensusMessage vote = forger.vote(VoteType.PRECOMMIT, at, 0, Optional.of(first.hash()));
+      PeerMessage frame = new PeerMessage.ConsensusFrame(ChainKind.ALPHA, vote);
       lie(
           context,
           peer,
           context.pair(),
-          new PeerMessage.ConsensusFrame(ChainKind.ALPHA, vote),
+          frame,
           "signs for the new Alpha before the activation height");
     }
   }

@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
@@ -61,7 +62,7 @@ final class ExtremeAnchor extends Attack {
         .or(
             () ->
                 Optional.ofNullable(previous.get(pair)).filter(anchor -> anchor.height() < honest))
-        .map(anchor -> LyingAlpha.anchored(block.get(), anchor))
+        .map(anchor -> Forger.withAnchor(block.get(), anchor))
         .ifPresent(extreme -> message.replace(message.chain().forger().proposal(round, extreme)));
   }
 }

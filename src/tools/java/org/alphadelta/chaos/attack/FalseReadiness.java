@@ -28,10 +28,8 @@ final class FalseReadiness extends GovernanceAttack {
   @Override
   void act(Turn turn) {
     turn.proposal()
-        .ifPresent(
-            proposal ->
-                turn.gossip(
-                    "reports a false readiness", List.of(report(proposal.id(), proposal.alpha()))));
+        .map(proposal -> report(proposal.id(), proposal.alpha()))
+        .ifPresent(report -> turn.gossip("reports a false readiness", List.of(report)));
   }
 
   private static Payload report(Hash proposal, Hash alpha) {

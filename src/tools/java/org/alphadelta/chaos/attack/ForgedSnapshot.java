@@ -59,8 +59,8 @@ final class ForgedSnapshot extends Attack {
     ChainState state = ChainState.empty(chain.network(), chain.kind());
     Block block = Forgeries.block(genesis, HEIGHT, state.root(), signer.publicKey(), anchor);
     CommitCertificate certificate =
-        Forgeries.certificate(
-            block.header(), genesis.parameters().committee(), new Forger(chain, signer));
+        new Forger(chain, signer)
+            .forgedCommit(block.header(), genesis.parameters().committee().keys());
     return StateSnapshot.of(new CertifiedBlock(block, certificate), state, Optional.empty());
   }
 }

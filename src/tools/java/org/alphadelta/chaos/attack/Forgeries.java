@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Context;
-import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
@@ -17,7 +16,6 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
@@ -157,20 +155,6 @@ final class Forgeries {
             Optional.empty(),
             0),
         List.of());
-  }
-
-  /** Returns a certificate that repeats the forger's precommit in the name of every member. */
-  static CommitCertificate certificate(Header header, Committee committee, Forger forger) {
-    Signature signature =
-        forger
-            .vote(VoteType.PRECOMMIT, header.height(), 0, Optional.of(header.hash()))
-            .vote()
-            .signature();
-    return CommitCertificate.of(
-        header.height(),
-        0,
-        header.hash(),
-        committee.keys().stream().map(key -> new VoteSignature(key, signature)).toList());
   }
 
   /** Returns a certificate with the valid precommits of these keys. */

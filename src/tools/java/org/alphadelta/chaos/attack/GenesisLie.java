@@ -71,11 +71,9 @@ abstract class GenesisLie extends Attack {
           .map(pair -> forged(pair, peer))
           .or(() -> last.map(Forgery::pair))
           .map(forged -> chunk(forged.of(real.chain()), real.index()))
-          .ifPresent(
-              lie ->
-                  message.replace(
-                      new GenesisMessage.GenesisChunk(
-                          real.alpha(), real.chain(), real.index(), lie)));
+          .map(
+              lie -> new GenesisMessage.GenesisChunk(real.alpha(), real.chain(), real.index(), lie))
+          .ifPresent(message::replace);
     }
   }
 

@@ -53,12 +53,9 @@ final class LateStop extends Attack {
     } else if (message.hasChain() && message.chain().name().kind() == ChainKind.DELTA) {
       // The old Delta closes a little later than the old Alpha.
       for (ChainKind kind : ChainKind.values()) {
-        message
-            .chain()
-            .name()
-            .pair()
+        ChainName.of(message.chain().name().pair(), kind)
             .previous()
-            .flatMap(left -> context.chain(ChainName.of(left, kind)))
+            .flatMap(context::chain)
             .ifPresent(old -> signed.putIfAbsent(old.name(), old.height()));
       }
     }
@@ -93,12 +90,8 @@ final class LateStop extends Attack {
             : message.proposal().map(BlockProposal::height).orElse(0L);
     if (height > signed.getOrDefault(chain.name(), 0L)) {
       signed.put(chain.name(), height);
-      sign(
-          chain,
-          chain.forger(),
-          chain.peers(),
-          height,
-          message.proposal().map(BlockProposal::value).orElse(Forger.wrongHash()));
+      Hash value = message.proposal().map(BlockProposal::value).orElse(Forger.wrongHash());
+      sign(chain, chain.forger(), chain.peers(), height, value);
     }
   }
 

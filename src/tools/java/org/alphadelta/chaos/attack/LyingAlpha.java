@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.alphadelta.chaos.behavior.Chain;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Forger;
@@ -15,7 +14,6 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.governance.ProposalRules;
 import org.alphadelta.ledger.Block;
@@ -44,12 +42,9 @@ final class LyingAlpha extends Attack {
       message.replace(
           new PeerMessage.ChainStatus(
               ChainKind.ALPHA, status.height() + AHEAD, Forger.wrongHash(), status.clockMillis()));
-      context
-          .chain(ChainName.of(message.transmission().pair(), ChainKind.DELTA))
-          .ifPresent(
-              delta ->
-                  proposeEarly(
-                      context, delta, message.peer(), new Anchor(status.height(), status.head())));
+      ChainName name = ChainName.of(message.transmission().pair(), ChainKind.DELTA);
+      Anchor head = new Anchor(status.height(), status.head());
+      context.chain(name).ifPresent(delta -> proposeEarly(context, delta, message.peer(), head));
     } else if (message.block().filter(block -> block.header().anchor().isPresent()).isPresent()) {
       int round = message.proposal().orElseThrow().round();
       message.replace(
@@ -62,10 +57,7 @@ final class LyingAlpha extends Attack {
    */
   private void proposeEarly(Context context, Chain delta, String peer, Anchor alpha) {
     Genesis genesis = context.host().genesis(delta.name().pair()).orElseThrow().delta();
-    OptionalInt round =
-        IntStream.range(0, delta.committee().size())
-            .filter(r -> delta.proposer(1, r).equals(context.self()))
-            .findFirst();
+    OptionalInt round = turnOf(delta, context.self()::equals, 1, 0);
     if (round.isPresent()
         && alpha.height() < genesis.header().deltaMinAlphaBlocks()
         && proposed.add(Map.entry(delta.name().pair(), peer))) {
@@ -79,27 +71,6 @@ final class LyingAlpha extends Attack {
 
   private static Block ahead(Block block) {
     long height = block.header().anchor().orElseThrow().height();
-    return anchored(block, new Anchor(height + AHEAD, Forger.wrongHash()));
-  }
-
-  /** Returns a Delta block that refers to another Alpha block. */
-  static Block anchored(Block block, Anchor anchor) {
-    Header h = block.header();
-    return new Block(
-        new Header(
-            h.chain(),
-            h.height(),
-            h.timeMillis(),
-            h.previous(),
-            h.transactionRoot(),
-            h.stateRoot(),
-            h.committee(),
-            h.nextCommittee(),
-            h.proposer(),
-            h.upgrade(),
-            Optional.of(anchor),
-            h.inherited(),
-            h.epoch()),
-        block.transactions());
+    return Forger.withAnchor(block, new Anchor(height + AHEAD, Forger.wrongHash()));
   }
 }

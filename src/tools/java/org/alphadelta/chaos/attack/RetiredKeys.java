@@ -92,16 +92,13 @@ final class RetiredKeys extends Attack {
     } else if (message.content() instanceof GenesisMessage.Certificates
         && chain.kind() == ChainKind.ALPHA) {
       quorum(context, chain, 1)
-          .map(
-              keys ->
-                  Forgeries.upgrade(
-                      pair,
-                      Forgeries.genesis(
-                          Forgeries.successor(pair, pair.committee(), same -> same), 0),
-                      1,
-                      keys))
+          .map(keys -> Forgeries.upgrade(pair, rivalSuccessor(pair), 1, keys))
           .ifPresent(upgrade -> message.replace(new GenesisMessage.Certificates(List.of(upgrade))));
     }
+  }
+
+  private static GenesisPair rivalSuccessor(GenesisPair pair) {
+    return Forgeries.genesis(Forgeries.successor(pair, pair.committee(), same -> same), 0);
   }
 
   /** Puts another block in the place of the newest change whose signers have left. */

@@ -43,13 +43,9 @@ final class VoteFlip extends GovernanceAttack {
 
   /** The vote that the scenario asks for must reach the chain first. */
   private static boolean isToVote(Context context) {
+    String self = context.self();
     return context.scenario().isLife()
-        || context
-            .scenario()
-            .upgrade()
-            .filter(
-                upgrade ->
-                    upgrade.yes().contains(context.self()) || upgrade.no().contains(context.self()))
-            .isPresent();
+        || context.scenario().upgrade().stream()
+            .anyMatch(upgrade -> upgrade.yes().contains(self) || upgrade.no().contains(self));
   }
 }

@@ -226,17 +226,13 @@ public final class Adversary implements Interceptor {
     if (stopped || !schedule.applies(rule.rule(), message)) {
       return false;
     }
+    if (rule.rule().chance() == 1) {
+      return true;
+    }
     ChainName chain = message.chain().orElse(ChainName.ALPHA);
-    return rule.rule().chance() == 1
-        || rule.isLucky(
-            new Draws(message.kind().ordinal())
-                .of(chain.ordinal())
-                .of(
-                    message
-                        .consensus()
-                        .map(ConsensusMessage::height)
-                        .orElseGet(() -> schedule.height(chain)))
-                .of(message.round().orElse(-1)));
+    long height = message.consensus().map(ConsensusMessage::height).orElse(schedule.height(chain));
+    Draws kind = new Draws(message.kind().ordinal());
+    return rule.isLucky(kind.of(chain.ordinal()).of(height).of(message.round().orElse(-1)));
   }
 
   private static Message offer(Context rule, Transmission before, boolean outgoing) {

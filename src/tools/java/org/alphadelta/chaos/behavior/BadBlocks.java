@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.behavior;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.ledger.Block;
 
@@ -19,16 +20,12 @@ abstract class BadBlocks extends BuiltIn {
 
   @Override
   public final void sending(Message message, Context context) {
-    message
-        .block()
-        .map(block -> spoil(block, context))
-        .ifPresent(
-            bad -> {
-              int round = message.proposal().orElseThrow().round();
-              spoiled.first(message.chain(), bad.height(), round);
-              message.replace(message.chain().forger().proposal(round, bad));
-              support(message.chain(), message.peer(), bad.height(), round, bad.hash());
-            });
+    Optional<Block> bad = message.block().map(block -> spoil(block, context));
+    if (bad.isPresent()) {
+      int round = message.proposal().orElseThrow().round();
+      spoiled.first(message.chain(), bad.get().height(), round);
+      substitute(message, round, bad.get());
+    }
     message
         .vote()
         .filter(vote -> spoiled.has(message.chain(), vote.height(), vote.round()))
@@ -61,13 +58,8 @@ abstract class BadBlocks extends BuiltIn {
     @Override
     Block spoil(Block block, Context context) {
       long time = block.header().timeMillis();
-      long offset =
-          context
-              .arguments()
-              .duration("by")
-              .map(Duration::toMillis)
-              .orElseGet(
-                  () -> context.draws().of(block.height()).chance(0.5) ? AHEAD.toMillis() : -time);
+      long drawn = context.draws().of(block.height()).chance(0.5) ? AHEAD.toMillis() : -time;
+      long offset = context.arguments().duration("by").map(Duration::toMillis).orElse(drawn);
       return Forger.withTime(block, Math.max(0, time + offset));
     }
   }

@@ -8,9 +8,7 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Signature;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.wire.PeerMessage;
@@ -47,14 +45,9 @@ final class BadSync extends BuiltIn {
           draws.chance(0.5)
               ? chain.height() + 2 + draws.of("near").below(1_000)
               : Long.MAX_VALUE - draws.of("far").below(9);
+      var lie = new PeerMessage.ChainStatus(chain.name().kind(), claim, Forger.wrongHash(), 0);
       Targets.forRefused(context, chain)
-          .ifPresent(
-              peer ->
-                  context.send(
-                      peer,
-                      chain.name().pair(),
-                      new PeerMessage.ChainStatus(
-                          chain.name().kind(), claim, Forger.wrongHash(), 0)));
+          .ifPresent(peer -> context.send(peer, chain.name().pair(), lie));
     }
   }
 
@@ -107,17 +100,11 @@ final class BadSync extends BuiltIn {
     if (block.isEmpty()) {
       return List.of();
     }
-    Signature own =
-        chain
-            .forger()
-            .vote(VoteType.PRECOMMIT, block.get().height(), 0, Optional.of(block.get().hash()))
-            .vote()
-            .signature();
+
     List<PublicKey> names =
         draws.chance(0.5) ? List.of(chain.forger().key()) : chain.committee().keys();
     return List.of(
-        certified(
-            block.get(), 0, names.stream().map(name -> new VoteSignature(name, own)).toList()));
+        new CertifiedBlock(block.get(), chain.forger().forgedCommit(block.get().header(), names)));
   }
 
   private static Optional<Block> proposed(Chain chain, long height) {

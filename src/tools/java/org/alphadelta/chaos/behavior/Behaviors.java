@@ -88,11 +88,8 @@ public final class Behaviors {
     Kind kind = new Kind(entry(sample), sample.getClass().getName(), factory);
     if (!NAME.matcher(kind.entry().name()).matches()) {
       throw OperatorError.usage(
-          "The behaviour "
-              + kind.type()
-              + " has the name '"
-              + kind.entry().name()
-              + "'. Let name() return lower-case words with hyphens, such as 'late-precommits'.");
+          "The behaviour %s has the name '%s'. Let name() return lower-case words with hyphens, such as 'late-precommits'."
+              .formatted(kind.type(), kind.entry().name()));
     }
     return and(new Behaviors(Map.of(kind.entry().name(), kind)));
   }
@@ -109,13 +106,8 @@ public final class Behaviors {
           Kind before = all.put(name, kind);
           if (before != null) {
             throw OperatorError.usage(
-                "The behaviours "
-                    + before.type()
-                    + " and "
-                    + kind.type()
-                    + " are both named '"
-                    + name
-                    + "'. Rename your class, or override name().");
+                "The behaviours %s and %s are both named '%s'. Rename your class, or override name()."
+                    .formatted(before.type(), kind.type(), name));
           }
         });
     return new Behaviors(all);

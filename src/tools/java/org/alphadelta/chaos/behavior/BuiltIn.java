@@ -13,14 +13,15 @@ import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.Block;
 
 /** A behaviour of the catalogue. Its constructor gives the texts that users see. */
-abstract class BuiltIn implements Behavior {
+public abstract class BuiltIn implements Behavior {
   private final String description;
   private final String mustHold;
   private final List<Parameter> parameters;
 
-  BuiltIn(String description, String mustHold, Parameter... parameters) {
+  protected BuiltIn(String description, String mustHold, Parameter... parameters) {
     this.description = description;
     this.mustHold = mustHold;
     this.parameters = List.of(parameters);
@@ -37,7 +38,7 @@ abstract class BuiltIn implements Behavior {
   }
 
   @Override
-  public final List<Parameter> parameters() {
+  public List<Parameter> parameters() {
     return parameters;
   }
 
@@ -52,6 +53,14 @@ abstract class BuiltIn implements Behavior {
     for (VoteType type : VoteType.values()) {
       chain.send(peer, chain.forger().vote(type, height, round, Optional.of(value)));
     }
+  }
+
+  /**
+   * Proposes another block in the place of the node's own, and supports it towards the same peer.
+   */
+  static void substitute(Message message, int round, Block block) {
+    message.replace(message.chain().forger().proposal(round, block));
+    support(message.chain(), message.peer(), block.height(), round, block.hash());
   }
 
   /** Returns a value that conflicts with a vote: nil for a block, and a block for nil. */
@@ -73,7 +82,7 @@ abstract class BuiltIn implements Behavior {
   }
 
   /** Returns the first round from {@code round} on in which a node proposes, if it ever does. */
-  static OptionalInt turnOf(Chain chain, Predicate<String> node, long height, int round) {
+  protected static OptionalInt turnOf(Chain chain, Predicate<String> node, long height, int round) {
     return IntStream.range(0, chain.committee().size())
         .map(later -> round + later)
         .filter(turn -> turn >= 0 && node.test(chain.proposer(height, turn)))

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.Vote;
@@ -40,22 +41,18 @@ abstract class Equivocation extends BuiltIn {
   /** Supports each version of an accomplice's block towards its side. */
   @Override
   public void receiving(Message message, Context context) {
-    message
-        .proposal()
-        .ifPresent(
-            proposal -> {
-              Chain chain = message.chain();
-              original(chain, proposal.height(), proposal.round())
-                  .filter(block -> supported.first(chain, proposal.height(), proposal.round()))
-                  .ifPresent(
-                      block -> {
-                        for (String peer : chain.peers()) {
-                          Hash value =
-                              version(block, Targets.sideOf(sides(context, chain), peer)).hash();
-                          support(chain, peer, proposal.height(), proposal.round(), value);
-                        }
-                      });
-            });
+    if (message.proposal().isEmpty()) {
+      return;
+    }
+    BlockProposal proposal = message.proposal().get();
+    Chain chain = message.chain();
+    Optional<Block> block = original(chain, proposal.height(), proposal.round());
+    if (block.isPresent() && supported.first(chain, proposal.height(), proposal.round())) {
+      for (String peer : chain.peers()) {
+        Hash value = version(block.get(), Targets.sideOf(sides(context, chain), peer)).hash();
+        support(chain, peer, proposal.height(), proposal.round(), value);
+      }
+    }
   }
 
   /**
@@ -108,21 +105,13 @@ abstract class Equivocation extends BuiltIn {
     @Override
     public void sending(Message message, Context context) {
       message.block().ifPresent(block -> propose(message, context, block));
-      message
-          .vote()
-          .ifPresent(
-              vote ->
-                  original(message.chain(), vote.height(), vote.round())
-                      .ifPresent(
-                          block -> {
-                            int side =
-                                Targets.sideOf(sides(context, message.chain()), message.peer());
-                            message.replace(
-                                message
-                                    .chain()
-                                    .forger()
-                                    .vote(vote, Optional.of(version(block, side).hash())));
-                          }));
+      if (message.vote().isPresent()) {
+        Vote vote = message.vote().get();
+        Chain chain = message.chain();
+        original(chain, vote.height(), vote.round())
+            .map(block -> version(block, Targets.sideOf(sides(context, chain), message.peer())))
+            .ifPresent(own -> message.replace(chain.forger().vote(vote, Optional.of(own.hash()))));
+      }
     }
 
     private static void propose(Message message, Context context, Block block) {

@@ -31,20 +31,12 @@ final class FakePolka extends BuiltIn {
 
   @Override
   public void sending(Message message, Context context) {
-    message
-        .proposal()
-        .ifPresent(
-            proposal -> {
-              if (proposal.round() == 0) {
-                attack(message, context, proposal);
-              } else {
-                message
-                    .block()
-                    .ifPresent(
-                        block ->
-                            pretend(message, context, proposal.round(), Forger.another(block)));
-              }
-            });
+    Optional<BlockProposal> own = message.proposal();
+    if (own.isPresent() && own.get().round() == 0) {
+      attack(message, context, own.get());
+    } else if (message.block().isPresent()) {
+      pretend(message, context, own.orElseThrow().round(), Forger.another(message.block().get()));
+    }
     message
         .vote()
         .filter(

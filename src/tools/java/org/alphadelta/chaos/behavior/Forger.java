@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
 import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
@@ -18,6 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
@@ -108,13 +110,22 @@ public final class Forger {
 
   /** Returns an invalid polka, which repeats this node's prevote under each of the given keys. */
   public PolkaCertificate forgedPolka(long height, int round, Hash value, List<PublicKey> names) {
-    Signature signature =
-        vote(VoteType.PREVOTE, height, round, Optional.of(value)).vote().signature();
-    return PolkaCertificate.of(
-        height,
-        round,
-        value,
-        names.stream().distinct().map(name -> new VoteSignature(name, signature)).toList());
+    VoteMessage own = vote(VoteType.PREVOTE, height, round, Optional.of(value));
+    return PolkaCertificate.of(height, round, value, repeated(own, names));
+  }
+
+  /**
+   * Returns a certificate of round 0, which repeats this node's precommit under each of the given
+   * keys.
+   */
+  public CommitCertificate forgedCommit(Header header, List<PublicKey> names) {
+    VoteMessage own = vote(VoteType.PRECOMMIT, header.height(), 0, Optional.of(header.hash()));
+    return CommitCertificate.of(header.height(), 0, header.hash(), repeated(own, names));
+  }
+
+  private static List<VoteSignature> repeated(VoteMessage own, List<PublicKey> names) {
+    Signature signature = own.vote().signature();
+    return names.stream().distinct().map(name -> new VoteSignature(name, signature)).toList();
   }
 
   /** Returns a different block that is just as valid. It is one millisecond later. */
@@ -124,12 +135,18 @@ public final class Forger {
 
   /** Returns the block with another timestamp, in milliseconds since the Unix epoch. */
   public static Block withTime(Block block, long timeMillis) {
-    return with(block, timeMillis, block.header().stateRoot());
+    return with(block, timeMillis, block.header().stateRoot(), block.header().anchor());
   }
 
   /** Returns the block with a wrong state root, which makes it invalid. */
   public static Block withWrongState(Block block) {
-    return with(block, block.header().timeMillis(), WRONG_HASH);
+    return with(block, block.header().timeMillis(), WRONG_HASH, block.header().anchor());
+  }
+
+  /** Returns a Delta block that refers to another Alpha block. */
+  public static Block withAnchor(Block block, Anchor anchor) {
+    return with(
+        block, block.header().timeMillis(), block.header().stateRoot(), Optional.of(anchor));
   }
 
   /** Returns an empty block that could follow this one, if nothing else had changed. */
@@ -157,7 +174,7 @@ public final class Forger {
         List.of());
   }
 
-  private static Block with(Block block, long timeMillis, Hash stateRoot) {
+  private static Block with(Block block, long timeMillis, Hash stateRoot, Optional<Anchor> anchor) {
     Header h = block.header();
     return new Block(
         new Header(
@@ -171,7 +188,7 @@ public final class Forger {
             h.nextCommittee(),
             h.proposer(),
             h.upgrade(),
-            h.anchor(),
+            anchor,
             h.inherited(),
             h.epoch()),
         block.transactions());

@@ -76,10 +76,8 @@ abstract class Injection extends BuiltIn {
 
     @Override
     boolean attack(Chain chain, Vote seen, Context context) {
-      return provoke(
-          chain,
-          context,
-          () -> forged(chain, seen, context.draws().of(seen.height()).of(seen.round())));
+      Draws draws = context.draws().of(seen.height()).of(seen.round());
+      return provoke(chain, context, () -> forged(chain, seen, draws));
     }
 
     private static ConsensusMessage forged(Chain chain, Vote seen, Draws draws) {
@@ -125,20 +123,16 @@ abstract class Injection extends BuiltIn {
     @Override
     public void receiving(Message message, Context context) {
       super.receiving(message, context);
-      message
-          .consensus()
-          .filter(m -> !(m instanceof ValueResponse))
-          .map(Injection::withoutBlock)
-          .ifPresent(
-              m -> {
-                List<ConsensusMessage> kept =
-                    old.computeIfAbsent(message.chain().name(), any -> new ArrayList<>());
-                if (kept.size() < REMEMBERED) {
-                  kept.add(m);
-                } else {
-                  kept.set(context.draws().of(count++).below(REMEMBERED), m);
-                }
-              });
+      if (message.consensus().filter(m -> !(m instanceof ValueResponse)).isPresent()) {
+        ConsensusMessage seen = withoutBlock(message.consensus().get());
+        List<ConsensusMessage> kept =
+            old.computeIfAbsent(message.chain().name(), any -> new ArrayList<>());
+        if (kept.size() < REMEMBERED) {
+          kept.add(seen);
+        } else {
+          kept.set(context.draws().of(count++).below(REMEMBERED), seen);
+        }
+      }
     }
 
     @Override

@@ -11,10 +11,12 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -26,8 +28,16 @@ import org.alphadelta.wire.PeerMessage;
 
 /** The attacks of a validator whose key changes. They read the state of its own node. */
 abstract class KeyAttacks extends BuiltIn {
-  private KeyAttacks(String description, String mustHold) {
+  private final CatalogEntry.Need need;
+
+  private KeyAttacks(CatalogEntry.Need need, String description, String mustHold) {
     super(description, mustHold);
+    this.need = need;
+  }
+
+  @Override
+  public Set<CatalogEntry.Need> needs() {
+    return Set.of(CatalogEntry.Need.MEMBER, need);
   }
 
   @Override
@@ -35,59 +45,38 @@ abstract class KeyAttacks extends BuiltIn {
     return Set.of(Mode.SIM);
   }
 
-  @Override
-  public Set<CatalogEntry.Need> needs() {
-    return Set.of(CatalogEntry.Need.MEMBER, CatalogEntry.Need.OLD_KEY);
-  }
-
   static final class DepartedKey extends KeyAttacks {
     private final Once voted = new Once();
 
     DepartedKey() {
       super(
+          CatalogEntry.Need.OLD_KEY,
           "Goes on voting with a key that has left the committee, and puts that key into the certificates of the blocks that it serves.",
           "The key counts in no certificate, and honest nodes record its votes as evidence.");
     }
 
     /** Returns the node's newest key that may not sign this height any more. */
     private static Optional<Forger> departed(Context context, Chain chain, long height) {
-      return context
-          .host()
-          .head(chain.name())
-          .flatMap(
-              head ->
-                  chain.forgers().reversed().stream()
-                      .filter(
-                          old ->
-                              head.committees().leftAfter(old.key()).orElse(Long.MAX_VALUE)
-                                  < height)
-                      .findFirst());
+      Optional<CommitteeHistory> all = context.host().head(chain.name()).map(ChainHead::committees);
+      return all.isEmpty()
+          ? Optional.empty()
+          : chain.forgers().reversed().stream()
+              .filter(old -> all.get().leftAfter(old.key()).orElse(Long.MAX_VALUE) < height)
+              .findFirst();
     }
 
     @Override
     public void receiving(Message message, Context context) {
-      message
-          .proposal()
-          .ifPresent(
-              proposal ->
-                  departed(context, message.chain(), proposal.height())
-                      .filter(
-                          old -> voted.first(message.chain(), proposal.height(), proposal.round()))
-                      .ifPresent(old -> vote(context, message.chain(), old, proposal)));
+      message.proposal().ifPresent(proposal -> vote(context, message.chain(), proposal));
     }
 
-    private static void vote(Context context, Chain chain, Forger old, BlockProposal proposal) {
-      for (VoteType type : VoteType.values()) {
-        Targets.forRefused(context, chain)
-            .ifPresent(
-                peer ->
-                    chain.send(
-                        peer,
-                        old.vote(
-                            type,
-                            proposal.height(),
-                            proposal.round(),
-                            Optional.of(proposal.value()))));
+    private void vote(Context context, Chain chain, BlockProposal p) {
+      Optional<Forger> old = departed(context, chain, p.height());
+      if (old.isPresent() && voted.first(chain, p.height(), p.round())) {
+        for (VoteType type : VoteType.values()) {
+          var vote = old.get().vote(type, p.height(), p.round(), Optional.of(p.value()));
+          Targets.forRefused(context, chain).ifPresent(peer -> chain.send(peer, vote));
+        }
       }
     }
 
@@ -122,63 +111,44 @@ abstract class KeyAttacks extends BuiltIn {
   static final class BothKeys extends KeyAttacks {
     BothKeys() {
       super(
+          CatalogEntry.Need.ROTATION,
           "Signs each vote a second time with its key before or after a rotation.",
           "Only the key that the chain names for that height counts.");
     }
 
     @Override
-    public Set<CatalogEntry.Need> needs() {
-      return Set.of(CatalogEntry.Need.MEMBER, CatalogEntry.Need.ROTATION);
-    }
-
-    @Override
     public void sending(Message message, Context context) {
-      message
-          .vote()
-          .filter(
-              vote ->
-                  Targets.forRefused(context, message.chain()).equals(Optional.of(message.peer())))
-          .ifPresent(
-              vote -> {
-                List<Forger> keys = message.chain().forgers();
-                int used = keys.stream().map(Forger::key).toList().indexOf(vote.validator());
-                if (used >= 0 && keys.size() > 1) {
-                  message
-                      .chain()
-                      .send(
-                          message.peer(),
-                          keys.get(used == 0 ? 1 : used - 1).vote(vote, vote.value()));
-                }
-              });
+      if (message.vote().isEmpty()
+          || !Targets.forRefused(context, message.chain()).equals(Optional.of(message.peer()))) {
+        return;
+      }
+      Vote vote = message.vote().get();
+      List<Forger> keys = message.chain().forgers();
+      int used = keys.stream().map(Forger::key).toList().indexOf(vote.validator());
+      if (used >= 0 && keys.size() > 1) {
+        Forger other = keys.get(used == 0 ? 1 : used - 1);
+        message.chain().send(message.peer(), other.vote(vote, vote.value()));
+      }
     }
   }
 
   static final class RotateAgain extends KeyAttacks {
     RotateAgain() {
       super(
+          CatalogEntry.Need.DELTA,
           "Asks for a new key whenever it can, like a thief who wants to dodge its replacement or to block upgrades.",
           "The governors' changes and upgrades take effect all the same.");
     }
 
     @Override
-    public Set<CatalogEntry.Need> needs() {
-      return Set.of(CatalogEntry.Need.MEMBER, CatalogEntry.Need.DELTA);
-    }
-
-    @Override
     public void tick(Context context) {
-      context
-          .host()
-          .head(ChainName.ALPHA)
-          .flatMap(head -> request(context, head))
-          .ifPresent(
-              request -> {
-                PeerMessage gossip = new PeerMessage.TransactionGossip(List.of(request));
-                context
-                    .host()
-                    .peers(PairName.SOURCE)
-                    .forEach(peer -> context.send(peer, PairName.SOURCE, gossip));
-              });
+      Host host = context.host();
+      Optional<SignedTransaction> request =
+          host.head(ChainName.ALPHA).flatMap(head -> request(context, head));
+      if (request.isPresent()) {
+        PeerMessage gossip = new PeerMessage.TransactionGossip(List.of(request.get()));
+        host.peers(PairName.SOURCE).forEach(peer -> context.send(peer, PairName.SOURCE, gossip));
+      }
     }
 
     /** Returns the next rotation, unless the node has left or one of its requests is waiting. */

@@ -73,18 +73,15 @@ final class LockAttacks {
 
     @Override
     public void receiving(Message message, Context context) {
-      Optional<BlockProposal> fresh =
-          message.proposal().filter(p -> p.round() > 0 && p.validRound().isEmpty());
-      if (fresh.isPresent()
-          && supported.first(message.chain(), fresh.get().height(), fresh.get().round())) {
-        for (String peer : message.chain().peers()) {
-          support(
-              message.chain(),
-              peer,
-              fresh.get().height(),
-              fresh.get().round(),
-              fresh.get().value());
-        }
+      if (message.proposal().isEmpty()) {
+        return;
+      }
+      BlockProposal p = message.proposal().get();
+      Chain chain = message.chain();
+      if (p.round() > 0
+          && p.validRound().isEmpty()
+          && supported.first(chain, p.height(), p.round())) {
+        chain.peers().forEach(peer -> support(chain, peer, p.height(), p.round(), p.value()));
       }
     }
 
@@ -94,40 +91,28 @@ final class LockAttacks {
       message.proposal().ifPresent(proposal -> propose(message, context, proposal));
       message
           .vote()
-          .ifPresent(
-              vote -> {
-                Chain chain = message.chain();
-                boolean hidden =
-                    vote.round() == 0
-                        && isOwnRound(chain, vote)
-                        && isPrevoteForBlock(vote)
-                        && !Targets.isVictim(context, chain, vote, message.peer());
-                if (hidden
-                    || supported.has(chain, vote.height(), vote.round())
-                    || helpsReproposal(chain, vote)) {
-                  message.drop();
-                }
-              });
+          .filter(vote -> withholds(message, context, vote))
+          .ifPresent(vote -> message.drop());
+    }
+
+    private boolean withholds(Message message, Context context, Vote vote) {
+      Chain chain = message.chain();
+      boolean hidden =
+          vote.round() == 0
+              && isOwnRound(chain, vote)
+              && isPrevoteForBlock(vote)
+              && !Targets.isVictim(context, chain, vote, message.peer());
+      return hidden
+          || supported.has(chain, vote.height(), vote.round())
+          || helpsReproposal(chain, vote);
     }
 
     private void propose(Message message, Context context, BlockProposal proposal) {
       if (proposal.round() == 0) {
         Targets.narrow(context, message, proposal);
-      } else if (proposal.validRound().isPresent()) {
-        message
-            .block()
-            .map(Forger::another)
-            .ifPresent(
-                fresh -> {
-                  supported.first(message.chain(), proposal.height(), proposal.round());
-                  message.replace(message.chain().forger().proposal(proposal.round(), fresh));
-                  support(
-                      message.chain(),
-                      message.peer(),
-                      proposal.height(),
-                      proposal.round(),
-                      fresh.hash());
-                });
+      } else if (proposal.validRound().isPresent() && message.block().isPresent()) {
+        supported.first(message.chain(), proposal.height(), proposal.round());
+        substitute(message, proposal.round(), Forger.another(message.block().get()));
       }
     }
   }
@@ -193,13 +178,10 @@ final class LockAttacks {
 
     private boolean helps(Message message) {
       Position at = message.transmission().position().orElseThrow();
-      return helped
-              .merge(
-                  message.chain().name(),
-                  at,
-                  (first, next) -> next.height() > first.height() ? next : first)
-              .round()
-          == at.round();
+      ChainName chain = message.chain().name();
+      Position first =
+          helped.merge(chain, at, (old, next) -> next.height() > old.height() ? next : old);
+      return first.round() == at.round();
     }
   }
 
@@ -216,23 +198,18 @@ final class LockAttacks {
     public void sending(Message message, Context context) {
       forgetAnswer(message);
       message.vote().ifPresent(vote -> vote(message, context, vote));
-      message
-          .proposal()
-          .ifPresent(
-              proposal ->
-                  oldest(message.chain(), proposal.height(), proposal.round())
-                      .ifPresentOrElse(
-                          stale ->
-                              message.replace(
-                                  message
-                                      .chain()
-                                      .forger()
-                                      .reproposal(
-                                          proposal.round(),
-                                          stale.block(),
-                                          stale.polka().round(),
-                                          Optional.of(stale.polka()))),
-                          () -> Targets.narrow(context, message, proposal)));
+      message.proposal().ifPresent(proposal -> propose(message, context, proposal));
+    }
+
+    private static void propose(Message message, Context context, BlockProposal own) {
+      Chain chain = message.chain();
+      if (oldest(chain, own.height(), own.round()).orElse(null)
+          instanceof Stale(Block block, PolkaCertificate polka)) {
+        message.replace(
+            chain.forger().reproposal(own.round(), block, polka.round(), Optional.of(polka)));
+      } else {
+        Targets.narrow(context, message, own);
+      }
     }
 
     private static void vote(Message message, Context context, Vote vote) {

@@ -75,20 +75,16 @@ public final class Message {
 
   /** Returns the vote, if this is a prevote or a precommit. */
   public Optional<Vote> vote() {
-    return consensus()
-        .flatMap(
-            m ->
-                m instanceof VoteMessage vote ? Optional.of(vote.vote().vote()) : Optional.empty());
+    return consensus().orElse(null) instanceof VoteMessage m
+        ? Optional.of(m.vote().vote())
+        : Optional.empty();
   }
 
   /** Returns the proposal, if this is one. */
   public Optional<BlockProposal> proposal() {
-    return consensus()
-        .flatMap(
-            m ->
-                m instanceof ProposalMessage p
-                    ? Optional.of(p.proposal().proposal())
-                    : Optional.empty());
+    return consensus().orElse(null) instanceof ProposalMessage m
+        ? Optional.of(m.proposal().proposal())
+        : Optional.empty();
   }
 
   /** Returns the block of a proposal, if this node has seen it. */

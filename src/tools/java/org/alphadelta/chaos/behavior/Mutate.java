@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
@@ -39,38 +40,25 @@ final class Mutate extends BuiltIn {
 
   @Override
   public void sending(Message message, Context context) {
-    message
-        .transmission()
-        .position()
-        .ifPresent(
-            at -> {
-              Chain chain = message.chain();
-              Draws draws = context.draws().of(at.toString());
-              boolean first =
-                  Targets.oneShort(context, chain, at.height(), at.round()).indexOf(message.peer())
-                      == 0;
-              if (first || draws.of(message.peer()).chance(0.5)) {
-                List<String> given = context.arguments().list("field");
-                Field field =
-                    Labeled.of(
-                            Field.class, draws.of("field").among(given.isEmpty() ? FIELDS : given))
-                        .orElseThrow();
-                message
-                    .vote()
-                    .ifPresent(
-                        vote ->
-                            message.replace(
-                                chain.forger().sign(mutated(chain, vote, field, draws))));
-                message
-                    .proposal()
-                    .ifPresent(
-                        p -> {
-                          BlockProposal changed = mutated(chain, p, field, draws);
-                          message.replace(
-                              chain.forger().sign(changed, message.block(), Optional.empty()));
-                        });
-              }
-            });
+    if (message.transmission().position().isEmpty()) {
+      return;
+    }
+    Position at = message.transmission().position().get();
+    Chain chain = message.chain();
+    Draws draws = context.draws().of(at.toString());
+    boolean first =
+        Targets.oneShort(context, chain, at.height(), at.round()).indexOf(message.peer()) == 0;
+    if (first || draws.of(message.peer()).chance(0.5)) {
+      List<String> given = context.arguments().list("field");
+      String label = draws.of("field").among(given.isEmpty() ? FIELDS : given);
+      Field field = Labeled.of(Field.class, label).orElseThrow();
+      if (message.vote().isPresent()) {
+        message.replace(chain.forger().sign(mutated(chain, message.vote().get(), field, draws)));
+      } else {
+        BlockProposal changed = mutated(chain, message.proposal().orElseThrow(), field, draws);
+        message.replace(chain.forger().sign(changed, message.block(), Optional.empty()));
+      }
+    }
   }
 
   private static Vote mutated(Chain chain, Vote v, Field field, Draws draws) {

@@ -3,10 +3,7 @@ package org.alphadelta.chaos.check;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
@@ -14,7 +11,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.wire.PeerMessage;
 
 /** Compares the blocks that honest nodes store, install and announce. */
-final class Agreement extends NamedProperty {
+final class Agreement extends NamedProperty.GapTolerant {
   private record Height(ChainName chain, long height) {}
 
   private record Claim(String node, Hash block) {}
@@ -26,18 +23,10 @@ final class Agreement extends NamedProperty {
   }
 
   @Override
-  public boolean toleratesGaps() {
-    return true;
-  }
-
-  @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.BlockStored(String node, ChainName chain, CertifiedBlock block)) {
-      compare(
-          new Height(chain, block.block().height()),
-          new Claim(node, block.block().hash()),
-          run,
-          findings);
+      Height at = new Height(chain, block.block().height());
+      compare(at, new Claim(node, block.block().hash()), run, findings);
     } else if (event instanceof Event.SnapshotInstalled e) {
       compare(new Height(e.chain(), e.height()), new Claim(e.node(), e.block()), run, findings);
     } else if (event instanceof Event.MessageSent(long id, Transmission sent)
@@ -74,12 +63,6 @@ final class Agreement extends NamedProperty {
                 ? "."
                 : ", after " + Words.list(culprits) + " signed conflicting messages.");
     findings.violation(
-        new Result.Finding(
-            sentence,
-            List.of(earlier.node(), claim.node()),
-            culprits,
-            Optional.of(at.chain()),
-            OptionalLong.of(at.height()),
-            run.entry()));
+        at.chain(), at.height(), sentence, List.of(earlier.node(), claim.node()), culprits);
   }
 }

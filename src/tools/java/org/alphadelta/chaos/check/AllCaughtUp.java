@@ -43,13 +43,11 @@ final class AllCaughtUp extends NamedProperty {
     }
 
     if (run.workingMillisSince(run.calmSinceMillis().orElseThrow()) > limitMillis) {
-      debts.forEach(
-          debt ->
-              findings.violation(
-                  debt.chain().name(),
-                  debt.chain().stored(debt.node()) + 1,
-                  behind(debt) + " " + Words.seconds(limitMillis) + " after the calm period began.",
-                  debt.node()));
+      String when = " " + Words.seconds(limitMillis) + " after the calm period began.";
+      for (Debt debt : debts) {
+        long next = debt.chain().stored(debt.node()) + 1;
+        findings.violation(debt.chain().name(), next, behind(debt) + when, debt.node());
+      }
       debts.clear();
     }
     debts.removeIf(debt -> debt.isPaid() || run.isDamaged(debt.node()));

@@ -10,7 +10,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.wire.PeerMessage;
 
 /** Agreement as one node can see it, without the other nodes' block stores. */
-final class AnnouncedAgreement extends NamedProperty {
+final class AnnouncedAgreement extends NamedProperty.GapTolerant {
   private static final int REMEMBERED_HEIGHTS = 10_000;
 
   private record Announcement(String node, Hash block) {}
@@ -19,11 +19,6 @@ final class AnnouncedAgreement extends NamedProperty {
 
   AnnouncedAgreement() {
     super("agreement", "The other validators announce the same block at each height.");
-  }
-
-  @Override
-  public boolean toleratesGaps() {
-    return true;
   }
 
   @Override

@@ -11,6 +11,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.SignatureVerifier;
 
@@ -129,12 +130,12 @@ public final class Checker implements Consumer<Entry> {
     List<Property> always = new ArrayList<>(always());
     always.addAll(List.of(new HistoryIntact(), new RulesFired()));
     return Stream.concat(
-            always.stream().map(property -> entry(property, CatalogEntry.Category.ALWAYS)),
-            Situations.all().stream().map(one -> entry(one, CatalogEntry.Category.SOMETIMES)))
+            always.stream().map(property -> entry(property, Category.ALWAYS)),
+            Situations.all().stream().map(one -> entry(one, Category.SOMETIMES)))
         .toList();
   }
 
-  private static CatalogEntry entry(Property property, CatalogEntry.Category category) {
+  public static CatalogEntry entry(Property property, Category category) {
     return new CatalogEntry(
         property.name(),
         category,

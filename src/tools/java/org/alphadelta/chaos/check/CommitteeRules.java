@@ -264,14 +264,9 @@ final class CommitteeRules extends NamedProperty {
       case ValidatorChange.Remove remove -> {}
       case ValidatorChange.Leave leave -> {}
     }
-    return Optional.of(
-            Committee.of(
-                roles.entrySet().stream()
-                    .map(
-                        one ->
-                            new Member(one.getKey(), one.getValue(), idAfter(one.getKey(), member)))
-                    .toList()))
-        .filter(any -> roles.containsValue(Role.GOVERNOR));
+    List<Member> members = new ArrayList<>();
+    roles.forEach((key, role) -> members.add(new Member(key, role, idAfter(key, member))));
+    return Optional.of(Committee.of(members)).filter(any -> roles.containsValue(Role.GOVERNOR));
   }
 
   /** A key that comes in for another continues its identity. */

@@ -58,12 +58,8 @@ final class ConductRules {
    *
    * @param checksOrder whether each validator's signatures, blocks and starts are all seen, in
    *     their true order
+   * @param identities maps all keys of a validator to one, so that they share one history
    */
-  ConductRules(ObservedVotes observed, Proposers proposers, boolean checksOrder) {
-    this(observed, proposers, checksOrder, key -> key);
-  }
-
-  /** {@code identities} maps all keys of a validator to one, so that they share one history. */
   ConductRules(
       ObservedVotes observed,
       Proposers proposers,

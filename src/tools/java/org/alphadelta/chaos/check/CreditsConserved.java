@@ -136,17 +136,14 @@ final class CreditsConserved extends NamedProperty {
         (name, books) -> {
           ChainFacts chain = run.chain(name);
           long expected = books.values().stream().mapToLong(Long::longValue).sum();
-          chain
-              .state()
-              .map(CreditsConserved::total)
-              .filter(found -> found != expected)
-              .ifPresent(
-                  found ->
-                      findings.violation(
-                          name,
-                          chain.height(),
-                          "The accounts hold %s credits at %s, but the genesis less all fees leaves %s."
-                              .formatted(found, Words.at(name, chain.height()), expected)));
+          long found = chain.state().map(CreditsConserved::total).orElse(expected);
+          if (found != expected) {
+            findings.violation(
+                name,
+                chain.height(),
+                "The accounts hold %s credits at %s, but the genesis less all fees leaves %s."
+                    .formatted(found, Words.at(name, chain.height()), expected));
+          }
         });
   }
 

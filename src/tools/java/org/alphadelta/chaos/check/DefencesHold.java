@@ -4,16 +4,11 @@ import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 
 /** Judges what attackers have seen of the honest nodes' deadlines and budgets. */
-final class DefencesHold extends NamedProperty {
+final class DefencesHold extends NamedProperty.GapTolerant {
   DefencesHold() {
     super(
         "defences-hold",
         "An attacked honest node closes abusive connections, answers new peers during a flood, refuses huge downloads, and keeps the evidence of a double attestation.");
-  }
-
-  @Override
-  public boolean toleratesGaps() {
-    return true;
   }
 
   @Override

@@ -30,12 +30,9 @@ final class DeltaGated extends NamedProperty {
     long gate = gate(sighting.chain(), run);
     findings.checked();
     if (visible && reached < gate && !run.isDamaged(node)) {
-      findings.violation(
-          sighting.chain(),
-          1,
-          "%s signed on %s at %s, before the gate at height %s."
-              .formatted(node, Words.of(sighting.chain()), Words.at(alpha.name(), reached), gate),
-          node);
+      String signed =
+          "signed on " + Words.of(sighting.chain()) + " at " + Words.at(alpha.name(), reached);
+      findings.blame(node, sighting.chain(), 1, signed + ", before the gate at height " + gate);
     }
   }
 

@@ -11,7 +11,7 @@ import org.alphadelta.core.chain.Committee;
  * Checks the signatures of honest validators against the last height at which they may sign. That
  * height comes from the node's own report and from the block that changes the committee.
  */
-final class DepartedKeysSilent extends NamedProperty {
+final class DepartedKeysSilent extends NamedProperty.GapTolerant {
   private record Seat(ChainName chain, PublicKey key) {}
 
   private final Map<Seat, Long> lastHeights = new HashMap<>();
@@ -20,11 +20,6 @@ final class DepartedKeysSilent extends NamedProperty {
     super(
         "departed-keys-silent",
         "A key of an honest validator that has left a committee signs nothing above its last height there.");
-  }
-
-  @Override
-  public boolean toleratesGaps() {
-    return true;
   }
 
   @Override
@@ -54,11 +49,8 @@ final class DepartedKeysSilent extends NamedProperty {
   @Override
   public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
     if (!lastHeights.isEmpty() && sighting.valid()) {
-      check(
-          new Seat(sighting.chain(), sighting.message().author()),
-          sighting.height(),
-          run,
-          findings);
+      Seat seat = new Seat(sighting.chain(), sighting.message().author());
+      check(seat, sighting.height(), run, findings);
     }
   }
 
@@ -69,13 +61,12 @@ final class DepartedKeysSilent extends NamedProperty {
     }
     findings.checked();
     if (signedAt > last) {
-      String node = run.nameOf(seat.key());
-      findings.violation(
-          seat.chain(),
-          signedAt,
-          "%s signed at %s, although it left after height %s."
-              .formatted(node, Words.at(seat.chain(), signedAt), last),
-          node);
+      String clause =
+          "signed at "
+              + Words.at(seat.chain(), signedAt)
+              + ", although it left after height "
+              + last;
+      findings.blame(run.nameOf(seat.key()), seat.chain(), signedAt, clause);
     }
   }
 }

@@ -16,7 +16,7 @@ import org.alphadelta.core.chain.Committee;
  * that has done so once is faulty for the whole run. It reports only at the end, so that the run
  * continues and a fork can still show.
  */
-final class FaultTolerance extends NamedProperty {
+final class FaultTolerance extends NamedProperty.GapTolerant {
   static final String NAME = "fault-tolerance";
 
   private record Offence(ChainName chain, ObservedVotes.Equivocation equivocation) {
@@ -29,11 +29,6 @@ final class FaultTolerance extends NamedProperty {
     super(
         NAME,
         "Fewer than a third of a committee's validators provably sign conflicting messages during the run.");
-  }
-
-  @Override
-  public boolean toleratesGaps() {
-    return true;
   }
 
   @Override
@@ -73,14 +68,13 @@ final class FaultTolerance extends NamedProperty {
     int tolerated = Thresholds.tolerated(committee);
     Offence oneTooMany = List.copyOf(offenders.values()).get(tolerated);
     List<String> culprits = offenders.keySet().stream().sorted().toList();
+    String most =
+        tolerated == 0
+            ? "no faulty validator"
+            : "only " + Words.count(tolerated, "faulty validator");
     return new Result.Finding(
-        Words.list(culprits)
-            + " signed conflicting messages, but a committee of "
-            + committee.size()
-            + " tolerates "
-            + (tolerated == 0
-                ? "no faulty validator."
-                : "only " + Words.count(tolerated, "faulty validator") + "."),
+        "%s signed conflicting messages, but a committee of %s tolerates %s."
+            .formatted(Words.list(culprits), committee.size(), most),
         culprits,
         culprits,
         Optional.of(oneTooMany.chain()),

@@ -73,12 +73,8 @@ final class FinalIsKept extends NamedProperty {
     long before = heights.getOrDefault(copy, 0L);
     heights.put(copy, height);
     if (run.isSimulated() && height != before + 1) {
-      findings.violation(
-          copy.chain(),
-          height,
-          "%s stored %s after height %s."
-              .formatted(copy.node(), Words.at(copy.chain(), height), before),
-          copy.node());
+      String clause = "stored " + Words.at(copy.chain(), height) + " after height " + before;
+      findings.blame(copy.node(), copy.chain(), height, clause);
     }
   }
 
@@ -102,25 +98,19 @@ final class FinalIsKept extends NamedProperty {
     }
     findings.checked();
     if (opened.height() < had) {
-      findings.violation(
-          opened.chain(),
-          had,
-          "%s had stored %s, but restarted at height %s."
-              .formatted(node, Words.at(opened.chain(), had), opened.height()),
-          node);
+      String lost = "had stored " + Words.at(opened.chain(), had);
+      findings.blame(
+          node, copy.chain(), had, lost + ", but restarted at height " + opened.height());
     }
     Position signed = signedAtStop.getOrDefault(copy, Position.NONE);
     boolean rolledBack =
         run.suffers(node, "database-rollback") || run.suffers(node, "database-restore");
     if (!rolledBack
         && opened.lastSigned().filter(last -> last.position().compareTo(signed) < 0).isPresent()) {
-      findings.violation(
-          opened.chain(),
-          signed.height(),
-          "%s had signed %s on %s, but restarted with a signing state of %s."
-              .formatted(
-                  node, signed, Words.of(opened.chain()), opened.lastSigned().get().position()),
-          node);
+      String clause =
+          "had signed %s on %s, but restarted with a signing state of %s"
+              .formatted(signed, Words.of(opened.chain()), opened.lastSigned().get().position());
+      findings.blame(node, opened.chain(), signed.height(), clause);
     }
   }
 
@@ -156,15 +146,10 @@ final class FinalIsKept extends NamedProperty {
 
   private static void broken(Promise promise, String why, Findings findings) {
     Event.ClientRequested request = promise.request();
-    findings.violation(
-        request.chain(),
-        promise.height(),
-        "%s told a client that transaction %s was final at %s, but %s."
-            .formatted(
-                request.node(),
-                request.transaction().id().brief(),
-                Words.at(request.chain(), promise.height()),
-                why),
-        request.node());
+    String where = Words.at(request.chain(), promise.height());
+    String clause =
+        "told a client that transaction %s was final at %s, but %s"
+            .formatted(request.transaction().id().brief(), where, why);
+    findings.blame(request.node(), request.chain(), promise.height(), clause);
   }
 }

@@ -35,14 +35,26 @@ public final class Findings {
 
   /** Reports a violation at a height, around which the report draws the messages. */
   public void violation(ChainName chain, long height, String sentence, String... nodes) {
+    violation(chain, height, sentence, List.of(nodes), List.of());
+  }
+
+  /**
+   * Reports a violation at a height, with the validators whose own signatures prove their guilt.
+   */
+  void violation(
+      ChainName chain, long height, String sentence, List<String> nodes, List<String> culprits) {
     violation(
         new Result.Finding(
-            sentence,
-            List.of(nodes),
-            List.of(),
-            Optional.of(chain),
-            OptionalLong.of(height),
-            run.entry()));
+            sentence, nodes, culprits, Optional.of(chain), OptionalLong.of(height), run.entry()));
+  }
+
+  /** Reports a violation by one node. The clause follows the node's name in the sentence. */
+  void blame(String node, ChainName chain, long height, String clause) {
+    violation(chain, height, node + " " + clause + ".", node);
+  }
+
+  void blame(String node, Sighting sighting, String clause) {
+    blame(node, sighting.chain(), sighting.height(), clause);
   }
 
   /** Returns a reporter of a block's defects. Each completes "The block at height 7 of Alpha". */

@@ -7,7 +7,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 
 /** Reports edited lines as a violation, and missing lines as a reason for doubt. */
-final class HistoryIntact extends NamedProperty {
+final class HistoryIntact extends NamedProperty.GapTolerant {
   private long expected;
   private Optional<Long> firstGap = Optional.empty();
 
@@ -15,11 +15,6 @@ final class HistoryIntact extends NamedProperty {
     super(
         "history-intact",
         "No line of the history has been altered. Missing or unreadable lines make the verdict unknown.");
-  }
-
-  @Override
-  public boolean toleratesGaps() {
-    return true;
   }
 
   boolean hasGap() {
@@ -61,17 +56,12 @@ final class HistoryIntact extends NamedProperty {
 
   private static void report(Event.LineAltered altered, RunFacts run, Findings findings) {
     String line = "Line " + altered.line() + " of the history was altered: ";
+    Event claim = altered.claim().orElse(altered);
     Optional<Transmission> sent =
-        altered
-            .claim()
-            .flatMap(
-                claim ->
-                    claim instanceof Event.RuleFired fired
-                        ? fired.subject()
-                        : Optional.ofNullable(
-                            claim instanceof Event.MessageSent e ? e.transmission() : null))
-            .filter(message -> message.position().isPresent());
-    if (sent.isEmpty()) {
+        claim instanceof Event.RuleFired fired
+            ? fired.subject()
+            : Optional.ofNullable(claim instanceof Event.MessageSent e ? e.transmission() : null);
+    if (sent.flatMap(Transmission::position).isEmpty()) {
       findings.violation(line + "it does not match its digest.");
       return;
     }

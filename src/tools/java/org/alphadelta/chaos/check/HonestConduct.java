@@ -77,20 +77,11 @@ final class HonestConduct extends NamedProperty {
     }
     ChainName chain = ChainName.of(sent.pair(), frame.chain());
     PublicKey key = key(sent.from(), run);
+    long height = frame.message().height();
     of(chain, run)
         .sent(key, frame.message())
-        .ifPresent(
-            what ->
-                findings.violation(
-                    chain,
-                    frame.message().height(),
-                    sent.from()
-                        + " sent "
-                        + what
-                        + " at "
-                        + Words.at(chain, frame.message().height())
-                        + ".",
-                    sent.from()));
+        .map(what -> "sent " + what + " at " + Words.at(chain, height))
+        .ifPresent(clause -> findings.blame(sent.from(), chain, height, clause));
   }
 
   private void delivered(Transmission delivered, RunFacts run) {
@@ -160,11 +151,7 @@ final class HonestConduct extends NamedProperty {
   }
 
   private static void report(Sighting sighting, String why, Findings findings) {
-    String node = sighting.shownBy().orElseThrow();
-    findings.violation(
-        sighting.chain(),
-        sighting.height(),
-        node + " signed " + Words.of(sighting.chain(), sighting.message()) + ", but " + why + ".",
-        node);
+    String signed = "signed " + Words.of(sighting.chain(), sighting.message());
+    findings.blame(sighting.shownBy().orElseThrow(), sighting, signed + ", but " + why);
   }
 }

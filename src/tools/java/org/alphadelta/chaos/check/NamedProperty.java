@@ -2,6 +2,18 @@ package org.alphadelta.chaos.check;
 
 /** A property with a fixed name and description. */
 abstract class NamedProperty implements Property {
+  /** A property whose violations count even if entries of the history are missing. */
+  abstract static class GapTolerant extends NamedProperty {
+    GapTolerant(String name, String description) {
+      super(name, description);
+    }
+
+    @Override
+    public final boolean toleratesGaps() {
+      return true;
+    }
+  }
+
   private final String name;
   private final String description;
 

@@ -3,16 +3,13 @@ package org.alphadelta.chaos.check;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
-import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.PublicKey;
 
 /** Reports conflicting signatures of an honest key, wherever they appear. */
-final class NoDoubleSignature extends NamedProperty {
+final class NoDoubleSignature extends NamedProperty.GapTolerant {
   private record Height(ChainName chain, long height, String node) {}
 
   /** The key with which each validator that has several has signed a height. */
@@ -25,11 +22,6 @@ final class NoDoubleSignature extends NamedProperty {
   }
 
   @Override
-  public boolean toleratesGaps() {
-    return true;
-  }
-
-  @Override
   public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
     OwnMessage message = sighting.message();
     if (!run.isHonest(message.author())) {
@@ -39,18 +31,12 @@ final class NoDoubleSignature extends NamedProperty {
     checkKey(sighting, run, findings);
     if (sighting.conflictsWith().isPresent()) {
       String node = run.nameOf(message.author());
+      String other = Words.value(sighting.conflictsWith().get());
+      String sentence =
+          "%s signed %s, and another one for %s."
+              .formatted(node, Words.of(sighting.chain(), message), other);
       findings.violation(
-          new Result.Finding(
-              "%s signed %s, and another one for %s."
-                  .formatted(
-                      node,
-                      Words.of(sighting.chain(), message),
-                      Words.value(sighting.conflictsWith().get())),
-              List.of(node),
-              List.of(node),
-              Optional.of(sighting.chain()),
-              OptionalLong.of(sighting.height()),
-              run.entry()));
+          sighting.chain(), sighting.height(), sentence, List.of(node), List.of(node));
     }
   }
 
@@ -61,14 +47,8 @@ final class NoDoubleSignature extends NamedProperty {
         && !keys.computeIfAbsent(
                 new Height(sighting.chain(), sighting.height(), node.name()), first -> key)
             .equals(key)) {
-      findings.violation(
-          sighting.chain(),
-          sighting.height(),
-          node.name()
-              + " signed "
-              + Words.at(sighting.chain(), sighting.height())
-              + " with two keys.",
-          node.name());
+      String where = Words.at(sighting.chain(), sighting.height());
+      findings.blame(node.name(), sighting, "signed " + where + " with two keys");
     }
   }
 }

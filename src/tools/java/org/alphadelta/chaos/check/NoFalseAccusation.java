@@ -4,16 +4,11 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.consensus.message.Evidence;
 
 /** Checks the evidence that honest nodes record, and the peers that they disconnect. */
-final class NoFalseAccusation extends NamedProperty {
+final class NoFalseAccusation extends NamedProperty.GapTolerant {
   NoFalseAccusation() {
     super(
         "no-false-accusation",
         "No honest node records evidence against an honest validator, or evidence that proves nothing. In the simulator, no honest node disconnects an honest peer either, unless messages are corrupted.");
-  }
-
-  @Override
-  public boolean toleratesGaps() {
-    return true;
   }
 
   @Override
@@ -42,18 +37,10 @@ final class NoFalseAccusation extends NamedProperty {
             && !Signatures.in(evidence).stream().allMatch(run::isStolen);
     if (honest || !evidence.proves(run.chain(recorded.chain()).id(), run.verifier())) {
       String accused = run.nameOf(evidence.offender());
-      findings.violation(
-          recorded.chain(),
-          evidence.height(),
-          recorded.node()
-              + " recorded "
-              + (honest ? "evidence against the honest validator " : "invalid evidence against ")
-              + accused
-              + " at "
-              + Words.at(recorded.chain(), evidence.height())
-              + ".",
-          recorded.node(),
-          accused);
+      String what = honest ? "evidence against the honest validator" : "invalid evidence against";
+      String where = Words.at(recorded.chain(), evidence.height());
+      String sentence = "%s recorded %s %s at %s.".formatted(recorded.node(), what, accused, where);
+      findings.violation(recorded.chain(), evidence.height(), sentence, recorded.node(), accused);
     }
   }
 }

@@ -8,18 +8,13 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 
 /** Compares the honest nodes' conclusions with each other and with Alpha's state. */
-final class OneDecisionPerProposal extends NamedProperty {
+final class OneDecisionPerProposal extends NamedProperty.GapTolerant {
   private final Map<Hash, Event.ProposalDecided> first = new LinkedHashMap<>();
 
   OneDecisionPerProposal() {
     super(
         "one-decision-per-proposal",
         "All honest nodes reach the same decision on an upgrade proposal, and it is the one on the chain.");
-  }
-
-  @Override
-  public boolean toleratesGaps() {
-    return true;
   }
 
   @Override

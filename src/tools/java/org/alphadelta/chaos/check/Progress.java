@@ -1,8 +1,10 @@
 package org.alphadelta.chaos.check;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,7 @@ final class Progress extends NamedProperty {
 
   private final Set<String> activeRules = new TreeSet<>();
 
-  private final Map<String, Map<ChainName, Long>> lastBlockMillis = new HashMap<>();
+  private final Table<String, ChainName, Long> lastBlockMillis = HashBasedTable.create();
   private final Map<ChainName, Position> newest = new EnumMap<>(ChainName.class);
   private long quietSinceMillis;
   private int roundWhenQuiet;
@@ -51,9 +53,7 @@ final class Progress extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.BlockStored e) {
-      lastBlockMillis
-          .computeIfAbsent(e.node(), any -> new EnumMap<>(ChainName.class))
-          .put(e.chain(), run.millis());
+      lastBlockMillis.put(e.node(), e.chain(), run.millis());
     } else if (event instanceof Event.NodeStarted e) {
       disturbed(run);
     } else if (event instanceof Event.RuleStarted e) {
@@ -79,10 +79,7 @@ final class Progress extends NamedProperty {
   @Override
   public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
     if (sighting.shownBy().isPresent()) {
-      newest.merge(
-          sighting.chain(),
-          sighting.message().position(),
-          (one, other) -> one.compareTo(other) > 0 ? one : other);
+      newest.merge(sighting.chain(), sighting.message().position(), Comparators::max);
     }
   }
 
@@ -140,38 +137,35 @@ final class Progress extends NamedProperty {
 
     Scenario.End end = run.scenario().end();
     ChainFacts alpha = run.chain(ChainName.ALPHA);
-    run.honestNodes()
-        .forEach(
-            (node, key) -> {
-              if (!run.isRunning(node) || run.isDamaged(node)) {
-                return;
-              }
-              boolean moves =
-                  run.has(ChainName.NEW_ALPHA)
-                      && (run.hasDeparted(node, alpha)
-                          ? run.node(node).isIn(run.chain(ChainName.NEW_ALPHA).founders())
-                          : run.chain(ChainName.NEW_ALPHA).isFollowedBy(node));
-              ChainFacts delta = run.chain(ChainName.DELTA);
-              if (run.hasDeparted(node, alpha)) {
-                duties.add(new Duty(node, alpha, alpha.split().orElseThrow()));
-                if (delta.genesis().header().deltaMinAlphaBlocks() <= alpha.split().orElseThrow()) {
-                  duties.add(new Duty(node, delta, delta.split().orElse(Long.MAX_VALUE)));
-                }
-              } else if (!moves && (alpha.founders().contains(key) || alpha.isFollowedBy(node))) {
-                duties.add(new Duty(node, alpha, end.height()));
-                long next = delta.stored(node) + 1;
-                if (alpha.split().isEmpty()
-                    && !delta.committee(next).equals(alpha.committee(alpha.stored(node) + 1))) {
-                  duties.add(new Duty(node, delta, next)); // Delta has yet to follow a change.
-                }
-              }
-              if (moves) {
-                duties.add(
-                    new Duty(node, run.chain(ChainName.NEW_ALPHA), end.heightAfterUpgrade()));
-                duties.add(
-                    new Duty(node, run.chain(ChainName.NEW_DELTA), end.heightAfterUpgrade()));
-              }
-            });
+    for (String node : run.honestNodes().keySet()) {
+      if (!run.isRunning(node) || run.isDamaged(node)) {
+        continue;
+      }
+      boolean moves =
+          run.has(ChainName.NEW_ALPHA)
+              && (run.hasDeparted(node, alpha)
+                  ? run.node(node).isIn(run.chain(ChainName.NEW_ALPHA).founders())
+                  : run.chain(ChainName.NEW_ALPHA).isFollowedBy(node));
+      ChainFacts delta = run.chain(ChainName.DELTA);
+      if (run.hasDeparted(node, alpha)) {
+        duties.add(new Duty(node, alpha, alpha.split().orElseThrow()));
+        if (delta.genesis().header().deltaMinAlphaBlocks() <= alpha.split().orElseThrow()) {
+          duties.add(new Duty(node, delta, delta.split().orElse(Long.MAX_VALUE)));
+        }
+      } else if (!moves
+          && (alpha.founders().contains(run.node(node).key()) || alpha.isFollowedBy(node))) {
+        duties.add(new Duty(node, alpha, end.height()));
+        long next = delta.stored(node) + 1;
+        if (alpha.split().isEmpty()
+            && !delta.committee(next).equals(alpha.committee(alpha.stored(node) + 1))) {
+          duties.add(new Duty(node, delta, next)); // Delta has yet to follow a change.
+        }
+      }
+      if (moves) {
+        duties.add(new Duty(node, run.chain(ChainName.NEW_ALPHA), end.heightAfterUpgrade()));
+        duties.add(new Duty(node, run.chain(ChainName.NEW_DELTA), end.heightAfterUpgrade()));
+      }
+    }
     return duties;
   }
 
@@ -186,11 +180,7 @@ final class Progress extends NamedProperty {
       }
 
       since =
-          Math.max(
-              since,
-              lastBlockMillis
-                  .getOrDefault(other.node(), Map.of())
-                  .getOrDefault(other.chain().name(), 0L));
+          Math.max(since, lastBlockMillis.row(other.node()).getOrDefault(other.chain().name(), 0L));
     }
     return activeRules.isEmpty() && run.workingMillisSince(since) >= patienceMillis(run);
   }

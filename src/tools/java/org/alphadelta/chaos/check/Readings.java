@@ -81,27 +81,18 @@ public final class Readings {
   public Optional<Reading> certified(ChainName chain, long height, List<String> members) {
     return run.chain(chain)
         .block(height)
+        .map(block -> block.certificate().signatures().size())
         .map(
-            block ->
-                vouched(
-                    "valid-blocks",
-                    isCommittee(chain, height, members),
-                    "block %s is signed by %s of %s"
-                        .formatted(
-                            height,
-                            block.certificate().signatures().size(),
-                            names(chain, height))));
+            count ->
+                "block %s is signed by %s of %s".formatted(height, count, names(chain, height)))
+        .map(detail -> vouched("valid-blocks", isCommittee(chain, height, members), detail));
   }
 
   /** Reads that the committee of a height has exactly these validators, with their newest keys. */
   public Optional<Reading> committee(ChainName chain, long height, List<String> members) {
     return header(chain, height - 1)
-        .map(
-            any ->
-                vouched(
-                    "committee-rules",
-                    isCommittee(chain, height, members),
-                    "the committee at height " + height + " is " + names(chain, height)));
+        .map(any -> "the committee at height " + height + " is " + names(chain, height))
+        .map(detail -> vouched("committee-rules", isCommittee(chain, height, members), detail));
   }
 
   private boolean isCommittee(ChainName chain, long height, List<String> members) {
@@ -119,25 +110,18 @@ public final class Readings {
    * none.
    */
   public Optional<Reading> activates(ChainName chain, long height, Optional<Hash> upgrade) {
-    return header(chain, height)
-        .map(
-            header ->
-                vouched(
-                    "split-rules",
-                    header.upgrade().equals(upgrade)
-                        && anchor(header) == run.activation(chain.pair()),
-                    "block %s%s activates %s, and its next committee is %s"
-                        .formatted(
-                            height,
-                            header
-                                .anchor()
-                                .map(at -> ", anchored at Alpha height " + at.height() + ",")
-                                .orElse(""),
-                            header
-                                .upgrade()
-                                .map(id -> "upgrade " + id.brief())
-                                .orElse("no upgrade"),
-                            header.nextCommittee().brief())));
+    return header(chain, height).map(header -> activates(chain, header, upgrade));
+  }
+
+  private Reading activates(ChainName chain, Header header, Optional<Hash> upgrade) {
+    String anchored =
+        header.anchor().isEmpty() ? "" : ", anchored at Alpha height " + anchor(header) + ",";
+    String named = header.upgrade().map(id -> "upgrade " + id.brief()).orElse("no upgrade");
+    return vouched(
+        "split-rules",
+        header.upgrade().equals(upgrade) && anchor(header) == run.activation(chain.pair()),
+        "block %s%s activates %s, and its next committee is %s"
+            .formatted(header.height(), anchored, named, header.nextCommittee().brief()));
   }
 
   /** Reads that Delta's first block has waited for this Alpha height. */
@@ -193,15 +177,10 @@ public final class Readings {
     if (split(chain).isEmpty()) {
       counts.add(transfers(chain, after, newest));
     }
-    return Optional.of(
-            vouched(
-                "valid-blocks",
-                true,
-                "each of "
-                    + newest
-                    + " blocks has a quorum of its own committee; transfers by committee: "
-                    + counts))
-        .filter(any -> !counts.contains(0L));
+    String detail =
+        "each of %s blocks has a quorum of its own committee; transfers by committee: %s"
+            .formatted(newest, counts);
+    return Optional.of(vouched("valid-blocks", true, detail)).filter(any -> !counts.contains(0L));
   }
 
   private Stream<Transaction> transactions(ChainName chain, long after, long last) {
@@ -224,30 +203,19 @@ public final class Readings {
     String counted =
         chain
             .previous()
-            .flatMap(
-                old ->
-                    split(old)
-                        .map(
-                            last ->
-                                "%s transfers up to block %s and %s on the new chain count, %s later ones do not"
-                                    .formatted(
-                                        transfers(old, 0, last),
-                                        last,
-                                        own,
-                                        transfers(old, last, run.chain(old).height()))))
+            .flatMap(old -> split(old).map(last -> countedAcross(old, last, own)))
             .orElse(own + " transfers");
     return books(chain)
         .filter(any -> own > 0)
-        .map(
-            books ->
-                vouched(
-                    "credits-conserved",
-                    true,
-                    chain.kind()
-                        + ": "
-                        + counted
-                        + ", supply "
-                        + books.accounts().values().stream().mapToLong(Account::balance).sum()));
+        .map(books -> books.accounts().values().stream().mapToLong(Account::balance).sum())
+        .map(supply -> chain.kind() + ": " + counted + ", supply " + supply)
+        .map(detail -> vouched("credits-conserved", true, detail));
+  }
+
+  private String countedAcross(ChainName old, long last, long own) {
+    long later = transfers(old, last, run.chain(old).height());
+    return "%s transfers up to block %s and %s on the new chain count, %s later ones do not"
+        .formatted(transfers(old, 0, last), last, own, later);
   }
 
   /** Returns the accounts after the newest block that the checker has executed. */
@@ -265,13 +233,8 @@ public final class Readings {
     }
     return run.chain(chain)
         .state()
-        .map(
-            state ->
-                new Books(
-                    run.chain(chain).height(),
-                    owners,
-                    Maps.filterValues(
-                        Maps.toMap(owners, state::account),
-                        account -> !account.equals(Account.EMPTY))));
+        .map(state -> Maps.toMap(owners, state::account))
+        .map(all -> Maps.filterValues(all, account -> !account.equals(Account.EMPTY)))
+        .map(accounts -> new Books(run.chain(chain).height(), owners, accounts));
   }
 }

@@ -27,16 +27,14 @@ final class RightGenesis extends NamedProperty {
       return;
     }
     findings.checked();
-    Stream.of(PairName.values())
-        .filter(pair -> is(accepted, pair, run))
-        .findFirst()
-        .ifPresentOrElse(
-            pair -> newest.merge(node, pair, Comparators::max),
-            () ->
-                findings.violationUnless(
-                    run.life().deception(node),
-                    node + " accepted a false genesis: " + accepted,
-                    node));
+    for (PairName pair : PairName.values()) {
+      if (is(accepted, pair, run)) {
+        newest.merge(node, pair, Comparators::max);
+        return;
+      }
+    }
+    findings.violationUnless(
+        run.life().deception(node), node + " accepted a false genesis: " + accepted, node);
   }
 
   private static boolean is(GenesisPairId id, PairName pair, RunFacts run) {

@@ -40,7 +40,7 @@ public final class SingleHeightChecker {
     this.committee = committee;
     this.honest = honest;
     this.votes = new ObservedVotes(ChainName.ALPHA, chain, verifier);
-    this.conduct = new ConductRules(votes, proposers, true);
+    this.conduct = new ConductRules(votes, proposers, true, key -> key);
   }
 
   /** Returns one sentence for each violation so far. */

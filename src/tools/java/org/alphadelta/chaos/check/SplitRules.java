@@ -73,11 +73,7 @@ final class SplitRules extends NamedProperty {
           .flatMap(body -> Block.CODEC.decode(body).toOptional())
           .filter(
               block ->
-                  block
-                      .header()
-                      .anchor()
-                      .filter(a -> a.height() > run.activation(pair))
-                      .isPresent())
+                  block.header().anchor().stream().anyMatch(a -> a.height() > run.activation(pair)))
           .ifPresent(block -> passing.add(block.hash()));
     }
   }
@@ -104,13 +100,10 @@ final class SplitRules extends NamedProperty {
       return false;
     }
     if (mayPrecedeClosing(height, run)) {
-      findings.violation(
-          delta,
-          height,
-          "%s signed %s, although that block skips the activation height %s."
-              .formatted(
-                  suspicion.node(), Words.of(delta, suspicion.message()), run.activation(pair)),
-          suspicion.node());
+      String clause =
+          "signed %s, although that block skips the activation height %s"
+              .formatted(Words.of(delta, suspicion.message()), run.activation(pair));
+      findings.blame(suspicion.node(), delta, height, clause);
     }
     return true;
   }
@@ -202,19 +195,14 @@ final class SplitRules extends NamedProperty {
   /** Checks that the honest validators that left have stored no later block. */
   private void checkLeavers(ChainName name, long last, RunFacts run, Findings findings) {
     ChainFacts chain = run.chain(name);
-    run.honestNodes()
-        .forEach(
-            (node, key) -> {
-              if (run.node(node).isIn(voters)
-                  && !run.node(node).isIn(stayers.orElseThrow())
-                  && chain.stored(node) > last) {
-                findings.violation(
-                    name,
-                    chain.stored(node),
-                    "%s went on to %s, although it left after height %s."
-                        .formatted(node, Words.at(name, chain.stored(node)), last),
-                    node);
-              }
-            });
+    for (String node : run.honestNodes().keySet()) {
+      if (run.node(node).isIn(voters)
+          && !run.node(node).isIn(stayers.orElseThrow())
+          && chain.stored(node) > last) {
+        String went = "went on to " + Words.at(name, chain.stored(node));
+        findings.blame(
+            node, name, chain.stored(node), went + ", although it left after height " + last);
+      }
+    }
   }
 }

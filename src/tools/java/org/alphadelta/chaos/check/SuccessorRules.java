@@ -44,18 +44,15 @@ final class SuccessorRules extends NamedProperty {
     }
     findings.checked();
     String node = sighting.shownBy().get();
-    String signed = node + " signed on " + Words.of(sighting.chain());
+    String signed = "signed on " + Words.of(sighting.chain());
     ChainFacts chain = run.chain(sighting.chain());
     boolean known = !run.scenario().isLife() || sighting.height() <= chain.height() + 1;
     if (known && !chain.committee(sighting.height()).contains(sighting.message().author())) {
-      findings.violation(
-          sighting.chain(), sighting.height(), signed + ", but is not in its committee.", node);
+      findings.blame(node, sighting, signed + ", but is not in its committee");
     } else if (run.lacksApproval(sighting.chain().pair())) {
-      findings.violation(
-          sighting.chain(), sighting.height(), signed + " without an approved upgrade.", node);
+      findings.blame(node, sighting, signed + " without an approved upgrade");
     } else if (run.isSimulated() && !hasLeft(node, run)) {
-      findings.violation(
-          sighting.chain(), sighting.height(), signed + " before it left the old chains.", node);
+      findings.blame(node, sighting, signed + " before it left the old chains");
     }
   }
 

@@ -43,16 +43,13 @@ final class Summary {
     long blocks = run.chains().stream().mapToLong(ChainFacts::height).sum();
     int rules = run.scenario().rules().size();
     long fired = run.scenario().rules().stream().mapToLong(run::fired).sum();
-    return "All "
-        + properties
-        + " checked properties held"
-        + (blocks == 0 ? " in the messages that were seen" : " for " + Words.count(blocks, "block"))
-        + (rules == 0
-            ? ", without any attack or fault."
-            : ", while "
-                + Words.count(rules, "rule")
-                + " acted "
-                + (fired == 1 ? "once" : Words.count(fired, "time"))
-                + ".");
+    String scope =
+        blocks == 0 ? "in the messages that were seen" : "for " + Words.count(blocks, "block");
+    String times = fired == 1 ? "once" : Words.count(fired, "time");
+    String attacks =
+        rules == 0
+            ? "without any attack or fault"
+            : "while " + Words.count(rules, "rule") + " acted " + times;
+    return "All %s checked properties held %s, %s.".formatted(properties, scope, attacks);
   }
 }

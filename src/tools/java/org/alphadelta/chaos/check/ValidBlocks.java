@@ -65,12 +65,8 @@ final class ValidBlocks extends NamedProperty {
 
   private static void report(
       String node, ChainName chain, long height, String why, Findings findings) {
-    findings.violation(
-        chain,
-        height,
-        "%s stored an invalid block at %s: %s."
-            .formatted(node, Words.at(chain, height), Words.clause(why)),
-        node);
+    String stored = "stored an invalid block at " + Words.at(chain, height);
+    findings.blame(node, chain, height, stored + ": " + Words.clause(why));
   }
 
   @Override
@@ -93,22 +89,18 @@ final class ValidBlocks extends NamedProperty {
    * Judges a block whose parent or anchor never came. A real run may end before an anchor's report.
    */
   private static void stranded(Block block, ChainFacts chain, RunFacts run, Findings findings) {
-    String where = Words.at(chain.name(), block.height());
+    String subject = "The block at " + Words.at(chain.name(), block.height());
     if (chain.replay().awaitsAccounts()) {
       findings.unknown(
-          "The block at "
-              + where
+          subject
               + " was not executed, because no honest node reported the block whose accounts it inherits.");
     } else if (block.height() > chain.height() + 1) {
-      findings.unknown(
-          "The block at "
-              + where
-              + " was not executed, because no honest node reported its parent.");
+      findings.unknown(subject + " was not executed, because no honest node reported its parent.");
     } else if (run.isSimulated() && run.ranItsCourse()) {
       findings.violation(
           chain.name(),
           block.height(),
-          "The block at " + where + " refers to an Alpha block that no honest node has stored.");
+          subject + " refers to an Alpha block that no honest node has stored.");
     }
   }
 }

@@ -10,6 +10,7 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Mixin;
@@ -31,6 +32,13 @@ public abstract class ChaosCommand extends HelpOptions implements Callable<Integ
 
   protected final ChaosCatalog catalog() {
     return ChaosCatalog.builtIn().withJars(jars);
+  }
+
+  /** Refuses the command line with this sentence, unless a condition holds. */
+  static void require(boolean holds, String sentence) {
+    if (!holds) {
+      throw OperatorError.usage(sentence);
+    }
   }
 
   /** Prints the result: {@code lines} as text, or {@code json} under {@code -o json}. */

@@ -60,21 +60,19 @@ final class Explanation {
     lines.add(sentence.append('.').toString());
   }
 
+  private void addIfAny(String opening, List<String> names) {
+    if (!names.isEmpty()) {
+      add(opening, names);
+    }
+  }
+
   private void network(Scenario.Network network) {
     add("The governors are ", network.governors());
-    if (!network.validators().isEmpty()) {
-      add("The other validators are ", network.validators());
-    }
-    if (!network.clustered().isEmpty()) {
-      add("These validators run on several machines: ", network.clustered());
-    }
-    if (!network.signers().nodes().isEmpty()) {
-      add(
-          "These validators have a remote signer ",
-          network.signers().distance(),
-          " away: ",
-          network.signers().nodes());
-    }
+    addIfAny("The other validators are ", network.validators());
+    addIfAny("These validators run on several machines: ", network.clustered());
+    String distance = ScenarioWriter.text(network.signers().distance());
+    addIfAny(
+        "These validators have a remote signer " + distance + " away: ", network.signers().nodes());
     add("The block interval is ", network.blockInterval(), ", and the seed is ", scenario.seed());
     network
         .deltaGate()
@@ -85,27 +83,15 @@ final class Explanation {
 
   private void life(Deployment deployment) {
     if (scenario.isLife()) {
-      add(
-          "The network starts as ",
-          deployment.startsAs(),
-          deployment.relays() ? ", with" : ", without",
-          " relays");
+      String relays = deployment.relays() ? ", with relays" : ", without relays";
+      add("The network starts as ", deployment.startsAs(), relays);
     }
-    if (!deployment.tokens().isEmpty()) {
-      add("These validators keep their keys in a token: ", deployment.tokens());
-    }
-    if (!deployment.pruned().isEmpty()) {
-      add("These nodes prune their blocks: ", deployment.pruned());
-    }
+    addIfAny("These validators keep their keys in a token: ", deployment.tokens());
+    addIfAny("These nodes prune their blocks: ", deployment.pruned());
     int number = 0;
     for (Operation operation : scenario.life()) {
-      lines.add(
-          "  "
-              + ++number
-              + ". "
-              + operation.describe()
-              + ": "
-              + operation.kind().entry().description());
+      String description = operation.kind().entry().description();
+      lines.add("  " + ++number + ". " + operation.describe() + ": " + description);
     }
   }
 
@@ -114,11 +100,8 @@ final class Explanation {
     for (Change change : changes) {
       add("Change ", ++number, ", from height ", change.height(), ": ", change.describe());
       if (!change.yes().isEmpty() || !change.no().isEmpty()) {
-        add(
-            "  Yes: ",
-            change.yes().isEmpty() ? "the other governors" : change.yes(),
-            ". No: ",
-            change.no().isEmpty() ? "nobody" : change.no());
+        Object yes = change.yes().isEmpty() ? "the other governors" : change.yes();
+        add("  Yes: ", yes, ". No: ", change.no().isEmpty() ? "nobody" : change.no());
       }
     }
   }
@@ -136,15 +119,9 @@ final class Explanation {
     List<String> members = scenario.validators();
     int founders = scenario.network().members().size();
     List<String> inside = scenario.byzantine().stream().filter(members::contains).toList();
-    int tolerated = (founders - 1) / 3;
+    int most = (founders - 1) / 3;
     if (!inside.isEmpty()) {
-      add(
-          "Byzantine validators: ",
-          inside,
-          ". A committee of ",
-          founders,
-          " tolerates ",
-          tolerated);
+      add("Byzantine validators: ", inside, ". A committee of ", founders, " tolerates ", most);
     }
     scenario.byzantine().stream()
         .filter(node -> !members.contains(node))
@@ -185,15 +162,11 @@ final class Explanation {
           .append(node + " signs a " + at.signs().map(step -> step.label()).orElse("message"));
     }
     at.height().ifPresent(height -> text.append(" from height " + height));
-    at.change()
-        .ifPresent(
-            near ->
-                text.append(" from the height of change " + near.number())
-                    .append(
-                        near.offset() == 0
-                            ? ""
-                            : (near.offset() < 0 ? " minus " : " plus ")
-                                + Math.abs(near.offset())));
+    at.change().ifPresent(near -> text.append(" from the height of change " + near.number()));
+    long offset = at.change().map(Trigger.AtChange::offset).orElse(0L);
+    if (offset != 0) {
+      text.append((offset < 0 ? " minus " : " plus ") + Math.abs(offset));
+    }
     at.round().ifPresent(round -> text.append(" in round " + round + " or later"));
     return text.toString().strip();
   }
@@ -205,17 +178,12 @@ final class Explanation {
           end.atMost());
       return;
     }
-    scenario
-        .calm()
-        .ifPresent(
-            calm ->
-                add(
-                    "Attacks and faults stop ",
-                    calm.height() > end.height() && scenario.upgrade().isEmpty()
-                        ? "with the run"
-                        : "at height " + calm.height(),
-                    ", or after ",
-                    calm.atLatest()));
+    if (scenario.calm().isPresent()) {
+      Scenario.Calm calm = scenario.calm().get();
+      boolean late = calm.height() > end.height() && scenario.upgrade().isEmpty();
+      String when = late ? "with the run" : "at height " + calm.height();
+      add("Attacks and faults stop ", when, ", or after ", calm.atLatest());
+    }
     String after =
         scenario.upgrade().isPresent()
             ? " (height " + end.heightAfterUpgrade() + " on the new chains)"
@@ -224,12 +192,8 @@ final class Explanation {
   }
 
   private void expectations(Scenario.Expectations expect) {
-    if (!expect.sometimes().isEmpty()) {
-      add("The run must reach ", expect.sometimes());
-    }
-    if (!expect.evidenceAgainst().isEmpty()) {
-      add("Honest nodes must record evidence against ", expect.evidenceAgainst());
-    }
+    addIfAny("The run must reach ", expect.sometimes());
+    addIfAny("Honest nodes must record evidence against ", expect.evidenceAgainst());
     expect
         .decidesWithinRounds()
         .ifPresent(most -> add("In the calm period, a height may take ", most, " rounds"));

@@ -25,7 +25,6 @@ import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.ScenarioGenerator;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -104,12 +103,6 @@ public final class ExploreCommand extends SearchCommand {
     return lives ? exploreLives(catalog(), limit) : simulate(catalog(), limit);
   }
 
-  private static void require(boolean holds, String sentence) {
-    if (!holds) {
-      throw OperatorError.usage(sentence);
-    }
-  }
-
   private int exploreLives(ChaosCatalog catalog, Duration limit) throws IOException {
     try (Interruption interruption = new Interruption()) {
       LifeSearch search = new LifeSearch(catalog, out("lives"), RealRun::lacks, SURVEYED_LIVES);
@@ -135,29 +128,17 @@ public final class ExploreCommand extends SearchCommand {
             catalog.simulator(), new ScenarioGenerator(catalog.behaviors().entries()), given, seed);
     try (Interruption interruption = new Interruption()) {
       say(
-          "Exploring for "
-              + ScenarioWriter.text(limit)
-              + " with seed "
-              + seed
-              + ". Ctrl-C ends the search.");
-      BooleanSupplier timeUp = Shrinker.after(limit);
-      Optional<Failure> found =
-          explorer.explore(() -> interruption.getAsBoolean() || timeUp.getAsBoolean(), this::note);
+          "Exploring for %s with seed %s. Ctrl-C ends the search."
+              .formatted(ScenarioWriter.text(limit), seed));
+      Optional<Failure> found = explorer.explore(Shrinker.after(limit, interruption), this::note);
       if (found.isEmpty()) {
         return nothingFound(explorer.progress());
       }
       say(
-          "Found a violation of "
-              + found.get().property()
-              + " after "
-              + text(explorer.progress())
-              + ".");
-      BooleanSupplier shrunkLongEnough = Shrinker.after(shrinkFor.orElse(Shrinker.TIME_LIMIT));
-      ObjectNode json =
-          shrinkAndRecord(
-              found.get(),
-              catalog,
-              () -> interruption.getAsBoolean() || shrunkLongEnough.getAsBoolean());
+          "Found a violation of %s after %s."
+              .formatted(found.get().property(), text(explorer.progress())));
+      BooleanSupplier stop = Shrinker.after(shrinkFor.orElse(Shrinker.TIME_LIMIT), interruption);
+      ObjectNode json = shrinkAndRecord(found.get(), catalog, stop);
       print(lines(json), withProgress(json, explorer.progress()));
       return ExitCode.NO;
     }

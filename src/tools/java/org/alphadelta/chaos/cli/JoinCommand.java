@@ -18,6 +18,7 @@ import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.signing.SignRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,10 +61,7 @@ public final class JoinCommand extends ChaosCommand {
     JoinNotice notice = new JoinNotice(plan);
     notice.lines().forEach(this::say);
     confirm.require(shell(), notice.warning());
-    RunDirectory directory =
-        out.isPresent()
-            ? RunDirectory.create(out.get())
-            : RunDirectory.createNumbered(plan.scenario().name());
+    RunDirectory directory = RunDirectory.create(out, plan.scenario().name());
     try (Interruption interruption = new Interruption()) {
       say("Starting the validator. Its log is in " + directory.path().resolve("logs") + ".");
       JoinPlan.Joined joined = plan.run(file, directory, interruption, this::say);
@@ -91,14 +89,10 @@ public final class JoinCommand extends ChaosCommand {
     List<String> lines = new ArrayList<>(ResultText.lines(json));
     lines.add("");
     for (SignRecord record : raised) {
+      Position last = record.watermark();
       lines.add(
-          "The behaviours signed on "
-              + record.chain().kind().label()
-              + " up to height "
-              + record.watermark().height()
-              + ", round "
-              + record.watermark().round()
-              + ". The watermark is now there, so the validator votes again only after it.");
+          "The behaviours signed on %s up to height %s, round %s. The watermark is now there, so the validator votes again only after it."
+              .formatted(record.chain().kind().label(), last.height(), last.round()));
     }
     lines.add(
         "Next: the validator is stopped. Start it again with 'adn start --home "

@@ -34,12 +34,8 @@ record JoinNotice(JoinPlan plan) {
     OwnValidator validator = plan.validator();
     lines.add("The network is " + validator.genesis().id() + ". In the scenario:");
     for (Roster.Node node : validator.roster(plan.scenario()).nodes()) {
-      lines.add(
-          "  "
-              + node.name()
-              + " is "
-              + validator.address(node.key())
-              + (node.byzantine() ? " (this home)" : ""));
+      String own = node.byzantine() ? " (this home)" : "";
+      lines.add("  " + node.name() + " is " + validator.address(node.key()) + own);
     }
     List<String> peers =
         validator.config().p2p().peers().stream()
@@ -59,11 +55,8 @@ record JoinNotice(JoinPlan plan) {
       lines.add("  " + rule.does() + ": " + description);
     }
     lines.add(
-        "The file's heights count from the height at which the node joins. The run ends after "
-            + scenario.end().height()
-            + " heights, after "
-            + ScenarioWriter.text(scenario.end().atMost())
-            + ", or at Ctrl-C.");
+        "The file's heights count from the height at which the node joins. The run ends after %s heights, after %s, or at Ctrl-C."
+            .formatted(scenario.end().height(), ScenarioWriter.text(scenario.end().atMost())));
     lines.add("The file's 'network' only supplies names, and its 'load' is not sent.");
     if (!scenario.expect().equals(Scenario.Expectations.NONE)) {
       lines.add("The file's 'expect' is not checked, because that needs the other nodes' records.");

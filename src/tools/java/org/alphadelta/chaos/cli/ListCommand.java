@@ -80,13 +80,9 @@ public final class ListCommand extends ChaosCommand {
     String kind = typed.equals("behaviors") ? "behaviours" : typed;
     if (!KINDS.contains(kind)) {
       throw OperatorError.usage(
-          "'"
-              + typed
-              + "' is not one of "
-              + String.join(", ", KINDS)
-              + ". Did you mean '"
-              + NearestKey.of(typed, KINDS).orElseThrow()
-              + "'?");
+          "'%s' is not one of %s. Did you mean '%s'?"
+              .formatted(
+                  typed, String.join(", ", KINDS), NearestKey.of(typed, KINDS).orElseThrow()));
     }
     return kind;
   }

@@ -56,9 +56,7 @@ public final class ReplayCommand extends ChaosCommand {
 
   @Override
   public Integer call() throws IOException {
-    if (checkOnly && out.isPresent()) {
-      throw OperatorError.usage("--check-only writes nothing. Leave out --out.");
-    }
+    require(!checkOnly || out.isEmpty(), "--check-only writes nothing. Leave out --out.");
     StoredRun stored = StoredRun.at(path).complete();
     if (stored.hasJoined() && !checkOnly) {
       throw OperatorError.usage(
@@ -106,10 +104,7 @@ public final class ReplayCommand extends ChaosCommand {
 
   private int replay(StoredRun stored, Scenario scenario, Mode mode, ChaosCatalog catalog)
       throws IOException {
-    RunDirectory directory =
-        out.isPresent()
-            ? RunDirectory.create(out.get())
-            : RunDirectory.createNumbered(scenario.name());
+    RunDirectory directory = RunDirectory.create(out, scenario.name());
     try (Interruption interruption = new Interruption();
         RunProgress progress = new RunProgress(progressLine())) {
       progress.begin(scenario);

@@ -105,15 +105,10 @@ public final class RunCommand extends ChaosCommand {
 
   @Override
   public Integer call() throws IOException {
-    if (runs < 1 || runs > MOST_RUNS) {
-      throw OperatorError.usage("--runs must be from 1 to " + MOST_RUNS + ".");
-    }
+    require(runs >= 1 && runs <= MOST_RUNS, "--runs must be from 1 to " + MOST_RUNS + ".");
     ChaosCatalog catalog = catalog();
     List<Job> jobs = jobs(scenarios(catalog));
-    RunDirectory directory =
-        out.isPresent()
-            ? RunDirectory.create(out.get())
-            : RunDirectory.createNumbered(jobs.getFirst().scenario().name());
+    RunDirectory directory = RunDirectory.create(out, jobs.getFirst().scenario().name());
     try (Interruption interruption = new Interruption();
         RunProgress progress = new RunProgress(progressLine())) {
       ScenarioRunner runner =
@@ -122,13 +117,8 @@ public final class RunCommand extends ChaosCommand {
       for (Job job : jobs) {
         Outcome run = run(job, batch, progress);
         if (jobs.size() > 1) {
-          say(
-              "["
-                  + batch.runs().size()
-                  + "/"
-                  + jobs.size()
-                  + "] "
-                  + ResultText.headline(run.json()));
+          String headline = ResultText.headline(run.json());
+          say("[" + batch.runs().size() + "/" + jobs.size() + "] " + headline);
         }
         if (interruption.getAsBoolean()) {
           say("Interrupted. The results so far are in " + directory.path() + ".");
@@ -178,11 +168,8 @@ public final class RunCommand extends ChaosCommand {
   private Outcome run(Job job, Batch batch, RunProgress progress) throws IOException {
     if (job.mode() == Mode.REAL) {
       say(
-          "Running "
-              + job.scenario().name()
-              + " on real processes, in "
-              + batch.place(job.scenario(), job.mode())
-              + ".");
+          "Running %s on real processes, in %s."
+              .formatted(job.scenario().name(), batch.place(job.scenario(), job.mode())));
     }
     progress.begin(job.scenario());
     Outcome run = batch.run(job.scenario(), job.mode());

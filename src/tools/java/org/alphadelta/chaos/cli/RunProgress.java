@@ -61,16 +61,8 @@ final class RunProgress implements Consumer<Entry>, AutoCloseable {
 
   private String text(long millis) {
     long last = chain == ChainName.ALPHA ? end.height() : end.heightAfterUpgrade();
-    return chain.label()
-        + " height "
-        + height
-        + " of "
-        + last
-        + ", rules fired "
-        + fired
-        + " times, "
-        + millis / 1_000
-        + " s";
+    return "%s height %s of %s, rules fired %s times, %s s"
+        .formatted(chain.label(), height, last, fired, millis / 1_000);
   }
 
   /** Returns a printer of notes that erases the line first. */

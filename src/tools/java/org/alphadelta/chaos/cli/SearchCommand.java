@@ -84,15 +84,10 @@ abstract class SearchCommand extends ChaosCommand {
       shrunk = Shrinker.shrink(found, catalog.simulator(), timeUp);
     }
     Scenario smallest = shrunk.smallest().scenario();
+    String cut = " The search was cut short, so 'adn chaos shrink' may get further.";
     say(
-        "Shrunk to "
-            + size(smallest)
-            + " in "
-            + shrunk.runs()
-            + " runs."
-            + (shrunk.complete()
-                ? ""
-                : " The search was cut short, so 'adn chaos shrink' may get further."));
+        "Shrunk to %s in %s runs.%s"
+            .formatted(size(smallest), shrunk.runs(), shrunk.complete() ? "" : cut));
     RunDirectory directory = RunDirectory.create(out(smallest.name()));
     String text = ScenarioWriter.write(smallest);
     Files.writeString(directory.smallest(), text);

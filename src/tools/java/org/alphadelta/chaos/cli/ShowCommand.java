@@ -56,11 +56,8 @@ public final class ShowCommand extends ChaosCommand {
       List<String> known = new ArrayList<>(ScenarioSource.SHIPPED);
       known.addAll(catalog.names().names(CatalogEntry.Category.values()));
       throw OperatorError.usage(
-          "There is no entry, scenario, file or run '"
-              + name
-              + "'. Did you mean '"
-              + NearestKey.of(name, known).orElseThrow()
-              + "'? 'adn chaos list' shows all names.");
+          "There is no entry, scenario, file or run '%s'. Did you mean '%s'? 'adn chaos list' shows all names."
+              .formatted(name, NearestKey.of(name, known).orElseThrow()));
     }
     return ExitCode.DONE;
   }
@@ -82,13 +79,8 @@ public final class ShowCommand extends ChaosCommand {
     if (entry.category() != CatalogEntry.Category.SOMETIMES) {
       lines.addAll(List.of("", "Parameters"));
       for (Parameter parameter : entry.parameters()) {
-        lines.add(
-            "  "
-                + parameter.name()
-                + " ("
-                + parameter.type().label()
-                + "): "
-                + Entries.describe(parameter));
+        String type = parameter.type().label();
+        lines.add("  " + parameter.name() + " (" + type + "): " + Entries.describe(parameter));
       }
       if (entry.category() != CatalogEntry.Category.OPERATION) {
         lines.add(

@@ -1,11 +1,11 @@
 package org.alphadelta.chaos.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -82,8 +82,7 @@ public final class ShrinkCommand extends SearchCommand {
     List<String> violated = stored.map(ShrinkCommand::violated).orElse(List.of());
     checkOut();
     try (Interruption interruption = new Interruption()) {
-      BooleanSupplier timeUp = Shrinker.after(limit.orElse(Shrinker.TIME_LIMIT));
-      BooleanSupplier cancelled = () -> interruption.getAsBoolean() || timeUp.getAsBoolean();
+      BooleanSupplier cancelled = Shrinker.after(limit.orElse(Shrinker.TIME_LIMIT), interruption);
       Failure found = reproduce(scenario, catalog.simulator(), violated, cancelled);
       ObjectNode json = shrinkAndRecord(found, catalog, cancelled);
       print(lines(json), json);
@@ -108,8 +107,7 @@ public final class ShrinkCommand extends SearchCommand {
         throw new OperatorError(
             ExitCode.CANNOT_TELL, "There is no violation to shrink. " + result.summary());
       }
-      BooleanSupplier timeUp = Shrinker.after(limit.orElse(Shrinker.LIFE_TIME_LIMIT));
-      BooleanSupplier stop = () -> interruption.getAsBoolean() || timeUp.getAsBoolean();
+      BooleanSupplier stop = Shrinker.after(limit.orElse(Shrinker.LIFE_TIME_LIMIT), interruption);
       Failure best = Shrinker.shrink(found.get(), runner, stop).smallest();
       String text = ScenarioWriter.write(best.scenario());
       Path file = Files.writeString(directory.smallest(), text);
@@ -124,16 +122,10 @@ public final class ShrinkCommand extends SearchCommand {
   }
 
   private static List<String> violated(StoredRun run) {
-    List<String> names = new ArrayList<>();
-    run.result()
-        .path("properties")
-        .forEach(
-            property -> {
-              if (property.path("verdict").asText().equals(Verdict.INVALID.label())) {
-                names.add(property.path("name").asText());
-              }
-            });
-    return names;
+    return Streams.stream(run.result().path("properties"))
+        .filter(property -> property.path("verdict").asText().equals(Verdict.INVALID.label()))
+        .map(property -> property.path("name").asText())
+        .toList();
   }
 
   /**
@@ -154,17 +146,14 @@ public final class ShrinkCommand extends SearchCommand {
         say("Seed " + scenario.seed() + " has not failed in the simulator. Trying the next seeds.");
       }
     }
+    String property = wanted.isEmpty() ? "a property" : String.join(" or ", wanted);
+    String advice =
+        tried < SEEDS
+            ? "Allow more time with --for."
+            : "'adn chaos explore FILE' searches for a failure.";
     throw new OperatorError(
         ExitCode.CANNOT_TELL,
-        List.of(
-            name
-                + " has not violated "
-                + (wanted.isEmpty() ? "a property" : String.join(" or ", wanted))
-                + " in "
-                + tried
-                + " simulated runs, so there is nothing to shrink. "
-                + (tried < SEEDS
-                    ? "Allow more time with --for."
-                    : "'adn chaos explore FILE' searches for a failure.")));
+        "%s has not violated %s in %s simulated runs, so there is nothing to shrink. %s"
+            .formatted(name, property, tried, advice));
   }
 }

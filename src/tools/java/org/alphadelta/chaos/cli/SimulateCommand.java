@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.cli;
 
+import static org.alphadelta.chaos.cli.ChaosCommand.require;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
@@ -8,10 +10,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Outcome;
@@ -50,6 +51,16 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
 
   /** Later failures only say how to repeat them, because each directory takes megabytes. */
   private static final int MOST_RUN_DIRECTORIES = 3;
+
+  /** The text output, with the keys of the JSON output in braces. */
+  private static final String SUMMARY =
+      "{seeds} seeds, {decided_heights} heights, {events} events in {seconds} s: "
+          + "{violations} violations, {undecided} undecided, {double_signatures} double signatures\n"
+          + "trace hash {trace_hash} ({without_memo} seeds repeated without the cache), "
+          + "{splits} upgrades, {changes} validator changes, {old_disks} restored backups "
+          + "({old_disks_refused} stopped their node), {takeovers} seat takeovers";
+
+  private static final Pattern KEY = Pattern.compile("\\{(\\w+)}");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -113,21 +124,16 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
 
   @Override
   public Integer call() throws IOException {
-    if (seeds < 1 || heights < 1) {
-      throw OperatorError.usage("--seeds and --heights must be at least 1.");
-    }
-    if (minBlockInterval < 0 || minBlockInterval > MAX_BLOCK_INTERVAL_MILLIS) {
-      throw OperatorError.usage(
-          "--min-block-interval-ms must be from 0 to " + MAX_BLOCK_INTERVAL_MILLIS + ".");
-    }
-    if (log.isPresent() && seed.isEmpty()) {
-      throw OperatorError.usage(
-          "--log needs --seed, because the events of several seeds would be mixed.");
-    }
-    if (changes && cluster) {
-      throw OperatorError.usage(
-          "--changes cannot be combined with --cluster. Leave one of them out.");
-    }
+    require(seeds >= 1 && heights >= 1, "--seeds and --heights must be at least 1.");
+    require(
+        minBlockInterval >= 0 && minBlockInterval <= MAX_BLOCK_INTERVAL_MILLIS,
+        "--min-block-interval-ms must be from 0 to " + MAX_BLOCK_INTERVAL_MILLIS + ".");
+    require(
+        log.isEmpty() || seed.isPresent(),
+        "--log needs --seed, because the events of several seeds would be mixed.");
+    require(
+        !(changes && cluster),
+        "--changes cannot be combined with --cluster. Leave one of them out.");
     Campaign campaign =
         new Campaign(
             new ScenarioGenerator.Shape(
@@ -203,27 +209,6 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
   }
 
   private static String text(JsonNode json) {
-    return String.format(
-        Locale.ROOT,
-        "%s seeds, %s heights, %s events in %s s: %s violations, %s undecided, %s "
-            + "double signatures\ntrace hash %s (%s seeds repeated without the cache), %s "
-            + "upgrades, %s validator changes, %s restored backups (%s stopped their node), %s seat takeovers",
-        Stream.of(
-                "seeds",
-                "decided_heights",
-                "events",
-                "seconds",
-                "violations",
-                "undecided",
-                "double_signatures",
-                "trace_hash",
-                "without_memo",
-                "splits",
-                "changes",
-                "old_disks",
-                "old_disks_refused",
-                "takeovers")
-            .map(key -> json.path(key).asText())
-            .toArray());
+    return KEY.matcher(SUMMARY).replaceAll(key -> json.path(key.group(1)).asText());
   }
 }

@@ -113,16 +113,7 @@ public final class ChangePlan {
         tasks.stream()
             .filter(task -> task.proposal.equals(Optional.of(proposal.id())))
             .findFirst()
-            .or(
-                () ->
-                    tasks.stream()
-                        .filter(
-                            task ->
-                                !task.decided
-                                    && task.proposal.isEmpty()
-                                    && proposal.createdAtHeight() == head.height()
-                                    && matches(task.change, proposal))
-                        .findFirst());
+            .or(() -> tasks.stream().filter(task -> awaits(task, proposal)).findFirst());
     owner.filter(task -> !task.decided).ifPresent(task -> follow(task, proposal));
   }
 
@@ -143,7 +134,11 @@ public final class ChangePlan {
     }
   }
 
-  private boolean matches(Change change, ChangeProposal proposal) {
+  private boolean awaits(Task task, ChangeProposal proposal) {
+    if (task.decided || task.proposal.isPresent() || proposal.createdAtHeight() != head.height()) {
+      return false;
+    }
+    Change change = task.change;
     ValidatorChange asked = proposal.change();
     PublicKey subject = asked.member().orElseGet(() -> asked.incoming().orElseThrow().key());
     return proposal.createdAtHeight() >= change.height()
@@ -174,22 +169,20 @@ public final class ChangePlan {
                 .filter(name -> change.ballot(name).equals(Optional.of(Ballot.YES)))
                 .toList();
     GovernanceContext context = head.next(Optional.empty()).governance();
-    proposers.stream()
-        .filter(
-            name ->
-                due.stream()
-                    .noneMatch(
-                        step ->
-                            step.node().equals(name)
-                                && step.payload() instanceof Payload.ProposeChange))
-        .map(name -> new Step(name, keyOf(name), new Payload.ProposeChange(asked.get())))
-        .filter(
-            step ->
-                ChangeRules.propose(
-                        context, head.state().governance(), step.key().publicKey(), 0, asked.get())
-                    instanceof GovernanceOutcome.Accepted)
-        .findFirst()
-        .ifPresent(due::add);
+    for (String name : proposers) {
+      KeyPair key = keyOf(name);
+      boolean busy =
+          due.stream()
+              .filter(step -> step.payload() instanceof Payload.ProposeChange)
+              .anyMatch(step -> step.node().equals(name));
+      if (!busy
+          && ChangeRules.propose(
+                  context, head.state().governance(), key.publicKey(), 0, asked.get())
+              instanceof GovernanceOutcome.Accepted) {
+        due.add(new Step(name, key, new Payload.ProposeChange(asked.get())));
+        return;
+      }
+    }
   }
 
   /** Returns a change in the chain's terms, or empty if its node has no key left to rotate to. */

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.History;
@@ -193,7 +192,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
     if (fault.equals(Optional.of(HostFault.RESTORED_DISK))
         && rule.isOpenEnded()
         && scenario.calm().isEmpty()) {
-      scheduler.after(RESTORE_AFTER.toMillis(), () -> schedule.end(rule));
+      scheduler.after(RESTORE_AFTER.toMillis(), () -> schedule.finish(rule));
     }
   }
 
@@ -248,21 +247,16 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return switch (fault.fault()) {
       case DROP, PARTITION -> new Route(Optional.of(rule.id()), false, List.of());
       case CORRUPT -> new Route(Optional.of(rule.id()), true, List.of());
-      case DUPLICATE ->
-          new Route(
-              Optional.empty(),
-              false,
-              Stream.concat(
-                      route.delaysMillis().stream(), Stream.of(route.delaysMillis().getLast()))
-                  .toList());
+      case DUPLICATE -> {
+        List<Long> copies = new ArrayList<>(route.delaysMillis());
+        copies.add(copies.getLast());
+        yield new Route(Optional.empty(), false, copies);
+      }
       case DELAY -> delayed(route, arguments.duration("by").orElse(DELAY_BY).toMillis());
-      case REORDER ->
-          delayed(
-              route,
-              draws.below(
-                  1
-                      + Math.toIntExact(
-                          arguments.duration("within").orElse(REORDER_WITHIN).toMillis())));
+      case REORDER -> {
+        long most = arguments.duration("within").orElse(REORDER_WITHIN).toMillis();
+        yield delayed(route, draws.below(1 + Math.toIntExact(most)));
+      }
       case LIMIT_BANDWIDTH -> delayed(route, queueMillis(rule, transmission));
     };
   }

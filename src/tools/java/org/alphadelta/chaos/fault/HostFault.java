@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.Labeled;
@@ -101,13 +102,7 @@ public enum HostFault implements Labeled {
             : CatalogEntry.BOTH;
     entry =
         new CatalogEntry(
-            label(),
-            CatalogEntry.Category.HOST_FAULT,
-            description,
-            mustHold,
-            modes,
-            parameters,
-            Set.of());
+            label(), Category.HOST_FAULT, description, mustHold, modes, parameters, Set.of());
   }
 
   /** Returns whether the fault strikes a part that only a clustered validator has. */

@@ -49,17 +49,14 @@ public final class RuleSchedule {
 
   public RuleSchedule(List<Rule> rules, Scheduler scheduler, Listener listener) {
     this.rules = List.copyOf(rules);
-    this.awaitingSignatures =
-        rules.stream()
-            .filter(
-                rule ->
-                    rule.at()
-                        .filter(at -> at.signs().isPresent() || at.round().isPresent())
-                        .isPresent())
-            .toList();
+    this.awaitingSignatures = rules.stream().filter(RuleSchedule::awaitsSignature).toList();
     this.scheduler = scheduler;
     this.listener = listener;
     rules.forEach(rule -> states.put(rule.id(), State.WAITING));
+  }
+
+  private static boolean awaitsSignature(Rule rule) {
+    return rule.at().filter(at -> at.signs().isPresent() || at.round().isPresent()).isPresent();
   }
 
   /** Returns the height that a chain is deciding, or 0 if the chain has not started. */
@@ -137,7 +134,7 @@ public final class RuleSchedule {
     operation = number;
     rules.stream()
         .filter(rule -> rule.duration().isEmpty() && number > rule.during().orElse(Span.ALL).last())
-        .forEach(this::end);
+        .forEach(this::finish);
     heights.forEach(this::follow);
   }
 
@@ -146,11 +143,8 @@ public final class RuleSchedule {
       if (rule.window().counted() != chain) {
         continue;
       }
-      if (rule.at()
-              .map(at -> at.round().isEmpty() && at.signs().isEmpty() && at.step().isEmpty())
-              .orElse(true)
-          && height >= startHeight(rule)
-          && isDue(rule)) {
+      boolean byHeight = !awaitsSignature(rule) && rule.at().flatMap(Trigger::step).isEmpty();
+      if (byHeight && height >= startHeight(rule) && isDue(rule)) {
         start(rule);
       }
       if (height > rule.window().heights().last()) {
@@ -204,16 +198,14 @@ public final class RuleSchedule {
 
   /** Returns the height at which a rule starts. It is infinite until its change is scheduled. */
   private long startHeight(Rule rule) {
-    return rule.at()
-        .flatMap(Trigger::change)
-        .map(
-            near -> {
-              Long effective = changeHeights.get(near.number());
-              return effective == null
-                  ? Long.MAX_VALUE
-                  : Math.max(firstHeight(rule), effective + near.offset());
-            })
-        .orElseGet(() -> firstHeight(rule));
+    Optional<Trigger.AtChange> near = rule.at().flatMap(Trigger::change);
+    if (near.isEmpty()) {
+      return firstHeight(rule);
+    }
+    Long effective = changeHeights.get(near.get().number());
+    return effective == null
+        ? Long.MAX_VALUE
+        : Math.max(firstHeight(rule), effective + near.get().offset());
   }
 
   private boolean isDue(Rule rule) {
@@ -224,7 +216,7 @@ public final class RuleSchedule {
     return isDue(rule) && rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
   }
 
-  /** Ends a rule for good, because the schedule of another process has ended it. */
+  /** Ends a rule for good, for example because the schedule of another process has ended it. */
   public void finish(Rule rule) {
     end(rule, State.OVER);
   }
@@ -238,11 +230,6 @@ public final class RuleSchedule {
     listener.started(rule);
     State next = rule.at().filter(Trigger::repeats).isPresent() ? State.WAITING : State.OVER;
     rule.duration().ifPresent(time -> scheduler.after(time.toMillis(), () -> end(rule, next)));
-  }
-
-  /** Ends one rule for good. */
-  void end(Rule rule) {
-    end(rule, State.OVER);
   }
 
   private void end(Rule rule, State next) {

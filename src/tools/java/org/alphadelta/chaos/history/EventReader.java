@@ -1,8 +1,6 @@
 package org.alphadelta.chaos.history;
 
 import com.google.common.base.Splitter;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -38,30 +36,21 @@ final class EventReader {
       case "message-sent" -> messageSent(line);
       case "message-delivered" -> new Event.MessageDelivered(referred(line));
       case "message-lost" ->
-          new Event.MessageLost(
-              referred(line), line.has("rule") ? Optional.of(line.text("rule")) : Optional.empty());
+          new Event.MessageLost(referred(line), line.optional("rule", line::text));
       case "operation-started" -> new Event.OperationStarted(line.smallNumber("number"));
       case "operation-ended" ->
           new Event.OperationEnded(
-              line.smallNumber("number"),
-              line.has("failure") ? Optional.of(line.text("failure")) : Optional.empty());
+              line.smallNumber("number"), line.optional("failure", line::text));
       case "rule-started" -> new Event.RuleStarted(line.text("rule"));
       case "rule-ended" -> new Event.RuleEnded(line.text("rule"));
       case "change-decided" ->
           new Event.ChangeDecided(
-              line.smallNumber("change"),
-              line.has("effective_height")
-                  ? OptionalLong.of(line.number("effective_height"))
-                  : OptionalLong.empty());
+              line.smallNumber("change"), line.optionalNumber("effective_height"));
       case "overloaded" -> new Event.Overloaded(line.number("lag_millis"));
       case "calm-started" -> new Event.CalmStarted();
       case "client-answered" ->
           new Event.ClientAnswered(
-              line.number("id"),
-              line.has("final_at")
-                  ? OptionalLong.of(line.number("final_at"))
-                  : OptionalLong.empty(),
-              line.text("detail"));
+              line.number("id"), line.optionalNumber("final_at"), line.text("detail"));
       case "run-ended" -> new Event.RunEnded(line.constant("cause", Event.EndCause.class));
       default -> atNode(line, line.text("node"));
     };
@@ -104,7 +93,7 @@ final class EventReader {
               node,
               chain(line),
               line.number("height"),
-              object(line, "last_signed").map(messages::signature));
+              line.optional("last_signed", line::object).map(messages::signature));
       case "node-rebuilt" -> new Event.NodeRebuilt(node);
       case "signer-signed" ->
           new Event.SignerSigned(node, chain(line), messages.signature(line.object("signed")));
@@ -120,7 +109,7 @@ final class EventReader {
               line.text("rule"),
               node,
               line.text("action"),
-              object(line, "subject").map(messages::transmission));
+              line.optional("subject", line::object).map(messages::transmission));
       case "defence-tested" ->
           new Event.DefenceTested(line.text("rule"), node, line.flag("held"), line.text("detail"));
       case "client-requested" ->
@@ -172,10 +161,6 @@ final class EventReader {
 
   private static ChainName chain(Line line) {
     return line.constant("chain", ChainName.class);
-  }
-
-  private static Optional<Line> object(Line line, String field) {
-    return line.has(field) ? Optional.of(line.object(field)) : Optional.empty();
   }
 
   private <T> T decode(Line line, String field, Codec<T> codec) {

@@ -1,125 +1,122 @@
 package org.alphadelta.chaos.history;
 
+import com.google.common.base.CaseFormat;
 import java.util.Optional;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.Block;
 
 /**
- * Turns the events of one history into the fields of their lines. {@link EventReader} undoes it.
+ * Turns the events of one history into the fields of their lines. {@link EventReader} undoes it. A
+ * line names its event like the event's class, in lower case with hyphens.
  */
 final class EventWriter {
   private final EarlierLines earlier = new EarlierLines();
   private final MessageFields messages = new MessageFields(earlier);
 
   void write(Event event, Line line) {
+    line.put(
+        "event",
+        CaseFormat.UPPER_CAMEL.to(CaseFormat.LOWER_HYPHEN, event.getClass().getSimpleName()));
     switch (event) {
-      case Event.RunStarted e -> runStarted(e, named(line, "run-started"));
+      case Event.RunStarted e -> runStarted(e, line);
       case Event.GenesisCreated e -> {
-        pairId(e.genesis().id(), named(line, "genesis-created").put("pair", e.pair()));
+        pairId(e.genesis().id(), line.put("pair", e.pair()));
         line.put("committee", e.genesis().committee().keys().stream().map(earlier::name).toList());
         earlier.write(line, "bytes", e.genesis().canonical());
       }
       case Event.MessageSent e -> {
-        messages.write(e.transmission(), named(line, "message-sent").put("id", e.id()));
+        messages.write(e.transmission(), line.put("id", e.id()));
         earlier.remember(e);
       }
-      case Event.MessageDelivered e -> refer(e.sent(), named(line, "message-delivered"));
+      case Event.MessageDelivered e -> refer(e.sent(), line);
       case Event.MessageLost e -> {
-        refer(e.sent(), named(line, "message-lost"));
+        refer(e.sent(), line);
         e.rule().ifPresent(rule -> line.put("rule", rule));
       }
       case Event.PeerDisconnected e ->
-          named(line, "peer-disconnected", e.node())
-              .put("peer", e.peer())
-              .put("reason", e.reason());
-      case Event.BlockStored e -> blockStored(e, named(line, "block-stored", e.node()));
+          line.put("node", e.node()).put("peer", e.peer()).put("reason", e.reason());
+      case Event.BlockStored e -> blockStored(e, line.put("node", e.node()));
       case Event.SnapshotInstalled e ->
-          named(line, "snapshot-installed", e.node())
+          line.put("node", e.node())
               .put("chain", e.chain())
               .put("height", e.height())
               .put("block", e.block());
       case Event.EvidenceRecorded e -> {
-        named(line, "evidence-recorded", e.node())
+        line.put("node", e.node())
             .put("chain", e.chain())
             .put("offender", earlier.name(e.evidence().offender()))
             .put("height", e.evidence().height())
             .put("round", e.evidence().round());
         earlier.write(line, "bytes", e.evidence().canonical());
       }
-      case Event.NodeStarted e -> named(line, "node-started", e.node());
+      case Event.NodeStarted e -> line.put("node", e.node());
       case Event.NodeStopped e ->
-          named(line, "node-stopped", e.node()).put("cause", e.cause()).put("detail", e.detail());
+          line.put("node", e.node()).put("cause", e.cause()).put("detail", e.detail());
       case Event.ChainOpened e -> {
-        named(line, "chain-opened", e.node()).put("chain", e.chain()).put("height", e.height());
+        line.put("node", e.node()).put("chain", e.chain()).put("height", e.height());
         e.lastSigned().ifPresent(last -> messages.write(last, line.putObject("last_signed")));
       }
-      case Event.NodeRebuilt e -> named(line, "node-rebuilt", e.node());
+      case Event.NodeRebuilt e -> line.put("node", e.node());
       case Event.SignerSigned e -> {
-        named(line, "signer-signed", e.node()).put("chain", e.chain());
+        line.put("node", e.node()).put("chain", e.chain());
         messages.write(e.message(), line.putObject("signed"));
       }
-      case Event.DiskDamaged e -> named(line, "disk-damaged", e.node());
+      case Event.DiskDamaged e -> line.put("node", e.node());
       case Event.ChainLeft e ->
-          named(line, "chain-left", e.node())
-              .put("chain", e.chain())
-              .put("last_height", e.lastHeight());
-      case Event.GenesisAccepted e -> pairId(e.pair(), named(line, "genesis-accepted", e.node()));
+          line.put("node", e.node()).put("chain", e.chain()).put("last_height", e.lastHeight());
+      case Event.GenesisAccepted e -> pairId(e.pair(), line.put("node", e.node()));
       case Event.ProposalDecided e ->
-          named(line, "proposal-decided", e.node())
-              .put("proposal", e.proposal())
-              .put("approved", e.approved());
+          line.put("node", e.node()).put("proposal", e.proposal()).put("approved", e.approved());
       case Event.ChangeDecided e -> {
-        named(line, "change-decided").put("change", e.change());
+        line.put("change", e.change());
         e.effectiveHeight().ifPresent(height -> line.put("effective_height", height));
       }
-      case Event.UpgradeStepReached e ->
-          named(line, "upgrade-step-reached", e.node()).put("step", e.step());
-      case Event.OperationStarted e -> named(line, "operation-started").put("number", e.number());
+      case Event.UpgradeStepReached e -> line.put("node", e.node()).put("step", e.step());
+      case Event.OperationStarted e -> line.put("number", e.number());
       case Event.OperationEnded e -> {
-        named(line, "operation-ended").put("number", e.number());
+        line.put("number", e.number());
         e.failure().ifPresent(why -> line.put("failure", why));
       }
       case Event.BalanceServed e ->
-          named(line, "balance-served", e.node())
+          line.put("node", e.node())
               .put("chain", e.chain())
               .put("height", e.height())
               .put("owner", e.owner().hex())
               .put("credits", e.credits());
-      case Event.KeyAdded e -> named(line, "key-added", e.node()).put("key", e.key().hex());
+      case Event.KeyAdded e -> line.put("node", e.node()).put("key", e.key().hex());
       case Event.HealthReported e ->
-          named(line, "health-reported", e.node())
-              .put("conditions", String.join(" ", e.conditions()));
+          line.put("node", e.node()).put("conditions", String.join(" ", e.conditions()));
       case Event.Inspected e ->
-          named(line, "inspected", e.node())
+          line.put("node", e.node())
               .put("id", e.check())
               .put("ok", e.ok())
               .put("detail", e.detail());
-      case Event.RuleStarted e -> named(line, "rule-started").put("rule", e.rule());
-      case Event.RuleEnded e -> named(line, "rule-ended").put("rule", e.rule());
+      case Event.RuleStarted e -> line.put("rule", e.rule());
+      case Event.RuleEnded e -> line.put("rule", e.rule());
       case Event.RuleFired e -> {
-        named(line, "rule-fired", e.node()).put("rule", e.rule()).put("action", e.action());
+        line.put("node", e.node()).put("rule", e.rule()).put("action", e.action());
         e.subject().ifPresent(subject -> messages.write(subject, line.putObject("subject")));
       }
       case Event.DefenceTested e ->
-          named(line, "defence-tested", e.node())
+          line.put("node", e.node())
               .put("rule", e.rule())
               .put("held", e.held())
               .put("detail", e.detail());
-      case Event.Overloaded e -> named(line, "overloaded").put("lag_millis", e.lagMillis());
-      case Event.CalmStarted e -> named(line, "calm-started");
+      case Event.Overloaded e -> line.put("lag_millis", e.lagMillis());
+      case Event.CalmStarted e -> {}
       case Event.ClientRequested e -> {
-        named(line, "client-requested", e.node())
+        line.put("node", e.node())
             .put("id", e.id())
             .put("chain", e.chain())
             .put("transaction", e.transaction().id());
         earlier.write(line, "bytes", e.transaction().canonical());
       }
       case Event.ClientAnswered e -> {
-        named(line, "client-answered").put("id", e.id()).put("detail", e.detail());
+        line.put("id", e.id()).put("detail", e.detail());
         e.finalAt().ifPresent(height -> line.put("final_at", height));
       }
-      case Event.RunEnded e -> named(line, "run-ended").put("cause", e.cause());
+      case Event.RunEnded e -> line.put("cause", e.cause());
       case Event.LineAltered e -> throw onlyRead(e);
       case Event.LineUnreadable e -> throw onlyRead(e);
     }
@@ -127,14 +124,6 @@ final class EventWriter {
 
   private static IllegalArgumentException onlyRead(Event damage) {
     return new IllegalArgumentException("a damaged history cannot be written: " + damage);
-  }
-
-  private static Line named(Line line, String event) {
-    return line.put("event", event);
-  }
-
-  private static Line named(Line line, String event, String node) {
-    return named(line, event).put("node", node);
   }
 
   private void runStarted(Event.RunStarted started, Line line) {

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
@@ -138,6 +140,15 @@ record Line(ObjectNode json) {
 
   boolean has(String field) {
     return json.hasNonNull(field);
+  }
+
+  /** Reads a field that may be missing, with one of the other methods. */
+  <T> Optional<T> optional(String field, Function<String, T> reader) {
+    return has(field) ? Optional.of(reader.apply(field)) : Optional.empty();
+  }
+
+  OptionalLong optionalNumber(String field) {
+    return has(field) ? OptionalLong.of(number(field)) : OptionalLong.empty();
   }
 
   String text(String field) {

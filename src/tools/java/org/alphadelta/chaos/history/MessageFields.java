@@ -122,8 +122,7 @@ record MessageFields(EarlierLines earlier) {
     Signature signature = new Signature(Bytes.ofHex(line.text("signature")));
     SigningStep step = line.constant("kind", SigningStep.class);
     if (step == SigningStep.PROPOSAL) {
-      Optional<Integer> validRound =
-          line.has("valid_round") ? Optional.of(line.smallNumber("valid_round")) : Optional.empty();
+      Optional<Integer> validRound = line.optional("valid_round", line::smallNumber);
       return new OwnMessage.OfProposal(
           new BlockProposal(height, round, line.hash("value"), validRound, validator), signature);
     }

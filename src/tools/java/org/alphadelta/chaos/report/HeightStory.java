@@ -1,14 +1,19 @@
 package org.alphadelta.chaos.report;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.alphadelta.chaos.report.MessageLog.Copy;
+import org.alphadelta.chaos.report.MessageLog.Flight;
+import org.alphadelta.chaos.report.MessageLog.Place;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
@@ -64,66 +69,50 @@ final class HeightStory {
    * Returns the decided height at which the most rules acted. Among equals, it is the one with the
    * fewest messages.
    */
-  Optional<MessageLog.Place> mostEventful() {
-    Map<MessageLog.Place, Set<String>> rules = new HashMap<>();
-    messages
-        .tamperings()
-        .forEach(
-            (copy, what) ->
-                rules
-                    .computeIfAbsent(copy.statement().place(), place -> new HashSet<>())
-                    .add(what.rule()));
-    Map<MessageLog.Place, Long> traffic =
-        messages
-            .flights()
-            .collect(
-                Collectors.groupingBy(
-                    flight -> flight.copy.statement().place(), Collectors.counting()));
+  Optional<Place> mostEventful() {
+    SetMultimap<Place, String> rules = HashMultimap.create();
+    messages.tamperings().forEach((copy, what) -> rules.put(copy.place(), what.rule()));
+    Multiset<Place> traffic = HashMultiset.create();
+    messages.flights().forEach(flight -> traffic.add(flight.copy.place()));
     return timeline.blocks.stream()
-        .map(block -> new MessageLog.Place(block.chain(), block.height()))
+        .map(block -> new Place(block.chain(), block.height()))
         .distinct()
-        .filter(traffic::containsKey)
+        .filter(traffic::contains)
         .min(
-            Comparator.comparingInt(
-                    (MessageLog.Place place) -> -rules.getOrDefault(place, Set.of()).size())
-                .thenComparing(MessageLog.Place::chain)
-                .thenComparingLong(
-                    place ->
-                        rules.containsKey(place)
-                            ? traffic.getOrDefault(place, 0L)
-                            : -traffic.getOrDefault(place, 0L)));
+            Comparator.comparingInt((Place at) -> -rules.get(at).size())
+                .thenComparing(Place::chain)
+                .thenComparingInt(
+                    at -> rules.containsKey(at) ? traffic.count(at) : -traffic.count(at)));
   }
 
   /**
    * Returns the rows of a height in the order of time. A message that repeats a delivered one is
    * left out.
    */
-  List<Row> rows(MessageLog.Place place) {
+  List<Row> rows(Place place) {
     List<Broadcast> broadcasts = new ArrayList<>();
-    Set<MessageLog.Copy> sent = new HashSet<>();
-    Set<MessageLog.Copy> delivered = new HashSet<>();
-    for (MessageLog.Flight flight :
-        messages.flights().filter(f -> f.copy.statement().place().equals(place)).toList()) {
+    Set<Copy> sent = new HashSet<>();
+    Set<Copy> delivered = new HashSet<>();
+    for (Flight flight : messages.flights().filter(f -> f.copy.place().equals(place)).toList()) {
       sent.add(flight.copy);
       if (!delivered.contains(flight.copy)) {
         join(broadcasts, flight.sentMillis, flight.copy, arrow(flight));
       }
       flight.deliveredMillis.ifPresent(millis -> delivered.add(flight.copy));
     }
-    messages
-        .tamperings()
-        .forEach(
-            (copy, what) -> {
-              if (copy.statement().place().equals(place)
-                  && !sent.contains(copy)
-                  && !timeline.roster.isHonest(copy.from())) {
-                join(
-                    broadcasts,
-                    what.millis(),
-                    copy,
-                    new Arrow(copy.to(), Fate.WITHHELD, "withheld by " + what.rule()));
-              }
-            });
+    for (var tampered : messages.tamperings().entrySet()) {
+      Copy copy = tampered.getKey();
+      if (copy.place().equals(place)
+          && !sent.contains(copy)
+          && !timeline.roster.isHonest(copy.from())) {
+        String why = "withheld by " + tampered.getValue().rule();
+        join(
+            broadcasts,
+            tampered.getValue().millis(),
+            copy,
+            new Arrow(copy.to(), Fate.WITHHELD, why));
+      }
+    }
     List<Row> rows = new ArrayList<>(broadcasts);
     timeline.blocks.stream()
         .filter(block -> block.chain() == place.chain() && block.height() == place.height())
@@ -137,13 +126,11 @@ final class HeightStory {
     return rows;
   }
 
-  private static Arrow arrow(MessageLog.Flight flight) {
+  private static Arrow arrow(Flight flight) {
     String to = flight.copy.to();
     if (flight.deliveredMillis.isPresent()) {
-      return new Arrow(
-          to,
-          Fate.DELIVERED,
-          "arrived after " + (flight.deliveredMillis.getAsLong() - flight.sentMillis) + " ms");
+      long millis = flight.deliveredMillis.getAsLong() - flight.sentMillis;
+      return new Arrow(to, Fate.DELIVERED, "arrived after " + millis + " ms");
     }
     return flight
         .lostTo
@@ -152,7 +139,7 @@ final class HeightStory {
   }
 
   /** Adds an arrow to the broadcast that it belongs to, or starts a new broadcast. */
-  private void join(List<Broadcast> broadcasts, long millis, MessageLog.Copy copy, Arrow arrow) {
+  private void join(List<Broadcast> broadcasts, long millis, Copy copy, Arrow arrow) {
     Optional<String> lie =
         Optional.ofNullable(messages.tamperings().get(copy))
             .filter(what -> behaviours.contains(what.rule()))

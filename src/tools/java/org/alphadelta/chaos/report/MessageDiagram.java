@@ -38,11 +38,8 @@ final class MessageDiagram {
     int omitted = Math.max(0, rows.size() - MOST_ROWS);
     double bottom = y + ROW * (rows.size() - omitted + (omitted > 0 ? 1 : 0));
     for (String node : nodes) {
-      svg.label(
-          roster.isHonest(node) ? "strong middle" : "attack strong middle",
-          x(node),
-          ROW * 0.8,
-          node);
+      String style = roster.isHonest(node) ? "strong middle" : "attack strong middle";
+      svg.label(style, x(node), ROW * 0.8, node);
       svg.line("lifeline", x(node), ROW * 1.4, x(node), bottom - ROW / 2.0);
     }
     int cut = omitted > 0 ? MOST_ROWS / 3 : rows.size();
@@ -77,11 +74,8 @@ final class MessageDiagram {
       case HeightStory.Broadcast broadcast -> broadcast(broadcast);
       case HeightStory.Decision decision -> {
         String colour = colour(Optional.of(decision.block()));
-        svg.label(
-            colour + " strong",
-            TEXT,
-            y,
-            decision.node() + " stores block " + letter(decision.block()));
+        String text = decision.node() + " stores block " + letter(decision.block());
+        svg.label(colour + " strong", TEXT, y, text);
         svg.box(colour, x(decision.node()) - 9, x(decision.node()) + 9, y - 9, 18);
         svg.label("inverse middle", x(decision.node()), y, letter(decision.block()));
       }
@@ -117,14 +111,8 @@ final class MessageDiagram {
         colour,
         TEXT,
         y,
-        row.from()
-            + ": "
-            + statement.kind().label()
-            + signer
-            + " for "
-            + value
-            + ", round "
-            + statement.round());
+        "%s: %s%s for %s, round %s"
+            .formatted(row.from(), statement.kind().label(), signer, value, statement.round()));
     row.arrows().stream()
         .filter(arrow -> nodes.contains(arrow.to()))
         .forEach(arrow -> arrow(x(row.from()), arrow, colour));
@@ -136,12 +124,8 @@ final class MessageDiagram {
     int back = to > from ? -9 : 9;
     Element group = svg.add("g");
     group.tip(arrow.to() + ": " + arrow.explanation());
-    group.line(
-        colour + (arrow.fate() == HeightStory.Fate.DELIVERED ? " stroke" : " stroke dotted"),
-        from,
-        y,
-        to,
-        y);
+    String stroke = arrow.fate() == HeightStory.Fate.DELIVERED ? " stroke" : " stroke dotted";
+    group.line(colour + stroke, from, y, to, y);
     String start = "M" + Math.round(to) + " " + y;
     switch (arrow.fate()) {
       case DELIVERED -> group.add("path", colour).with("d", start + "l" + back + " -4.5v9z");

@@ -37,7 +37,12 @@ final class MessageLog implements Consumer<Entry> {
       Place place, int round, MessageKind kind, Optional<Hash> value, Optional<PublicKey> signer) {}
 
   /** A statement on one link. */
-  record Copy(String from, String to, Statement statement) {}
+  record Copy(String from, String to, Statement statement) {
+
+    Place place() {
+      return statement.place();
+    }
+  }
 
   /** One message. */
   static final class Flight {
@@ -53,7 +58,7 @@ final class MessageLog implements Consumer<Entry> {
   }
 
   /** What a rule did to a message. */
-  record Tampering(long millis, String rule, String action) {}
+  record Tampering(long millis, String rule) {}
 
   private final LinkedHashMap<Long, Flight> flights = new LinkedHashMap<>();
   private final LinkedHashMap<Copy, Tampering> tamperings = new LinkedHashMap<>();
@@ -76,13 +81,11 @@ final class MessageLog implements Consumer<Entry> {
       flight(message)
           .ifPresent(flight -> flight.lostTo = rule.or(() -> Optional.of("a closed connection")));
     } else if (event instanceof Event.RuleFired fired) {
+      Tampering what = new Tampering(entry.millis(), fired.rule());
       fired
           .subject()
           .flatMap(MessageLog::copy)
-          .ifPresent(
-              copy ->
-                  tamperings.putIfAbsent(
-                      copy, new Tampering(entry.millis(), fired.rule(), fired.action())));
+          .ifPresent(copy -> tamperings.putIfAbsent(copy, what));
     }
     if (flights.size() > MOST_MESSAGES) {
       flights.pollFirstEntry();

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.report;
 
+import com.google.common.collect.Iterables;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
 
 /** The HTML page of a report. It reads from the verdict down to the details. */
@@ -76,12 +78,9 @@ final class Page {
   }
 
   private void header() {
-    main.add("p", "faint")
-        .text(
-            "adn chaos report, "
-                + (timeline.mode == Mode.SIM ? "simulated" : "on real processes")
-                + ", seed "
-                + scenario.seed());
+    boolean simulated = timeline.mode == Mode.SIM;
+    String where = simulated ? "simulated" : "on real processes";
+    main.add("p", "faint").text("adn chaos report, " + where + ", seed " + scenario.seed());
     main.add("h1").text(scenario.name());
     main.add("p", "about").text(scenario.about());
     Element verdict = main.add("p", "verdict " + result.verdict().label());
@@ -91,29 +90,17 @@ final class Page {
     List<String> byzantine = scenario.byzantine();
     fact(facts, "Network", Words.count(scenario.network().members().size(), "validator"));
     fact(facts, "Byzantine", byzantine.isEmpty() ? "nobody" : String.join(", ", byzantine));
-    fact(
-        facts,
-        timeline.mode == Mode.SIM ? "Virtual time" : "Time",
-        Words.seconds(timeline.endMillis));
+    fact(facts, simulated ? "Virtual time" : "Time", Words.seconds(timeline.endMillis));
     timeline
         .chains()
         .forEach(
             chain -> fact(facts, Words.chain(chain), Words.count(timeline.height(chain), "block")));
-    fact(
-        facts,
-        "Messages",
-        !scenario.deployment().relays()
-            ? "not recorded"
-            : Words.number(messages.sent()) + ", " + Words.number(messages.lost()) + " lost");
+    String traffic = Words.number(messages.sent()) + ", " + Words.number(messages.lost()) + " lost";
+    fact(facts, "Messages", scenario.deployment().relays() ? traffic : "not recorded");
     if (!timeline.transfers.isEmpty()) {
-      fact(
-          facts,
-          "Transfers",
-          Words.number(timeline.transfers.size())
-              + ", "
-              + Words.number(
-                  timeline.transfers.values().stream().filter(Timeline.Transfer::isFinal).count())
-              + " final");
+      long done = timeline.transfers.values().stream().filter(Timeline.Transfer::isFinal).count();
+      String sent = Words.number(timeline.transfers.size());
+      fact(facts, "Transfers", sent + ", " + Words.number(done) + " final");
     }
     main.add("p", "replay").text("Replay: ").add("code").text(subject.replay());
   }
@@ -126,12 +113,8 @@ final class Page {
 
   private void findings() {
     List<Result.PropertyResult> open =
-        result.properties().stream()
-            .filter(
-                property ->
-                    property.verdict() == result.verdict() && property.verdict() != Verdict.VALID)
-            .toList();
-    if (open.isEmpty()) {
+        result.properties().stream().filter(one -> one.verdict() == result.verdict()).toList();
+    if (open.isEmpty() || result.verdict() == Verdict.VALID) {
       return;
     }
     main.add("h2")
@@ -197,15 +180,12 @@ final class Page {
     List<String> parts = new ArrayList<>();
     Window window = rule.window();
     window.chain().ifPresent(chain -> parts.add("on " + Words.chain(chain)));
-    rule.at()
-        .ifPresent(
-            at -> {
-              at.height().ifPresent(height -> parts.add("at height " + height));
-              at.round().ifPresent(round -> parts.add("in round " + round));
-              at.signs().ifPresent(step -> parts.add("after a " + step));
-              at.step().ifPresent(step -> parts.add("at the step " + step.label()));
-              at.by().ifPresent(node -> parts.add("by " + node));
-            });
+    Trigger at = rule.at().orElse(Trigger.ANY);
+    at.height().ifPresent(height -> parts.add("at height " + height));
+    at.round().ifPresent(round -> parts.add("in round " + round));
+    at.signs().ifPresent(step -> parts.add("after a " + step));
+    at.step().ifPresent(step -> parts.add("at the step " + step.label()));
+    at.by().ifPresent(node -> parts.add("by " + node));
     rule.during().flatMap(numbers -> span("operation", numbers)).ifPresent(parts::add);
     span("height", window.heights()).ifPresent(parts::add);
     span("round", window.rounds()).ifPresent(parts::add);
@@ -253,12 +233,8 @@ final class Page {
   private void diagram(HeightStory story, MessageLog.Place place, String why) {
     main.add("h2")
         .text(
-            "The messages at "
-                + Words.chain(place.chain())
-                + " height "
-                + place.height()
-                + ", "
-                + why);
+            "The messages at %s height %s, %s"
+                .formatted(Words.chain(place.chain()), place.height(), why));
     Element figure = main.add("figure");
     MessageDiagram diagram = new MessageDiagram(figure, timeline.roster);
     diagram.draw(story.rows(place));
@@ -310,12 +286,9 @@ final class Page {
           .add("summary")
           .text("Stops, starts, evidence and disconnects (" + timeline.notes.size() + ")");
       Element list = events.add("ul");
-      timeline.notes.stream()
-          .limit(MOST_NOTES)
-          .forEach(
-              note ->
-                  list.add("li")
-                      .text(Words.seconds(note.millis()) + ": " + note.node() + " " + note.text()));
+      for (Timeline.Note note : Iterables.limit(timeline.notes, MOST_NOTES)) {
+        list.add("li").text(Words.seconds(note.millis()) + ": " + note.node() + " " + note.text());
+      }
     }
     Element file = main.add("details");
     file.add("summary").text("The scenario");

@@ -48,29 +48,22 @@ final class PerfettoTrace {
 
   private void periods(Timeline timeline) throws IOException {
     for (Timeline.Period on : timeline.rules) {
-      slice(
-          new Track("rules", on.of()),
-          on.of(),
-          on.fromMillis(),
-          micros(Math.min(on.untilMillis(), timeline.endMillis) - on.fromMillis()));
+      slice(new Track("rules", on.of()), on.of(), on.fromMillis(), length(on, timeline));
     }
     for (Timeline.Period down : timeline.outages) {
-      slice(
-          new Track(down.of(), "down"),
-          down.label(),
-          down.fromMillis(),
-          micros(Math.min(down.untilMillis(), timeline.endMillis) - down.fromMillis()));
+      slice(new Track(down.of(), "down"), down.label(), down.fromMillis(), length(down, timeline));
     }
     for (Timeline.Note note : timeline.notes) {
       slice(new Track(note.node(), "events"), note.text(), note.millis(), MESSAGE_MICROS);
     }
     for (Timeline.Step step : timeline.steps) {
-      slice(
-          new Track(step.node(), "events"),
-          "upgrade " + step.step().label(),
-          step.millis(),
-          MESSAGE_MICROS);
+      String name = "upgrade " + step.step().label();
+      slice(new Track(step.node(), "events"), name, step.millis(), MESSAGE_MICROS);
     }
+  }
+
+  private static long length(Timeline.Period period, Timeline timeline) {
+    return micros(Math.min(period.untilMillis(), timeline.endMillis) - period.fromMillis());
   }
 
   private void heights(Timeline timeline) throws IOException {
@@ -78,11 +71,8 @@ final class PerfettoTrace {
     for (Timeline.Stored block : timeline.blocks) {
       Track track = new Track(block.node(), Words.chain(block.chain()));
       long from = previous.getOrDefault(track, block.millis());
-      slice(
-          track,
-          "height " + block.height() + ", round " + block.round(),
-          from,
-          micros(block.millis() - from));
+      String name = "height " + block.height() + ", round " + block.round();
+      slice(track, name, from, micros(block.millis() - from));
       previous.put(track, block.millis());
     }
   }
@@ -91,23 +81,12 @@ final class PerfettoTrace {
     for (int id = Math.max(0, delivered.size() - MOST_MESSAGES); id < delivered.size(); id++) {
       MessageLog.Flight flight = delivered.get(id);
       MessageLog.Statement says = flight.copy.statement();
+      String at = says.place().chain().label() + " " + says.place().height() + "/" + says.round();
       String name =
-          says.kind().label()
-              + " "
-              + says.place().chain().label()
-              + " "
-              + says.place().height()
-              + "/"
-              + says.round()
-              + " "
-              + says.value().map(Hash::brief).orElse("nil");
+          says.kind().label() + " " + at + " " + says.value().map(Hash::brief).orElse("nil");
       flowEnd(new Track(flight.copy.from(), "sent"), name, flight.sentMillis, id, "flow_out");
-      flowEnd(
-          new Track(flight.copy.to(), "received"),
-          name,
-          flight.deliveredMillis.orElseThrow(),
-          id,
-          "flow_in");
+      long arrivedMillis = flight.deliveredMillis.orElseThrow();
+      flowEnd(new Track(flight.copy.to(), "received"), name, arrivedMillis, id, "flow_in");
     }
   }
 

@@ -94,11 +94,8 @@ final class TimelineChart {
 
   private void rule(Rule rule) {
     String style = rule.actor().isPresent() ? "attack" : "fault";
-    lane(
-        style,
-        rule.actor().isEmpty() && rule.node().isPresent()
-            ? rule.node().get() + "/" + rule.id()
-            : rule.id());
+    String host = rule.actor().isEmpty() ? rule.node().map(node -> node + "/").orElse("") : "";
+    lane(style, host + rule.id());
     for (Timeline.Period on : timeline.rules) {
       if (on.of().equals(rule.id())) {
         svg.box(style + " on", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4)
@@ -155,18 +152,12 @@ final class TimelineChart {
     for (String node :
         nodes.stream().sorted(Comparator.comparing(timeline.roster::isHonest)).toList()) {
       List<Timeline.Stored> blocks = timeline.blocks(node, chain);
-      StringBuilder path =
-          new StringBuilder(
-              "M"
-                  + Math.round(axis.x(blocks.getFirst().millis()))
-                  + " "
-                  + Math.round(position.apply(0)));
-      blocks.forEach(
-          block ->
-              path.append('H')
-                  .append(Math.round(axis.x(block.millis())))
-                  .append('V')
-                  .append(Math.round(position.apply(block.height()))));
+      StringBuilder path = new StringBuilder("M" + Math.round(axis.x(blocks.getFirst().millis())));
+      path.append(' ').append(Math.round(position.apply(0)));
+      for (Timeline.Stored block : blocks) {
+        path.append('H').append(Math.round(axis.x(block.millis())));
+        path.append('V').append(Math.round(position.apply(block.height())));
+      }
       svg.add("path", colour(node) + " curve")
           .with("d", path.append('H').append(TimeAxis.RIGHT))
           .tip(node + " reached height " + blocks.getLast().height());
@@ -201,10 +192,7 @@ final class TimelineChart {
     messages
         .flights()
         .filter(flight -> honest && flight.copy.from().equals(node) && isOwnLaterRound(flight.copy))
-        .filter(
-            flight ->
-                drawn.add(
-                    List.of(flight.copy.statement().place(), flight.copy.statement().round())))
+        .filter(flight -> drawn.add(List.of(flight.copy.place(), flight.copy.statement().round())))
         .forEach(this::round);
     y += LANE;
   }
@@ -223,11 +211,9 @@ final class TimelineChart {
     double x = axis.x(first.sentMillis);
     Element mark = svg.add("g");
     mark.tip(
-        Words.chain(signed.place().chain())
-            + " height "
-            + signed.place().height()
-            + ", round "
-            + signed.round());
+        "%s height %s, round %s"
+            .formatted(
+                Words.chain(signed.place().chain()), signed.place().height(), signed.round()));
     mark.dot(colour(first.copy.from()), x, y + LANE / 2.0, 7);
     mark.label("inverse middle", x, y + LANE / 2.0 - 0.5, signed.round());
   }

@@ -99,15 +99,12 @@ public final class Batch {
           && real.mode() == Mode.REAL
           && simulated.verdict() != real.verdict()) {
         sentences.add(
-            "The verdicts differ: "
-                + real.scenario().name()
-                + " with seed "
-                + real.scenario().seed()
-                + " is "
-                + simulated.verdict().label()
-                + " in the simulator, but "
-                + real.verdict().label()
-                + " on real processes.");
+            "The verdicts differ: %s with seed %s is %s in the simulator, but %s on real processes."
+                .formatted(
+                    real.scenario().name(),
+                    real.scenario().seed(),
+                    simulated.verdict().label(),
+                    real.verdict().label()));
       }
     }
     return sentences;

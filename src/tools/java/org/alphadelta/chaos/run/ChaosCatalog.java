@@ -1,8 +1,6 @@
 package org.alphadelta.chaos.run;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -13,15 +11,11 @@ import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
-import org.alphadelta.chaos.fault.HostFault;
-import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.scenario.Catalog;
-import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.search.SimulatedRunner;
@@ -61,13 +55,11 @@ public record ChaosCatalog(
     List<Supplier<Property>> checks = extensions.find(Property.class);
     if (found.entries().isEmpty() && checks.isEmpty()) {
       throw OperatorError.usage(
-          "No class in "
-              + String.join(" or ", more.stream().map(Path::toString).toList())
-              + " implements "
-              + Behavior.class.getName()
-              + " or "
-              + Property.class.getName()
-              + ". Check that it is the right jar.");
+          "No class in %s implements %s or %s. Check that it is the right jar."
+              .formatted(
+                  String.join(" or ", more.stream().map(Path::toString).toList()),
+                  Behavior.class.getName(),
+                  Property.class.getName()));
     }
     return and(new ChaosCatalog(found, List.copyOf(checks), more));
   }
@@ -84,24 +76,7 @@ public record ChaosCatalog(
 
   /** Returns everything that a scenario can name. */
   public Catalog names() {
-    List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
-    Arrays.stream(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
-    Arrays.stream(HostFault.values()).map(HostFault::entry).forEach(entries::add);
-    Arrays.stream(Operation.Kind.values()).map(Operation.Kind::entry).forEach(entries::add);
-    entries.addAll(Checker.catalog());
-    newProperties().stream().map(ChaosCatalog::entry).forEach(entries::add);
-    return new Catalog(entries);
-  }
-
-  private static CatalogEntry entry(Property property) {
-    return new CatalogEntry(
-        property.name(),
-        CatalogEntry.Category.ALWAYS,
-        property.description(),
-        "",
-        CatalogEntry.BOTH,
-        List.of(),
-        Set.of());
+    return simulator().catalog();
   }
 
   /**

@@ -142,12 +142,11 @@ public final class ChaosRun {
     Outcome outcome = run(scenario, directory);
     if (outcome.verdict() != expected) {
       throw new AssertionError(
-          "Expected the verdict "
-              + expected.label()
-              + ", but it is "
-              + outcome.verdict().label()
-              + ".\n"
-              + String.join("\n", ResultText.lines(outcome.json())));
+          "Expected the verdict %s, but it is %s.\n%s"
+              .formatted(
+                  expected.label(),
+                  outcome.verdict().label(),
+                  String.join("\n", ResultText.lines(outcome.json()))));
     }
     Directories.delete(directory);
     return outcome.result();

@@ -147,8 +147,7 @@ public final class LifeSearch {
     save();
     Optional<Failure> failure = watch.failure(scenario, result, any -> true);
     if (failure.isPresent()) {
-      BooleanSupplier timeUp = Shrinker.after(shrinkFor);
-      BooleanSupplier stop = () -> timeUp.getAsBoolean() || interrupted.getAsBoolean();
+      BooleanSupplier stop = Shrinker.after(shrinkFor, interrupted);
       var shrunk = Shrinker.shrink(failure.get(), runners.apply(run.path().resolve("try")), stop);
       Files.writeString(run.smallest(), ScenarioWriter.write(shrunk.smallest().scenario()));
       life.put("smallest", run.smallest().toString());

@@ -28,8 +28,7 @@ public record RealRunner(ChaosCatalog catalog, Path series, Consumer<String> not
   @Override
   public Result run(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled) {
     // The scenario's own limit does not count the time in which nodes start.
-    BooleanSupplier overdue = Shrinker.after(scenario.end().atMost().plusMinutes(5));
-    BooleanSupplier stop = () -> cancelled.getAsBoolean() || overdue.getAsBoolean();
+    BooleanSupplier stop = Shrinker.after(scenario.end().atMost().plusMinutes(5), cancelled);
     try {
       RunDirectory directory = RunDirectory.create(RunDirectory.next(series).path());
       notes.accept(

@@ -5,6 +5,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.report.Report;
 import org.alphadelta.core.OperatorError;
@@ -29,6 +30,11 @@ public record RunDirectory(Path path) {
           path + " exists, and a run overwrites nothing. Give a new or empty directory.");
     }
     return new RunDirectory(Files.createDirectories(path));
+  }
+
+  /** Creates the directory that the user has given, or else a numbered one with this name. */
+  public static RunDirectory create(Optional<Path> given, String name) throws IOException {
+    return given.isPresent() ? create(given.get()) : createNumbered(name);
   }
 
   private static boolean isEmptyDirectory(Path path) throws IOException {

@@ -97,16 +97,12 @@ public record ScenarioRunner(
     }
     return Watchdog.watch(
         LONGEST_STEP,
-        step ->
-            catalog
-                .simulator()
-                .run(
-                    scenario,
-                    reader,
-                    () -> {
-                      step.run();
-                      return interrupted.getAsBoolean();
-                    }));
+        step -> catalog.simulator().run(scenario, reader, () -> isInterruptedAfter(step)));
+  }
+
+  private boolean isInterruptedAfter(Runnable step) {
+    step.run();
+    return interrupted.getAsBoolean();
   }
 
   private Result launch(
@@ -144,15 +140,10 @@ public record ScenarioRunner(
    */
   public Optional<Shrinker.Shrunk> shrink(Outcome run, Duration limit) throws IOException {
     SimulatedRunner simulator = catalog.simulator();
-    BooleanSupplier timeUp = Shrinker.after(limit);
+    BooleanSupplier timeUp = Shrinker.after(limit, interrupted);
     Optional<Shrinker.Shrunk> shrunk =
         Failure.of(run.scenario(), simulator, entry -> {}, property -> true, interrupted)
-            .map(
-                failure ->
-                    Shrinker.shrink(
-                        failure,
-                        simulator,
-                        () -> timeUp.getAsBoolean() || interrupted.getAsBoolean()));
+            .map(failure -> Shrinker.shrink(failure, simulator, timeUp));
     if (shrunk.isPresent()) {
       RunDirectory directory = run.directory().orElseThrow();
       Files.writeString(

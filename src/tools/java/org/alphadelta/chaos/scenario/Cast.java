@@ -81,12 +81,7 @@ record Cast(
     return node.filter(name -> !group.contains(name))
         .map(
             name ->
-                "needs a "
-                    + noun
-                    + ", and "
-                    + name
-                    + " is not one. Choose from "
-                    + String.join(", ", group)
-                    + ".");
+                "needs a %s, and %s is not one. Choose from %s."
+                    .formatted(noun, name, String.join(", ", group)));
   }
 }

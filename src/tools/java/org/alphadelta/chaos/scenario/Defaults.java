@@ -119,16 +119,11 @@ public record Defaults(
   /** Returns the first Alpha height that may hold the proposal of a scenario's upgrade. */
   public static long proposalHeight(Scenario scenario) {
     long first = scenario.network().deltaGate().orElse(0) + 1;
-    return scenario
-        .upgrade()
-        .filter(any -> scenario.changesCommittee())
-        .map(
-            upgrade ->
-                Math.max(
-                    first,
-                    upgrade.activationHeight()
-                        - upgradeBlocks(scenario.network(), scenario.changes())))
-        .orElse(first);
+    if (scenario.upgrade().isEmpty() || !scenario.changesCommittee()) {
+      return first;
+    }
+    long activation = scenario.upgrade().get().activationHeight();
+    return Math.max(first, activation - upgradeBlocks(scenario.network(), scenario.changes()));
   }
 
   /** Returns the height of a change that follows these. */

@@ -57,20 +57,12 @@ public final class Extensions {
             .forEach(names::add);
       } catch (IOException e) {
         throw OperatorError.usage(
-            "Cannot read "
-                + jar
-                + " as a jar ("
-                + e.getMessage()
-                + "). Build it with: jar --create --file my.jar -C classes .");
+            "Cannot read %s as a jar (%s). Build it with: jar --create --file my.jar -C classes ."
+                .formatted(jar, e.getMessage()));
       }
     }
     return new Extensions(
         new URLClassLoader(urls.toArray(URL[]::new), Extensions.class.getClassLoader()), names);
-  }
-
-  /** Returns the extensions that the services files of a class path name. */
-  public static Extensions of(ClassLoader loader) {
-    return new Extensions(loader, List.of());
   }
 
   private static List<String> files(Path jar) throws IOException {
@@ -103,11 +95,8 @@ public final class Extensions {
         problems.add("The class " + name + " is for a newer Java. Compile it with --release 21.");
       } catch (ClassNotFoundException | LinkageError e) {
         problems.add(
-            "Cannot load the class "
-                + name
-                + " ("
-                + e
-                + "). Its directory must match its package, and its libraries need --with too.");
+            "Cannot load the class %s (%s). Its directory must match its package, and its libraries need --with too."
+                .formatted(name, e));
       }
     }
     try {
@@ -161,16 +150,8 @@ public final class Extensions {
             .orElse("");
     OperatorError error =
         OperatorError.usage(
-            "The "
-                + noun
-                + " "
-                + type.getName()
-                + " failed "
-                + when
-                + line
-                + ": "
-                + cause.toString().replace('\n', ' ')
-                + ". Correct the class, and run again.");
+            "The %s %s failed %s%s: %s. Correct the class, and run again."
+                .formatted(noun, type.getName(), when, line, cause.toString().replace('\n', ' ')));
     error.initCause(cause);
     return error;
   }

@@ -123,6 +123,10 @@ record Field(String key, @Nullable ConfigValue value, int line, Problems problem
     return whole.filter(n -> least <= n && n <= most).or(() -> wrong("a whole number" + range));
   }
 
+  Optional<Integer> count(int least, int most) {
+    return number(least, most).map(Long::intValue);
+  }
+
   Optional<Double> probability() {
     return plain() instanceof Number number
             && number.doubleValue() >= 0
@@ -143,17 +147,12 @@ record Field(String key, @Nullable ConfigValue value, int line, Problems problem
 
   /** Reads a duration in whole milliseconds. It needs a unit, because a bare 5 would mean 5ms. */
   Optional<Duration> duration(Duration least, Duration most) {
+    String range = ScenarioWriter.text(least) + " to " + ScenarioWriter.text(most);
     return converted(given -> given.atKey("v").getDuration("v"))
         .filter(time -> time.isZero() || !isNumber())
         .map(time -> time.truncatedTo(ChronoUnit.MILLIS))
         .filter(time -> time.compareTo(least) >= 0 && time.compareTo(most) <= 0)
-        .or(
-            () ->
-                wrong(
-                    "a duration with a unit, such as 500ms or 5s, from "
-                        + ScenarioWriter.text(least)
-                        + " to "
-                        + ScenarioWriter.text(most)));
+        .or(() -> wrong("a duration with a unit, such as 500ms or 5s, from " + range));
   }
 
   Optional<Span> span() {

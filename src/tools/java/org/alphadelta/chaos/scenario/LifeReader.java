@@ -28,20 +28,15 @@ final class LifeReader {
     if (stage.committee().deltaGate().isEmpty()) {
       list.refuse("A life begins when Delta has started. Remove 'never'.");
     }
-    Stream.of(
-            root.get("changes"),
-            root.get("upgrade"),
-            root.get("joiners"),
-            root.get("calm"),
-            root.get("end").get("height"),
-            root.get("end").get("height-after-upgrade"))
+    Stream.concat(
+            Stream.of("changes", "upgrade", "joiners", "calm").map(root::get),
+            Stream.of("height", "height-after-upgrade").map(root.get("end")::get))
         .filter(Field::isGiven)
         .forEach(
             field ->
                 field.refuse(
-                    "A life goes by operations, not by heights. Remove '"
-                        + field.key()
-                        + "', or say it in 'life'."));
+                    "A life goes by operations, not by heights. Remove '%s', or say it in 'life'."
+                        .formatted(field.key())));
     for (Field element : list.elements()) {
       Field field = element.named("");
       if (!field.get("does").isGiven()) {

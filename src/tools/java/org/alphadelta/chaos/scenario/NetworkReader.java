@@ -96,16 +96,8 @@ final class NetworkReader {
             field.get("relays").flag().orElse(standard.relays()),
             field.get("tokens").someOf("validator", network.members()),
             texts(field.get("pruned")),
-            field
-                .get("machines")
-                .number(2, Limits.MACHINES)
-                .map(Long::intValue)
-                .orElse(standard.machines()),
-            field
-                .get("archives")
-                .number(0, Limits.VALIDATORS)
-                .map(Long::intValue)
-                .orElse(standard.archives()),
+            field.get("machines").count(2, Limits.MACHINES).orElse(standard.machines()),
+            field.get("archives").count(0, Limits.VALIDATORS).orElse(standard.archives()),
             texts(field.get("settings")),
             parameters);
     if (life) {
@@ -214,11 +206,8 @@ final class NetworkReader {
     long earliest = Defaults.earliestActivation(network, changes);
     if (height < earliest) {
       field.refuse(
-          "The validators cannot propose, approve and prepare an upgrade by height "
-              + height
-              + ". The earliest activation height is "
-              + earliest
-              + ".");
+          "The validators cannot propose, approve and prepare an upgrade by height %s. The earliest activation height is %s."
+              .formatted(height, earliest));
     }
     return height;
   }

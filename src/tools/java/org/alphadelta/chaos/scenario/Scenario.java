@@ -104,6 +104,11 @@ public record Scenario(
           otherSigners);
     }
 
+    public Network withDeltaGate(OptionalLong gate) {
+      return new Network(
+          governors, validators, clustered, blockInterval, minBlockInterval, gate, signers);
+    }
+
     public boolean hasSigner(String node) {
       return signers.nodes().contains(node);
     }
@@ -182,7 +187,12 @@ public record Scenario(
    * @param height the last height of the source Alpha, for the nodes that stay on it
    * @param heightAfterUpgrade the last height of both new chains, for the nodes that move to them
    */
-  public record End(long height, long heightAfterUpgrade, Duration atMost) {}
+  public record End(long height, long heightAfterUpgrade, Duration atMost) {
+
+    public End at(long otherHeight) {
+      return new End(otherHeight, heightAfterUpgrade, atMost);
+    }
+  }
 
   /**
    * What must hold besides the properties that are always checked.
@@ -293,56 +303,14 @@ public record Scenario(
   }
 
   public Scenario withSeed(long other) {
-    return new Scenario(
-        name,
-        about,
-        other,
-        network,
-        transfersPerSecond,
-        rules,
-        changes,
-        upgrade,
-        joiners,
-        calm,
-        end,
-        expect,
-        deployment,
-        life);
+    return Draft.of(this, d -> d.seed = other);
   }
 
   public Scenario withName(String other) {
-    return new Scenario(
-        other,
-        about,
-        seed,
-        network,
-        transfersPerSecond,
-        rules,
-        changes,
-        upgrade,
-        joiners,
-        calm,
-        end,
-        expect,
-        deployment,
-        life);
+    return Draft.of(this, d -> d.name = other);
   }
 
   public Scenario withRules(List<Rule> other) {
-    return new Scenario(
-        name,
-        about,
-        seed,
-        network,
-        transfersPerSecond,
-        other,
-        changes,
-        upgrade,
-        joiners,
-        calm,
-        end,
-        expect,
-        deployment,
-        life);
+    return Draft.of(this, d -> d.rules = other);
   }
 }

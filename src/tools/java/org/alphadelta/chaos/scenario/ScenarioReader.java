@@ -132,13 +132,8 @@ public final class ScenarioReader {
   }
 
   private void refuse(Mode mode, String refusal) {
-    placeOf(refusal)
-        .refuse(
-            "Cannot run with --on "
-                + mode.label()
-                + ": "
-                + refusal
-                + (refusal.endsWith(".") ? "" : "."));
+    String sentence = refusal.endsWith(".") ? refusal : refusal + ".";
+    placeOf(refusal).refuse("Cannot run with --on " + mode.label() + ": " + sentence);
   }
 
   /** Returns the rule that an engine's refusal names, or the block that it is about. */
@@ -220,8 +215,7 @@ public final class ScenarioReader {
   private static int load(Field load) {
     return load.block(List.of("transfers-per-second"))
         .get("transfers-per-second")
-        .number(0, Limits.TRANSFERS_PER_SECOND)
-        .map(Long::intValue)
+        .count(0, Limits.TRANSFERS_PER_SECOND)
         .orElse(Defaults.TRANSFERS_PER_SECOND);
   }
 
@@ -254,17 +248,13 @@ public final class ScenarioReader {
             .orElse(Math.max(defaults.endHeight(), calmHeight + Defaults.CALM_HEIGHTS));
     Field after = end.get("height-after-upgrade");
     long heightAfter = after.number(0, Limits.HEIGHT).orElse(defaults.heightAfterUpgrade());
-    defaults
-        .upgrade()
-        .map(Scenario.Upgrade::activationHeight)
-        .filter(activation -> activation > height && root.get("end").get("height").isGiven())
-        .ifPresent(
-            activation ->
-                end.get("height")
-                    .refuse(
-                        "The run would end before the upgrade activates at height "
-                            + activation
-                            + ". Raise 'end.height' or leave it out."));
+    long activation = defaults.upgrade().map(Scenario.Upgrade::activationHeight).orElse(0L);
+    Field last = end.get("height");
+    if (activation > height && last.isGiven()) {
+      last.refuse(
+          "The run would end before the upgrade activates at height %s. Raise 'end.height' or leave it out."
+              .formatted(activation));
+    }
     Duration standard = defaults.atMost(height, heightAfter);
     Duration atMost =
         end.get("at-most")
@@ -310,12 +300,8 @@ public final class ScenarioReader {
     long last = source ? end.height() : end.heightAfterUpgrade();
     if (height > last) {
       where.refuse(
-          "This would start at height "
-              + height
-              + ", but the run ends at height "
-              + last
-              + ". Start earlier, or raise "
-              + (source ? "'end.height'." : "'end.height-after-upgrade'."));
+          "This would start at height %s, but the run ends at height %s. Start earlier, or raise '%s'."
+              .formatted(height, last, source ? "end.height" : "end.height-after-upgrade"));
     }
   }
 

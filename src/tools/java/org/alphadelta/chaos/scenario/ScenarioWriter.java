@@ -33,6 +33,14 @@ public final class ScenarioWriter {
       return value.equals(standard) ? this : add(key, text.apply(value));
     }
 
+    Keys unless(Object standard, String key, Object value) {
+      return value.equals(standard) ? this : add(key, value);
+    }
+
+    Keys unless(Duration standard, String key, Duration time) {
+      return time.equals(standard) ? this : add(key, text(time));
+    }
+
     <T> Keys unlessEmpty(String key, List<T> values, Function<List<T>, Object> text) {
       return values.isEmpty() ? this : add(key, text.apply(values));
     }
@@ -61,28 +69,24 @@ public final class ScenarioWriter {
     Keys file =
         new Keys()
             .unless("", "about", scenario.about(), ConfigUtil::quoteString)
-            .unless(Defaults.SEED, "seed", scenario.seed(), seed -> seed)
+            .unless(Defaults.SEED, "seed", scenario.seed())
             .block(
                 "network",
                 deployment(scenario.deployment(), network(scenario.network(), scenario.isLife())))
             .unless(
                 Defaults.TRANSFERS_PER_SECOND,
                 "load.transfers-per-second",
-                scenario.transfersPerSecond(),
-                rate -> rate);
+                scenario.transfersPerSecond());
     file.unlessEmpty("changes", scenario.changes(), all -> changes(all, scenario.network()));
     scenario
         .upgrade()
         .ifPresent(upgrade -> file.written.add("upgrade " + upgrade(upgrade, scenario)));
     file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
-    file.unlessEmpty(
-        "life",
-        scenario.life(),
-        all ->
-            oneOnEachLine(
-                all.stream()
-                    .map(one -> does(one.kind().label(), one.arguments()).toString())
-                    .toList()));
+    List<String> life =
+        scenario.life().stream()
+            .map(one -> does(one.kind().label(), one.arguments()).toString())
+            .toList();
+    file.unlessEmpty("life", life, ScenarioWriter::oneOnEachLine);
     for (String node : scenario.byzantine()) {
       file.add("byzantine." + word(node), rules(scenario.rulesOf(node)));
     }
@@ -124,11 +128,11 @@ public final class ScenarioWriter {
     given.parameters().forEach(parameters::add);
     return network
         .unless(standard.startsAs(), "starts-as", given.startsAs(), Labeled::label)
-        .unless(standard.relays(), "relays", given.relays(), flag -> flag)
+        .unless(standard.relays(), "relays", given.relays())
         .unlessEmpty("tokens", given.tokens(), ScenarioWriter::words)
         .unlessEmpty("pruned", given.pruned(), ScenarioWriter::words)
-        .unless(standard.machines(), "machines", given.machines(), n -> n)
-        .unless(standard.archives(), "archives", given.archives(), n -> n)
+        .unless(standard.machines(), "machines", given.machines())
+        .unless(standard.archives(), "archives", given.archives())
         .unlessEmpty("settings", given.settings(), ScenarioWriter::words)
         .block("parameters", parameters);
   }
@@ -146,21 +150,12 @@ public final class ScenarioWriter {
         .unlessEmpty("validators", network.validators(), all -> nodes(governors.size(), all))
         .unlessEmpty("clustered", network.clustered(), ScenarioWriter::words)
         .unlessEmpty("remote-signers", network.signers().nodes(), ScenarioWriter::words)
-        .unless(
-            Scenario.Signers.NONE.distance(),
-            "signer-distance",
-            network.signers().distance(),
-            ScenarioWriter::text)
-        .unless(
-            Defaults.blockInterval(life),
-            "block-interval",
-            network.blockInterval(),
-            ScenarioWriter::text)
+        .unless(Scenario.Signers.NONE.distance(), "signer-distance", network.signers().distance())
+        .unless(Defaults.blockInterval(life), "block-interval", network.blockInterval())
         .unless(
             Defaults.minBlockInterval(network.blockInterval(), life),
             "min-block-interval",
-            network.minBlockInterval(),
-            ScenarioWriter::text)
+            network.minBlockInterval())
         .unless(
             Defaults.DELTA_GATE,
             "delta-starts-at",
@@ -182,7 +177,7 @@ public final class ScenarioWriter {
               .add("node", word(change.node()))
               .optional("with", change.successor(), ScenarioWriter::word)
               .unless(Role.GOVERNOR, "role", change.role(), Labeled::label)
-              .unless(standard, "at.height", change.height(), height -> height)
+              .unless(standard, "at.height", change.height())
               .unlessEmpty("yes", change.yes(), ScenarioWriter::words)
               .unlessEmpty("no", change.no(), ScenarioWriter::words)
               .toString());
@@ -201,11 +196,10 @@ public final class ScenarioWriter {
         .unless(
             Defaults.activation(network, scenario.changes()),
             "activation-height",
-            upgrade.activationHeight(),
-            h -> h)
+            upgrade.activationHeight())
         .unless(others, "yes", upgrade.yes(), ScenarioWriter::words)
         .unlessEmpty("no", upgrade.no(), ScenarioWriter::words)
-        .unless(Defaults.DELTA_GATE, "delta-starts-at", upgrade.deltaGate(), gate -> gate);
+        .unless(Defaults.DELTA_GATE, "delta-starts-at", upgrade.deltaGate());
   }
 
   private static String joiner(Scenario.Joiner joiner) {
@@ -213,7 +207,7 @@ public final class ScenarioWriter {
         new Keys()
             .add("name", word(joiner.name()))
             .unless(ChainName.ALPHA, "chain", joiner.chain(), Labeled::label)
-            .unless(Defaults.JOINER_HEIGHT, "at.height", joiner.height(), height -> height);
+            .unless(Defaults.JOINER_HEIGHT, "at.height", joiner.height());
     return keys.written.size() == 1 ? word(joiner.name()) : keys.toString();
   }
 
@@ -251,10 +245,10 @@ public final class ScenarioWriter {
 
   private static Keys trigger(Trigger at) {
     return new Keys()
-        .unless(-1L, "height", at.height().orElse(-1), height -> height)
+        .unless(-1L, "height", at.height().orElse(-1))
         .optional("change", at.change(), Trigger.AtChange::number)
-        .unless(0L, "offset", at.change().map(Trigger.AtChange::offset).orElse(0L), by -> by)
-        .unless(-1, "round", at.round().orElse(-1), round -> round)
+        .unless(0L, "offset", at.change().map(Trigger.AtChange::offset).orElse(0L))
+        .unless(-1, "round", at.round().orElse(-1))
         .optional("signs", at.signs(), Labeled::label)
         .optional("step", at.step(), Labeled::label)
         .optional("by", at.by(), ScenarioWriter::word);
@@ -262,11 +256,7 @@ public final class ScenarioWriter {
 
   private static void ending(Scenario scenario, Keys file) {
     if (scenario.isLife()) {
-      file.unless(
-          Defaults.endOf(scenario.life()).atMost(),
-          "end.at-most",
-          scenario.end().atMost(),
-          ScenarioWriter::text);
+      file.unless(Defaults.endOf(scenario.life()).atMost(), "end.at-most", scenario.end().atMost());
       return;
     }
     Defaults defaults = Defaults.of(scenario);
@@ -277,10 +267,7 @@ public final class ScenarioWriter {
         new Keys()
             .add("height", end.height())
             .unless(
-                defaults.heightAfterUpgrade(),
-                "height-after-upgrade",
-                end.heightAfterUpgrade(),
-                height -> height);
+                defaults.heightAfterUpgrade(), "height-after-upgrade", end.heightAfterUpgrade());
     if (!end.atMost().equals(limit)
         || calm.filter(given -> given.atLatest().compareTo(limit) >= 0).isPresent()) {
       ending.add("at-most", text(end.atMost()));
@@ -304,8 +291,7 @@ public final class ScenarioWriter {
         .block(
             "after-calm",
             new Keys()
-                .unless(
-                    -1, "decides-within-rounds", expect.decidesWithinRounds().orElse(-1), n -> n)
+                .unless(-1, "decides-within-rounds", expect.decidesWithinRounds().orElse(-1))
                 .optional("all-caught-up", expect.allCaughtUp(), ScenarioWriter::text));
   }
 

@@ -122,34 +122,22 @@ public record Stage(
 
   private Stage joining(Operation join) {
     boolean stays = join.arguments().flag("stays");
-    Stage joined = placing(List.of(join.node()), stays ? pinned(join) : pair, committee);
-    return stays ? joined : joined.observing(join.node());
+    List<String> node = List.of(join.node());
+    return placing(node, stays ? pinned(join) : pair, committee, stays ? List.of() : node);
   }
 
   private Stage changing(Change change) {
-    return placing(change.newcomer().stream().toList(), pair, change.applyTo(committee))
-        .observing(change.node());
+    List<String> newcomer = change.newcomer().stream().toList();
+    return placing(newcomer, pair, change.applyTo(committee), List.of(change.node()));
   }
 
-  /** Counts a node among the observers, unless it is a validator. */
-  private Stage observing(String node) {
-    return committee.members().contains(node)
-        ? this
-        : new Stage(
-            pair,
-            network,
-            committee,
-            deployment,
-            places,
-            Set.copyOf(Sets.union(observers, Set.of(node))),
-            stayers,
-            stopped,
-            backups,
-            proposed,
-            rejected);
-  }
-
-  private Stage placing(List<String> nodes, PairName place, Scenario.Network members) {
+  /**
+   * Puts nodes on a pair of chains. The {@code followers} become observers, unless they are
+   * validators.
+   */
+  private Stage placing(
+      List<String> nodes, PairName place, Scenario.Network members, List<String> followers) {
+    Set<String> observing = Sets.difference(Set.copyOf(followers), Set.copyOf(members.members()));
     Map<String, PairName> next = new LinkedHashMap<>(places);
     nodes.forEach(node -> next.put(node, place));
     return new Stage(
@@ -158,7 +146,7 @@ public record Stage(
         members,
         deployment,
         next,
-        observers,
+        Set.copyOf(Sets.union(observers, observing)),
         stayers,
         stopped,
         backups,
@@ -190,17 +178,12 @@ public record Stage(
             committee.governors().contains(node)
                 || asked.arguments().list("promoted").contains(node);
     boolean handover = asked.target().equals(Optional.of(NetworkId.MAINNET));
+    List<String> yes = upgrade.yes();
+    var others = Stream.concat(yes.stream().filter(governs.negate()), asked.newcomers().stream());
+    var clusters = committee.clustered().stream().filter(node -> !handover || !yes.contains(node));
     return committee
-        .withCommittee(
-            upgrade.yes().stream().filter(governs).toList(),
-            Stream.concat(
-                    upgrade.yes().stream().filter(governs.negate()), asked.newcomers().stream())
-                .toList())
-        .with(
-            committee.clustered().stream()
-                .filter(node -> !handover || !upgrade.yes().contains(node))
-                .toList(),
-            committee.signers());
+        .withCommittee(yes.stream().filter(governs).toList(), others.toList())
+        .with(clusters.toList(), committee.signers());
   }
 
   /** Returns the stage after the activation height of the {@link #proposed} upgrade. */
@@ -243,7 +226,7 @@ public record Stage(
             backups,
             Optional.empty(),
             false)
-        .placing(moving, next, successors());
+        .placing(moving, next, successors(), List.of());
   }
 
   /** Returns a sentence that says why an operation cannot come next, or empty if it can. */
@@ -352,32 +335,24 @@ public record Stage(
 
   private Optional<String> upgradeProblem(Operation upgrade) {
     NetworkId target = upgrade.target().orElse(network);
-    return unless(proposed.isEmpty(), "Another upgrade is proposed. Put 'activate' before this.")
-        .or(
-            () ->
-                unless(
-                    !rejected && pair.next().isPresent(),
-                    "A life has at most three upgrades, and none after a rejected one. Remove this one."))
-        .or(
-            () ->
-                unless(
-                    Progression.allows(network, 0, target, target == network ? 1 : 0),
-                    "No upgrade leads from "
-                        + network
-                        + " to "
-                        + target
-                        + ". Choose another 'target', or remove this upgrade."))
-        .or(
-            () ->
-                Stream.of("no", "promoted")
-                    .flatMap(key -> upgrade.arguments().list(key).stream())
-                    .flatMap(node -> outside(node).stream())
-                    .findFirst())
-        .or(
-            () ->
-                unless(
-                    !proposing(upgrade).successors().governors().isEmpty(),
-                    "An upgrade needs a governor that votes Yes. Shorten 'no'."));
+    if (proposed.isPresent()) {
+      return Optional.of("Another upgrade is proposed. Put 'activate' before this.");
+    }
+    if (rejected || pair.next().isEmpty()) {
+      return Optional.of(
+          "A life has at most three upgrades, and none after a rejected one. Remove this one.");
+    }
+    if (!Progression.allows(network, 0, target, target == network ? 1 : 0)) {
+      return Optional.of(
+          "No upgrade leads from %s to %s. Choose another 'target', or remove this upgrade."
+              .formatted(network, target));
+    }
+    boolean governed = !proposing(upgrade).successors().governors().isEmpty();
+    return Stream.of("no", "promoted")
+        .flatMap(key -> upgrade.arguments().list(key).stream())
+        .flatMap(node -> outside(node).stream())
+        .findFirst()
+        .or(() -> unless(governed, "An upgrade needs a governor that votes Yes. Shorten 'no'."));
   }
 
   private Optional<String> outside(String node) {

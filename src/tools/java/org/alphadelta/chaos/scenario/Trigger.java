@@ -27,6 +27,16 @@ public record Trigger(
     Optional<UpgradeStep> step,
     Optional<String> by,
     Optional<AtChange> change) {
+
+  /** The trigger without conditions, from which others are built. */
+  public static final Trigger ANY =
+      new Trigger(
+          OptionalLong.empty(),
+          OptionalInt.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+
   /**
    * An Alpha height near a change of the committee.
    *
@@ -45,12 +55,23 @@ public record Trigger(
   }
 
   public static Trigger atHeight(long height) {
-    return new Trigger(
-        OptionalLong.of(height),
-        OptionalInt.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return ANY.fromHeight(OptionalLong.of(height));
+  }
+
+  public Trigger fromHeight(OptionalLong first) {
+    return new Trigger(first, round, signs, step, by, change);
+  }
+
+  public Trigger fromRound(int first) {
+    return new Trigger(height, OptionalInt.of(first), signs, step, by, change);
+  }
+
+  public Trigger signing(Optional<SigningStep> message) {
+    return new Trigger(height, round, message, step, by, change);
+  }
+
+  public Trigger near(int number, long offset) {
+    return new Trigger(height, round, signs, step, by, Optional.of(new AtChange(number, offset)));
   }
 
   /** Returns whether the rule starts again after it has ended. */

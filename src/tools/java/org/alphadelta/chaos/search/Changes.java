@@ -3,11 +3,11 @@ package org.alphadelta.chaos.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Trigger;
@@ -26,15 +26,7 @@ final class Changes {
 
   /** Adds Delta, and changes that are all possible. A few compete, and a few are voted down. */
   static Scenario addTo(Scenario quiet, Dice dice) {
-    Scenario.Network n = quiet.network();
-    Scenario.Network founders =
-        new Scenario.Network(
-            n.governors(),
-            n.validators(),
-            List.of(),
-            n.blockInterval(),
-            n.minBlockInterval(),
-            OptionalLong.of(dice.between(1, 3)));
+    Scenario.Network founders = quiet.network().withDeltaGate(OptionalLong.of(dice.between(1, 3)));
     List<Change> changes = new ArrayList<>();
     for (int count = dice.between(2, MOST_CHANGES); changes.size() < count; ) {
       long height =
@@ -42,13 +34,8 @@ final class Changes {
               ? Defaults.changeHeight(founders, changes)
               : changes.getLast().height() + dice.between(1, 20);
       Scenario.Network before = founders.after(changes);
-      Change change =
-          draw(
-              dice.among(List.of(Change.Kind.values())),
-              before,
-              newName(founders, changes),
-              height,
-              dice);
+      Change.Kind kind = dice.among(List.of(Change.Kind.values()));
+      Change change = draw(kind, before, newName(founders, changes), height, dice);
       if (!change.applyTo(before).governors().isEmpty()) {
         changes.add(change);
         if (change.no().isEmpty() && dice.oneIn(4)) {
@@ -61,11 +48,7 @@ final class Changes {
         d -> {
           d.network = founders;
           d.changes = changes;
-          d.end =
-              new Scenario.End(
-                  Defaults.lastChangeEnds(changes) + HEIGHTS_AFTER,
-                  d.end.heightAfterUpgrade(),
-                  d.end.atMost());
+          d.end = d.end.at(Defaults.lastChangeEnds(changes) + HEIGHTS_AFTER);
         });
   }
 
@@ -105,31 +88,13 @@ final class Changes {
     long activation = Defaults.activation(scenario.network(), scenario.changes());
     List<Change> changes = new ArrayList<>(scenario.changes());
     if (last.governors().size() > 4 && dice.oneIn(2)) {
-      changes.add(
-          change(
-              Change.Kind.ROLE,
-              dice.among(last.governors()),
-              Role.PUBLIC,
-              Defaults.lastChangeEnds(changes)));
+      String demoted = dice.among(last.governors());
+      changes.add(change(Change.Kind.ROLE, demoted, Role.PUBLIC, Defaults.lastChangeEnds(changes)));
     }
-    return Draft.of(
-        scenario,
-        d -> {
-          d.changes = changes;
-          d.upgrade =
-              Optional.of(
-                  new Scenario.Upgrade(
-                      Optional.of(NetworkId.TESTNET).filter(any -> dice.oneIn(2)),
-                      activation,
-                      yes,
-                      no,
-                      dice.between(1, 3)));
-          d.end =
-              new Scenario.End(
-                  activation + ScenarioGenerator.HEIGHTS_AFTER_UPGRADE,
-                  ScenarioGenerator.HEIGHTS_AFTER_UPGRADE,
-                  d.end.atMost());
-        });
+    Optional<NetworkId> target = Optional.of(NetworkId.TESTNET).filter(any -> dice.oneIn(2));
+    return ScenarioGenerator.endingWith(
+        new Scenario.Upgrade(target, activation, yes, no, dice.between(1, 3)),
+        Draft.of(scenario, d -> d.changes = changes));
   }
 
   /** Kills honest validators, or cuts their power, within two heights of each change. */
@@ -145,24 +110,17 @@ final class Changes {
       for (String node : honest) {
         if (others.contains(node)
             || (node.equals(change.newcomer().orElse(change.node())) && dice.oneIn(2))) {
-          Trigger at =
-              new Trigger(
-                  OptionalLong.empty(),
-                  OptionalInt.empty(),
-                  Optional.of(dice.among(List.of(SigningStep.PREVOTE, SigningStep.PRECOMMIT)))
-                      .filter(any -> dice.oneIn(2)),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.of(new Trigger.AtChange(number, dice.between(-2, 1))));
-          crashes.add(
-              new RuleDraft(dice.oneIn(2) ? HostFault.KILL : HostFault.POWER_LOSS)
-                  .on(node)
-                  .at(at)
-                  .lasting(dice.millis(50, 2_000))
-                  .build());
+          crashes.add(crash(node, number, dice));
         }
       }
     }
     return scenario.withRules(RuleDraft.join(scenario.rules(), crashes));
+  }
+
+  private static Rule crash(String node, int change, Dice dice) {
+    Optional<SigningStep> signs = Optional.of(dice.among(Storm.VOTES)).filter(any -> dice.oneIn(2));
+    Trigger at = Trigger.ANY.signing(signs).near(change, dice.between(-2, 1));
+    HostFault fault = dice.oneIn(2) ? HostFault.KILL : HostFault.POWER_LOSS;
+    return new RuleDraft(fault).on(node).at(at).lasting(dice.millis(50, 2_000)).build();
   }
 }

@@ -164,13 +164,11 @@ final class ConsensusStates implements Consumer<Entry> {
     boolean missesPolka =
         progress.polkas.stream().anyMatch(p -> p.round() > validRound && p.round() < round);
     String offered = (validRound < 0 ? "fresh" : "again") + (missesPolka ? " despite a polka" : "");
-    return lock == null
-        ? offered
-        : offered
-            + " "
-            + lock.value().equals(proposal.value())
-            + " "
-            + Integer.compare(validRound, lock.round());
+    if (lock == null) {
+      return offered;
+    }
+    boolean same = lock.value().equals(proposal.value());
+    return offered + " " + same + " " + Integer.compare(validRound, lock.round());
   }
 
   /** Returns how many locks or polkas there are, for how many blocks, and from how many rounds. */

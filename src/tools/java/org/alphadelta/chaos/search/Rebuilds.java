@@ -10,6 +10,7 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Limits;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -79,11 +80,8 @@ final class Rebuilds {
         moment(height, withSigner));
     if (Tolerance.groups(scenario).noneMatch(List.of(victim)::equals)) {
       boolean restores = dice.oneIn(3) && !scenario.network().clustered().contains(victim);
-      add(
-          new RuleDraft(restores ? HostFault.RESTORED_DISK : HostFault.LOST_DISK)
-              .on(victim)
-              .in(window),
-          moment);
+      HostFault fault = restores ? HostFault.RESTORED_DISK : HostFault.LOST_DISK;
+      add(new RuleDraft(fault).on(victim).in(window), moment);
     }
     if (dice.oneIn(3)) {
       add(new RuleDraft(HostFault.POWER_LOSS).on(dice.among(honest)).in(window), moment);
@@ -92,7 +90,7 @@ final class Rebuilds {
       long open = Math.max(1, height - dice.between(0, 1));
       add(
           new RuleDraft(NetworkFault.DROP)
-              .with("kind", List.of(MessageKind.PRECOMMIT.label()))
+              .of(MessageKind.PRECOMMIT)
               .with("from", dice.oneIn(2) ? List.of(victim) : honest)
               .in(window),
           Trigger.atHeight(open));
@@ -127,20 +125,16 @@ final class Rebuilds {
    */
   private Trigger moment(long height, String node) {
     Optional<SigningStep> signs = Optional.of(dice.among(STEPS)).filter(any -> !dice.oneIn(4));
-    Optional<Trigger.AtChange> change =
-        height > ScenarioGenerator.HEIGHTS_AFTER_UPGRADE
-                && !scenario.changes().isEmpty()
-                && dice.oneIn(2)
-            ? Optional.of(
-                new Trigger.AtChange(
-                    dice.between(1, scenario.changes().size()), dice.between(-1, 0)))
-            : Optional.empty();
-    return new Trigger(
-        change.isPresent() ? OptionalLong.empty() : OptionalLong.of(height),
-        OptionalInt.empty(),
-        signs,
-        Optional.empty(),
-        signs.map(any -> node),
-        change);
+    Trigger at =
+        new Trigger(
+            OptionalLong.empty(),
+            OptionalInt.empty(),
+            signs,
+            Optional.empty(),
+            signs.map(any -> node));
+    int changes = scenario.changes().size();
+    return height > ScenarioGenerator.HEIGHTS_AFTER_UPGRADE && changes > 0 && dice.oneIn(2)
+        ? at.near(dice.between(1, changes), dice.between(-1, 0))
+        : at.fromHeight(OptionalLong.of(height));
   }
 }

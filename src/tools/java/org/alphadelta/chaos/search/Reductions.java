@@ -19,6 +19,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -116,17 +117,7 @@ final class Reductions {
       changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
     }
     changes.add(d -> d.network = n.with(List.of(), n.signers()));
-    changes.add(
-        d ->
-            d.network =
-                new Scenario.Network(
-                    n.governors(),
-                    n.validators(),
-                    n.clustered(),
-                    n.blockInterval(),
-                    n.minBlockInterval(),
-                    OptionalLong.empty(),
-                    n.signers()));
+    changes.add(d -> d.network = n.withDeltaGate(OptionalLong.empty()));
     if (!failure.reachedCalm()) {
       changes.add(d -> d.calm = Optional.empty());
     }
@@ -149,11 +140,7 @@ final class Reductions {
     }
     Trigger at = rule.at().orElseThrow();
     return near.filter(later -> later.number() > number)
-        .map(later -> new Trigger.AtChange(later.number() - 1, later.offset()))
-        .map(
-            moved ->
-                new Trigger(
-                    at.height(), at.round(), at.signs(), at.step(), at.by(), Optional.of(moved)))
+        .map(later -> at.near(later.number() - 1, later.offset()))
         .map(moved -> new RuleDraft(rule).at(moved).build());
   }
 
@@ -170,38 +157,25 @@ final class Reductions {
 
   private static void remove(Draft d, String node) {
     Scenario.Network n = d.network;
+    var signers = new Scenario.Signers(except(n.signers().nodes(), node), n.signers().distance());
     d.network =
-        new Scenario.Network(
-            except(n.governors(), node),
-            except(n.validators(), node),
-            except(n.clustered(), node),
-            n.blockInterval(),
-            n.minBlockInterval(),
-            n.deltaGate(),
-            new Scenario.Signers(except(n.signers().nodes(), node), n.signers().distance()));
-    d.upgrade =
-        d.upgrade.map(
-            u ->
-                new Scenario.Upgrade(
-                    u.target(),
-                    u.activationHeight(),
-                    except(u.yes(), node),
-                    except(u.no(), node),
-                    u.deltaGate()));
-    d.changes =
-        d.changes.stream()
-            .map(
-                c ->
-                    new Change(
-                        c.kind(),
-                        c.node(),
-                        c.successor(),
-                        c.role(),
-                        c.height(),
-                        except(c.yes(), node),
-                        except(c.no(), node)))
-            .toList();
+        n.withCommittee(except(n.governors(), node), except(n.validators(), node))
+            .with(except(n.clustered(), node), signers);
+    d.upgrade = d.upgrade.map(upgrade -> except(upgrade, node));
+    d.changes = d.changes.stream().map(change -> except(change, node)).toList();
     d.rules = d.rules.stream().flatMap(rule -> except(rule, node).stream()).toList();
+  }
+
+  private static Scenario.Upgrade except(Scenario.Upgrade u, String voter) {
+    List<String> yes = except(u.yes(), voter);
+    return new Scenario.Upgrade(
+        u.target(), u.activationHeight(), yes, except(u.no(), voter), u.deltaGate());
+  }
+
+  private static Change except(Change c, String voter) {
+    List<String> yes = except(c.yes(), voter);
+    return new Change(
+        c.kind(), c.node(), c.successor(), c.role(), c.height(), yes, except(c.no(), voter));
   }
 
   private static Optional<Rule> except(Rule rule, String node) {
@@ -252,17 +226,13 @@ final class Reductions {
             height ->
                 Draft.of(
                     without(scenario, rule -> startsAfter(rule, height)),
-                    d -> d.end = endAt(d.end, height)))
+                    d -> d.end = d.end.at(height)))
         .toList();
   }
 
   private static boolean startsAfter(Rule rule, long height) {
     return rule.window().counted().pair() == PairName.SOURCE
         && RuleSchedule.firstHeight(rule) > height;
-  }
-
-  private static Scenario.End endAt(Scenario.End end, long height) {
-    return new Scenario.End(height, end.heightAfterUpgrade(), end.atMost());
   }
 
   /** Removes the heights before the failure, by moving every rule towards height 1. */
@@ -286,7 +256,7 @@ final class Reductions {
 
   private static void shift(Draft d, long by) {
     LongUnaryOperator sooner = h -> h == 0 || h == Long.MAX_VALUE ? h : Math.max(1, h - by);
-    d.end = endAt(d.end, sooner.applyAsLong(d.end.height()));
+    d.end = d.end.at(sooner.applyAsLong(d.end.height()));
     d.calm =
         d.calm.map(calm -> new Scenario.Calm(sooner.applyAsLong(calm.height()), calm.atLatest()));
     d.rules =
@@ -303,15 +273,7 @@ final class Reductions {
             .heights(
                 new Span(sooner.applyAsLong(heights.first()), sooner.applyAsLong(heights.last())));
     rule.at()
-        .ifPresent(
-            at ->
-                draft.at(
-                    new Trigger(
-                        at.height().stream().map(sooner).findFirst(),
-                        at.round(),
-                        at.signs(),
-                        at.step(),
-                        at.by())));
+        .ifPresent(at -> draft.at(at.fromHeight(at.height().stream().map(sooner).findFirst())));
     return draft.build();
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.chaos.search;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
@@ -58,7 +57,7 @@ final class Rounds {
         scenario,
         List.of(
             new RuleDraft(NetworkFault.DELAY)
-                .with("kind", List.of(MessageKind.PREVOTE.label(), MessageKind.PRECOMMIT.label()))
+                .of(MessageKind.PREVOTE, MessageKind.PRECOMMIT)
                 .with("to", List.of(node))
                 .with("by", dice.millis(500, 1_200)),
             new RuleDraft(HostFault.SLOW_FSYNC).on(node).with("by", dice.millis(100, 300))));
@@ -74,8 +73,7 @@ final class Rounds {
   }
 
   private static RuleDraft drop(MessageKind... kinds) {
-    return new RuleDraft(NetworkFault.DROP)
-        .with("kind", Stream.of(kinds).map(MessageKind::label).toList());
+    return new RuleDraft(NetworkFault.DROP).of(kinds);
   }
 
   private static Scenario with(Scenario scenario, List<RuleDraft> faults) {

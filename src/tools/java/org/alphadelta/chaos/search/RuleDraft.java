@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
@@ -123,6 +125,10 @@ final class RuleDraft {
 
   RuleDraft on(String node) {
     return with("node", new Arguments.Text(node));
+  }
+
+  RuleDraft of(MessageKind... kinds) {
+    return with("kind", Stream.of(kinds).map(MessageKind::label).toList());
   }
 
   Rule build() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
@@ -16,6 +17,7 @@ import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Rule;
@@ -53,9 +55,6 @@ public final class ScenarioGenerator {
   /** The behaviours that matter most while members join, leave and rotate. */
   private static final List<String> CHANGE_ATTACKS =
       List.of("departed-key", "both-keys", Rule.ROTATE_AGAIN, "equivocate-votes");
-
-  private static final Set<CatalogEntry.Need> NEEDS_OF_CHANGES =
-      Set.of(CatalogEntry.Need.DELTA, CatalogEntry.Need.OLD_KEY, CatalogEntry.Need.ROTATION);
 
   private static final String EXPLORED = "explored";
   static final int HEIGHTS_AFTER_UPGRADE = 3;
@@ -268,22 +267,24 @@ public final class ScenarioGenerator {
     List<String> others = stayers.stream().filter(node -> !governors.contains(node)).toList();
     List<String> no = dice.some(dice.between(0, staying), stayers);
     OptionalLong gate = OptionalLong.of(dice.between(1, 4));
-    Scenario.Network network =
-        new Scenario.Network(
-            governors, others, List.of(), n.blockInterval(), n.minBlockInterval(), gate);
+    Scenario.Network network = n.withCommittee(governors, others).withDeltaGate(gate);
     // In every other seed, another build runs the new chains.
     Optional<NetworkId> target =
         Optional.of(NetworkId.TESTNET).filter(any -> quiet.seed() % 2 == 0);
     long activation = Defaults.earliestActivation(network) + dice.between(0, 4);
+    return endingWith(
+        new Scenario.Upgrade(target, activation, yes, no, dice.between(1, 3)),
+        Draft.of(quiet, d -> d.network = network));
+  }
+
+  /** Adds an upgrade, and ends the run a few heights after it. */
+  static Scenario endingWith(Scenario.Upgrade upgrade, Scenario scenario) {
+    long last = upgrade.activationHeight() + HEIGHTS_AFTER_UPGRADE;
     return Draft.of(
-        quiet,
+        scenario,
         d -> {
-          d.network = network;
-          d.upgrade =
-              Optional.of(new Scenario.Upgrade(target, activation, yes, no, dice.between(1, 3)));
-          d.end =
-              new Scenario.End(
-                  activation + HEIGHTS_AFTER_UPGRADE, HEIGHTS_AFTER_UPGRADE, Storms.PATIENCE);
+          d.upgrade = Optional.of(upgrade);
+          d.end = new Scenario.End(last, HEIGHTS_AFTER_UPGRADE, d.end.atMost());
         });
   }
 
@@ -312,14 +313,16 @@ public final class ScenarioGenerator {
 
   /** Returns the behaviours that can act in this scenario. */
   List<CatalogEntry> usableIn(Scenario scenario) {
-    return behaviours.stream()
-        .filter(b -> scenario.isLife() || !b.needs().contains(CatalogEntry.Need.LIFE))
-        .filter(
-            b -> scenario.upgrade().isPresent() || !b.needs().contains(CatalogEntry.Need.UPGRADE))
-        .filter(b -> !scenario.joiners().isEmpty() || !b.needs().contains(CatalogEntry.Need.JOINER))
-        .filter(
-            b -> !scenario.changes().isEmpty() || Collections.disjoint(b.needs(), NEEDS_OF_CHANGES))
-        .toList();
+    Predicate<CatalogEntry.Need> isMet =
+        need ->
+            switch (need) {
+              case LIFE -> scenario.isLife();
+              case UPGRADE -> scenario.upgrade().isPresent();
+              case JOINER -> !scenario.joiners().isEmpty();
+              case DELTA, OLD_KEY, ROTATION -> !scenario.changes().isEmpty();
+              case MEMBER, GOVERNOR, YES_VOTE -> true;
+            };
+    return behaviours.stream().filter(kind -> kind.needs().stream().allMatch(isMet)).toList();
   }
 
   static Rule behaviour(CatalogEntry kind, String node) {
@@ -375,7 +378,7 @@ public final class ScenarioGenerator {
     }
     Rule loss =
         new RuleDraft(NetworkFault.DROP)
-            .with("kind", List.of(MessageKind.PRECOMMIT.label()))
+            .of(MessageKind.PRECOMMIT)
             .with("from", honest(damaged))
             .heights(new Span(height, height))
             .build();

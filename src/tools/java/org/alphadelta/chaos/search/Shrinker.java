@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.sim.Parallel;
 
@@ -74,16 +75,6 @@ public final class Shrinker {
     tried.add(failure.scenario());
   }
 
-  /**
-   * Runs a scenario and shrinks it. Returns empty if it violates no property.
-   *
-   * @param limit the time for shrinking, which begins after that first run
-   */
-  public static Optional<Shrunk> shrink(Scenario scenario, Runner runner, Duration limit) {
-    return Failure.of(scenario, runner, entry -> {}, property -> true, () -> false)
-        .map(failure -> shrink(failure, runner, after(limit)));
-  }
-
   /** Shrinks a known failure, until {@code timeUp} says to stop. */
   public static Shrunk shrink(Failure failure, Runner runner, BooleanSupplier timeUp) {
     return new Shrinker(failure, runner, timeUp).shrink();
@@ -93,6 +84,12 @@ public final class Shrinker {
   public static BooleanSupplier after(Duration limit) {
     long start = System.nanoTime();
     return () -> Duration.ofNanos(System.nanoTime() - start).compareTo(limit) >= 0;
+  }
+
+  /** Like {@link #after(Duration)}, but also holds once the work is cancelled. */
+  public static BooleanSupplier after(Duration limit, BooleanSupplier cancelled) {
+    BooleanSupplier timeUp = after(limit);
+    return () -> cancelled.getAsBoolean() || timeUp.getAsBoolean();
   }
 
   private Shrunk shrink() {

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.search;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -14,6 +15,8 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -58,14 +61,14 @@ public record SimulatedRunner(
     return Simulator.refusals(scenario).isEmpty();
   }
 
-  private Catalog catalog() {
-    return new Catalog(
-        Stream.of(
-                behaviors.entries().stream(),
-                Stream.of(NetworkFault.values()).map(NetworkFault::entry),
-                Stream.of(HostFault.values()).map(HostFault::entry),
-                Checker.catalog().stream())
-            .flatMap(entries -> entries)
-            .toList());
+  /** Returns everything that a scenario can name. */
+  public Catalog catalog() {
+    List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
+    Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
+    Stream.of(HostFault.values()).map(HostFault::entry).forEach(entries::add);
+    Stream.of(Operation.Kind.values()).map(Operation.Kind::entry).forEach(entries::add);
+    entries.addAll(Checker.catalog());
+    properties.get().forEach(one -> entries.add(Checker.entry(one, CatalogEntry.Category.ALWAYS)));
+    return new Catalog(entries);
   }
 }

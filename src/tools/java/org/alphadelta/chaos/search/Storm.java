@@ -62,8 +62,7 @@ record Storm(
     CLUSTER_FAULTS
   }
 
-  private static final List<SigningStep> VOTES =
-      List.of(SigningStep.PREVOTE, SigningStep.PRECOMMIT);
+  static final List<SigningStep> VOTES = List.of(SigningStep.PREVOTE, SigningStep.PRECOMMIT);
   private static final Duration HOUR = Duration.ofHours(1);
 
   /** Draws this many kinds. Clustered validators get their own kind in addition. */
@@ -128,8 +127,7 @@ record Storm(
   }
 
   private RuleDraft drop(MessageKind... kinds) {
-    return ongoing(NetworkFault.DROP)
-        .with("kind", Stream.of(kinds).map(MessageKind::label).toList());
+    return ongoing(NetworkFault.DROP).of(kinds);
   }
 
   /** Drops these kinds of message at random, or on chosen links, in the first rounds or in all. */
@@ -161,7 +159,7 @@ record Storm(
     MessageKind kind =
         dice.among(List.of(MessageKind.PROPOSAL, MessageKind.PREVOTE, MessageKind.PRECOMMIT));
     return ongoing(NetworkFault.DELAY)
-        .with("kind", List.of(kind.label()))
+        .of(kind)
         .with("by", dice.millis(300, 4_000))
         .percent(10 * dice.between(3, 8));
   }
@@ -222,23 +220,12 @@ record Storm(
   }
 
   private RuleDraft afterPrevotes(HostFault fault, String node) {
-    Trigger prevote =
-        new Trigger(
-            OptionalLong.empty(),
-            OptionalInt.empty(),
-            Optional.of(SigningStep.PREVOTE),
-            Optional.empty(),
-            Optional.empty());
+    Trigger prevote = Trigger.ANY.signing(Optional.of(SigningStep.PREVOTE));
     return afterVotes(fault, node).at(prevote).percent(70);
   }
 
   private Trigger inRound(int later) {
-    return new Trigger(
-        OptionalLong.empty(),
-        OptionalInt.of((int) window.rounds().first() + later),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return Trigger.ANY.fromRound((int) window.rounds().first() + later);
   }
 
   private RuleDraft clusterFault(String node) {

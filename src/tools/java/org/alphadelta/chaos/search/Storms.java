@@ -9,6 +9,7 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Limits;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;

@@ -65,11 +65,8 @@ final class Tolerance {
     for (int i = 0; i < changes.size(); i++) {
       Change change = changes.get(i);
       networks.add(scenario.network().after(changes.subList(0, i)));
-      networks.add(
-          change.applyTo(
-              scenario
-                  .network()
-                  .after(changes.stream().filter(one -> one.height() < change.height()).toList())));
+      List<Change> lower = changes.stream().filter(one -> one.height() < change.height()).toList();
+      networks.add(change.applyTo(scenario.network().after(lower)));
     }
     return networks.stream().map(Scenario.Network::members);
   }

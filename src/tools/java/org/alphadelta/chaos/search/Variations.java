@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -19,17 +17,9 @@ import org.alphadelta.chaos.scenario.Window;
  * Changes a scenario a little, in order to go on from a state that it has reached. Most changes
  * take effect only at that state, so the run stays the same until then.
  */
-final class Variations {
+record Variations(ScenarioGenerator generator, Dice dice) {
   /** A scenario that has grown beyond this many rules loses one for each that it gains. */
   private static final int MANY_RULES = 8;
-
-  private final ScenarioGenerator generator;
-  private final Dice dice;
-
-  Variations(ScenarioGenerator generator, Dice dice) {
-    this.generator = generator;
-    this.dice = dice;
-  }
 
   Scenario vary(Scenario parent, ConsensusStates.Place place) {
     return switch (dice.between(0, 10)) {
@@ -89,13 +79,7 @@ final class Variations {
   }
 
   private static Rule startingAt(Rule rule, ConsensusStates.Place place) {
-    Trigger at =
-        new Trigger(
-            OptionalLong.of(place.height()),
-            OptionalInt.of(place.round() + 1),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    Trigger at = Trigger.atHeight(place.height()).fromRound(place.round() + 1);
     return place.chain() == ChainName.ALPHA ? new RuleDraft(rule).at(at).build() : rule;
   }
 

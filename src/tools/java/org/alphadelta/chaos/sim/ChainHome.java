@@ -84,11 +84,7 @@ final class ChainHome {
   }
 
   FileConsensusLog log() throws IOException {
-    return FileConsensusLog.open(records(), logFile());
-  }
-
-  Path logFile() {
-    return directory.resolve("consensus.log");
+    return FileConsensusLog.open(records(), directory.resolve("consensus.log"));
   }
 
   Path blocksFile() {

@@ -25,27 +25,21 @@ final class FaultyContent {
   Bytes read(long position, int length) {
     int from = (int) Math.min(size, position);
     int to = (int) Math.min(size, position + length);
-    return Bytes.of(Arrays.copyOfRange(bytes, from, to));
+    return Bytes.between(bytes, from, to);
   }
 
   void write(int position, byte[] content) {
     int end = Math.max(size, position + content.length);
     reserve(end);
-    unsynced.add(
-        new Change(
-            position,
-            Bytes.of(Arrays.copyOfRange(bytes, position, position + content.length)),
-            size,
-            Bytes.of(content),
-            end));
+    Bytes before = Bytes.between(bytes, position, position + content.length);
+    unsynced.add(new Change(position, before, size, Bytes.of(content), end));
     System.arraycopy(content, 0, bytes, position, content.length);
     size = end;
   }
 
   void truncate(int to) {
     if (to < size) {
-      unsynced.add(
-          new Change(to, Bytes.of(Arrays.copyOfRange(bytes, to, size)), size, Bytes.EMPTY, to));
+      unsynced.add(new Change(to, Bytes.between(bytes, to, size), size, Bytes.EMPTY, to));
       Arrays.fill(bytes, to, size, (byte) 0);
       size = to;
     }
@@ -59,7 +53,7 @@ final class FaultyContent {
    * Simulates a power loss in which each unsynced change is randomly kept, lost or partly written.
    */
   void losePower(Random random) {
-    undoAll();
+    unsynced.reversed().forEach(this::undo);
     for (Change change : unsynced) {
       switch (random.nextInt(3)) {
         case 0 -> {}
@@ -73,14 +67,8 @@ final class FaultyContent {
 
   /** Simulates a power loss in which every unsynced change is lost. */
   void loseUnsynced() {
-    undoAll();
+    unsynced.reversed().forEach(this::undo);
     unsynced.clear();
-  }
-
-  private void undoAll() {
-    for (int i = unsynced.size() - 1; i >= 0; i--) {
-      undo(unsynced.get(i));
-    }
   }
 
   FaultyContent copy() {

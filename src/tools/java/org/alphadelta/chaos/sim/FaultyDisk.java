@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -50,12 +51,9 @@ public final class FaultyDisk implements Disk {
     Optional<Fault> before(String operation, Path file);
   }
 
-  private sealed interface NameChange {
-    record Put(Path path, FaultyContent content) implements NameChange {}
-
-    record Removed(Path path) implements NameChange {}
-
-    record Renamed(Path from, Path to, FaultyContent content) implements NameChange {}
+  /** Creates, removes or renames a file in a table of names. */
+  private interface NameChange {
+    void applyTo(Map<Path, FaultyContent> table);
   }
 
   private Map<Path, FaultyContent> names = new TreeMap<>();
@@ -114,7 +112,7 @@ public final class FaultyDisk implements Disk {
     int survive =
         unsyncedNames.isEmpty() || losesAll ? 0 : random.nextInt(unsyncedNames.size() + 1);
     Map<Path, FaultyContent> found = new TreeMap<>(durableNames);
-    unsyncedNames.subList(0, survive).forEach(change -> apply(change, found));
+    unsyncedNames.subList(0, survive).forEach(change -> change.applyTo(found));
     found.values().stream()
         .distinct()
         .forEach(losesAll ? FaultyContent::loseUnsynced : content -> content.losePower(random));
@@ -151,7 +149,8 @@ public final class FaultyDisk implements Disk {
     if (names.containsKey(file)) {
       throw new DiskFailure("create", file, "file exists");
     }
-    change(new NameChange.Put(file, new FaultyContent()));
+    FaultyContent content = new FaultyContent();
+    change(table -> table.put(file, content));
     leave(crash);
     return open(file);
   }
@@ -163,14 +162,12 @@ public final class FaultyDisk implements Disk {
 
   @Override
   public List<String> list(Path directory) {
-    TreeSet<String> entries = new TreeSet<>();
-    names.keySet().stream()
-        .filter(p -> directory.equals(p.getParent()))
-        .forEach(p -> entries.add(name(p)));
-    directories.stream()
-        .filter(p -> directory.equals(p.getParent()))
-        .forEach(p -> entries.add(name(p)));
-    return List.copyOf(entries);
+    return Stream.concat(names.keySet().stream(), directories.stream())
+        .filter(path -> directory.equals(path.getParent()))
+        .map(path -> String.valueOf(path.getFileName()))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /**
@@ -192,7 +189,12 @@ public final class FaultyDisk implements Disk {
   @Override
   public void rename(Path from, Path to) {
     Optional<Crash> crash = enter("rename", from, 0);
-    change(new NameChange.Renamed(from, to, existing("rename", from)));
+    FaultyContent content = existing("rename", from);
+    change(
+        table -> {
+          table.remove(from);
+          table.put(to, content);
+        });
     leave(crash);
   }
 
@@ -203,7 +205,7 @@ public final class FaultyDisk implements Disk {
   @Override
   public void syncDirectory(Path directory) {
     Optional<Crash> crash = enter("sync directory", directory, 0);
-    unsyncedNames.forEach(change -> apply(change, durableNames));
+    unsyncedNames.forEach(change -> change.applyTo(durableNames));
     unsyncedNames.clear();
     leave(crash);
   }
@@ -212,25 +214,14 @@ public final class FaultyDisk implements Disk {
   public void delete(Path file) {
     if (names.containsKey(file)) {
       Optional<Crash> crash = enter("delete", file, 0);
-      change(new NameChange.Removed(file));
+      change(table -> table.remove(file));
       leave(crash);
     }
   }
 
   private void change(NameChange change) {
-    apply(change, names);
+    change.applyTo(names);
     unsyncedNames.add(change);
-  }
-
-  private static void apply(NameChange change, Map<Path, FaultyContent> to) {
-    switch (change) {
-      case NameChange.Put put -> to.put(put.path(), put.content());
-      case NameChange.Removed removed -> to.remove(removed.path());
-      case NameChange.Renamed renamed -> {
-        to.remove(renamed.from());
-        to.put(renamed.to(), renamed.content());
-      }
-    }
   }
 
   private FaultyDisk restarted(Map<Path, FaultyContent> found) {
@@ -275,14 +266,9 @@ public final class FaultyDisk implements Disk {
   }
 
   private static void leave(Optional<Crash> crash) {
-    crash.ifPresent(
-        c -> {
-          throw c;
-        });
-  }
-
-  private static String name(Path path) {
-    return String.valueOf(path.getFileName());
+    if (crash.isPresent()) {
+      throw crash.get();
+    }
   }
 
   private final class Handle implements DiskFile {

@@ -8,12 +8,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.chain.Committee;
 
 /** Decides whether every honest node has reached its last height. */
-final class Finish {
-  private final World world;
-
-  Finish(World world) {
-    this.world = world;
-  }
+record Finish(World world) {
 
   boolean isReached() {
     boolean somebody = false;
@@ -46,13 +41,8 @@ final class Finish {
     Committee remaining = world.committee(ChainName.ALPHA, activation + 1).orElseThrow();
     boolean approved =
         activation > 0
-            && world
-                .block(ChainName.ALPHA, activation)
-                .orElseThrow()
-                .block()
-                .header()
-                .upgrade()
-                .isPresent();
+            && world.block(ChainName.ALPHA, activation).stream()
+                .anyMatch(last -> last.block().header().upgrade().isPresent());
     boolean moves =
         node.homes().stream().anyMatch(home -> home.name() == ChainName.NEW_ALPHA)
             && !(approved && node.identity().isIn(remaining));

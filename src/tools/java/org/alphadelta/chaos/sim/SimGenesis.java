@@ -95,18 +95,13 @@ final class SimGenesis {
 
   private void plan(Scenario.Upgrade upgrade) {
     NetworkId target = upgrade.target().orElse(NETWORK);
-    ChainOrigin source = origin(ChainName.ALPHA);
-    GenesisPair next =
-        pair(
-            target,
-            target == NETWORK ? 1 : 0,
-            Roster.committee(
-                upgrade.yes(),
-                scenario.network().after(scenario.changes()).governors(),
-                scenario.changes()),
-            upgrade.deltaGate(),
-            Optional.of(source.genesis().hash()));
-    add(PairName.TARGET, next);
+
+    List<String> governors = scenario.network().after(scenario.changes()).governors();
+    Committee members = Roster.committee(upgrade.yes(), governors, scenario.changes());
+    Optional<Hash> source = Optional.of(origin(ChainName.ALPHA).genesis().hash());
+    add(
+        PairName.TARGET,
+        pair(target, target == NETWORK ? 1 : 0, members, upgrade.deltaGate(), source));
   }
 
   private void add(PairName name, GenesisPair pair) {
@@ -160,19 +155,14 @@ final class SimGenesis {
         scenario.changesCommittee()
             ? Defaults.notice(scenario.network(), scenario.changes())
             : FREEZE + members.size();
-    return new ChainParameters(
-        scenario.network().blockInterval().toMillis(),
-        votingPeriod(),
-        notice,
-        FREEZE,
+    long horizon =
         notice
             + 2 * votingPeriod()
             + 1
-            + (scenario.changesCommittee() ? Defaults.VOTING_PERIOD : 0),
-        1,
-        1,
-        scenario.network().minBlockInterval().toMillis(),
-        0,
-        0);
+            + (scenario.changesCommittee() ? Defaults.VOTING_PERIOD : 0);
+    long interval = scenario.network().blockInterval().toMillis();
+    long least = scenario.network().minBlockInterval().toMillis();
+    return new ChainParameters(
+        interval, votingPeriod(), notice, FREEZE, horizon, 1, 1, least, 0, 0);
   }
 }

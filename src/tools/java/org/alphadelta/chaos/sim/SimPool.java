@@ -65,14 +65,8 @@ final class SimPool {
       return;
     }
     for (long height = chain.head().height(); height > 0; height--) {
-      if (chain
-          .ledger()
-          .store()
-          .block(height)
-          .orElseThrow()
-          .block()
-          .transactions()
-          .contains(transaction)) {
+      CertifiedBlock stored = chain.ledger().store().block(height).orElseThrow();
+      if (stored.block().transactions().contains(transaction)) {
         answer.accept(height);
         return;
       }

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import com.google.common.collect.Maps;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -96,9 +97,7 @@ final class SimSession implements SharedStore {
 
   @Override
   public SortedMap<String, Entry> entries() {
-    SortedMap<String, Entry> entries = new TreeMap<>();
-    tables().files.forEach((name, file) -> entries.put(name, file.entry()));
-    return entries;
+    return new TreeMap<>(Maps.transformValues(tables().files, SimDatabase.File::entry));
   }
 
   @Override

@@ -248,17 +248,13 @@ final class SimVoter {
   }
 
   private void build(Effect.BuildBlock wanted) {
-    if (wanted.height() == chain.head().nextHeight()) {
+    long height = wanted.height();
+    if (height == chain.head().nextHeight()) {
+      PublicKey self = node.identity().keyIn(chain.head().committee());
       chain
           .ledger()
-          .build(
-              node.identity().keyIn(chain.head().committee()),
-              chain.pool().candidates(),
-              node.clock().millis())
-          .map(
-              b ->
-                  new EngineInput.ValueBuilt(
-                      wanted.height(), wanted.round(), b.hash(), b.canonical()))
+          .build(self, chain.pool().candidates(), node.clock().millis())
+          .map(b -> new EngineInput.ValueBuilt(height, wanted.round(), b.hash(), b.canonical()))
           .ifPresent(this::handle);
     }
   }

@@ -1,30 +1,25 @@
-package org.alphadelta.chaos.search;
+package org.alphadelta.chaos.scenario;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.Operation;
-import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.chaos.scenario.Scenario;
 
 /** A scenario that is being changed. */
-final class Draft {
-  String name;
-  String about;
-  long seed;
-  Scenario.Network network;
-  int transfersPerSecond;
-  List<Rule> rules;
-  List<Change> changes;
-  Optional<Scenario.Upgrade> upgrade;
-  List<Scenario.Joiner> joiners;
-  Optional<Scenario.Calm> calm;
-  Scenario.End end;
-  Scenario.Expectations expect;
-  Deployment deployment;
-  List<Operation> life;
+public final class Draft {
+  public String name;
+  public String about;
+  public long seed;
+  public Scenario.Network network;
+  public int transfersPerSecond;
+  public List<Rule> rules;
+  public List<Change> changes;
+  public Optional<Scenario.Upgrade> upgrade;
+  public List<Scenario.Joiner> joiners;
+  public Optional<Scenario.Calm> calm;
+  public Scenario.End end;
+  public Scenario.Expectations expect;
+  public Deployment deployment;
+  public List<Operation> life;
 
   private Draft(Scenario original) {
     name = original.name();
@@ -44,7 +39,7 @@ final class Draft {
   }
 
   /** Returns a changed copy of a scenario. */
-  static Scenario of(Scenario original, Consumer<Draft> change) {
+  public static Scenario of(Scenario original, Consumer<Draft> change) {
     Draft d = new Draft(original);
     change.accept(d);
     return new Scenario(
