@@ -165,7 +165,7 @@ public final class ExploreCommand extends SearchCommand {
         .putNull("scenario")
         .put("mode", Mode.SIM.label())
         .putNull("seed");
-    List.of("culprits", "properties", "rules").forEach(json::putArray);
+    List.of("culprits", "properties", "operations", "rules").forEach(json::putArray);
     json.putObject("fired");
     List.of("directory", "report", "smallest", "replay", "smallest_text").forEach(json::putNull);
     print(
