@@ -77,9 +77,7 @@ class WallClockTest {
           Map.entry(
               "org.alphadelta.swap.cli.PreflightCommand",
               "hands the machine's clock to the checks"),
-          Map.entry(
-              "org.alphadelta.testnet.InitNetworkCommand", "the name of a new network's directory"),
-          Map.entry("org.alphadelta.testnet.RunCommand", "the name of a new run's directory"));
+          Map.entry("org.alphadelta.testnet.RunsOption", "the name of a new run's directory"));
 
   private static final Set<String> CLOCK_METHODS =
       Set.of(

@@ -26,7 +26,13 @@ class MissionJournalsTest {
   @Test
   void bothVerifiersAgreeOnThemWholeAndDamaged() throws IOException {
     Path folder = Path.of(System.getProperty("adn.test.homes"));
-    List<Path> homes = new FileDisk().list(folder).stream().sorted().map(folder::resolve).toList();
+    List<Path> homes =
+        new FileDisk()
+            .list(folder).stream()
+                .filter(name -> !name.contains("."))
+                .sorted()
+                .map(folder::resolve)
+                .toList();
     assertThat(homes).isNotEmpty();
     for (Path home : homes) {
       SecondVerifier.Judgement first = SecondVerifier.first(home);

@@ -116,15 +116,6 @@ class BalanceAuditTest {
   }
 
   @Test
-  void aTransferAfterTheSplitOrInNoBlockHasMissedTheUpgrade() {
-    Hash late = pay(2, CAT, 30).id();
-    Hash waiting = pay(3, CAT, 1).id();
-
-    assertThat(audit.missed(List.of(pay(1, BOB, 20).id(), late, waiting)))
-        .containsExactly(late, waiting);
-  }
-
-  @Test
   void refusesASourceChainThatEndsBeforeTheSplit() {
     assertThatThrownBy(() -> new BalanceAudit(GENESIS, SOURCE, ACTIVATION + 1, List.of()))
         .isInstanceOf(MissionFailed.class);

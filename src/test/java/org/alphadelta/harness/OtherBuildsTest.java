@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.chain.NetworkId;
 import org.junit.jupiter.api.Test;
 
 /** How nodes of another build are started. */
@@ -20,22 +19,6 @@ class OtherBuildsTest {
               List.of("-Xmx160m", "-Dlogback.configurationFile=a file"),
               "adn.jar",
               Optional.empty()));
-
-  @Test
-  void theSupervisorStandsBesideTheLauncherAndChoosesTheBuildItself() {
-    assertThat(
-            others.supervised(
-                HOME,
-                Participant.of("archive", NetworkId.TESTNET, Optional.empty(), HOME, 1, 2, "")))
-        .containsExactly(
-            "env",
-            "ADN=/opt/adn/adn",
-            "ADN_ARCHIVE=1 2",
-            "ADN_JAVA_OPTS=-Xmx160m",
-            "sh",
-            "/opt/adn/deploy/adn-run",
-            "homes/v1");
-  }
 
   @Test
   void theMainnetBuildIsAskedForByName() {

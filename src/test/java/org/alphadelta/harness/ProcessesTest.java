@@ -2,14 +2,11 @@ package org.alphadelta.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,37 +85,6 @@ class ProcessesTest {
 
     node.onExit().get(10, TimeUnit.SECONDS);
     assertThat(node.isAlive()).isFalse();
-  }
-
-  @Test
-  void anAwaitedExitIsNotUnexpected() {
-    Processes processes =
-        new Processes(
-            directory.resolve("p.json"), Map.of("PATH", System.getenv("PATH")), List.of());
-    processes.start("v1", List.of("sh", "-c", "exit 10"), directory.resolve("v1.log"));
-    processes.start("v2", SLEEP, directory.resolve("v2.log"));
-
-    assertThat(processes.awaitEnd("v1", Duration.ofSeconds(30))).isEqualTo(10);
-    assertThat(processes.lost()).isEmpty();
-    assertThatThrownBy(() -> processes.awaitEnd("v2", Duration.ofMillis(100)))
-        .isInstanceOf(MissionFailed.class)
-        .hasMessageContaining("still running");
-    processes.close();
-  }
-
-  @Test
-  void reportsAnUnexpectedExitWithTheLastLogLine() throws Exception {
-    Path log = directory.resolve("v1.log");
-    Processes processes =
-        new Processes(
-            directory.resolve("p.json"), Map.of("PATH", System.getenv("PATH")), List.of());
-    processes.start("v1", List.of("sh", "-c", "echo adn: port in use; exit 2"), log);
-
-    Optional<String> lost = await().until(processes::lost, Optional::isPresent);
-
-    assertThat(lost).get().asString().contains("v1", "exit code 2", "adn: port in use");
-    assertThat(Files.readString(log)).contains("port in use");
-    processes.close();
   }
 
   @Test

@@ -45,15 +45,15 @@ class FilesOfARunTest {
   @Test
   void theScriptHoldsWhatWasTypedAsAShellReadsIt() throws Exception {
     Path file = directory.resolve("commands.sh");
-    Script script = Script.create(file, "/opt/a dn/adn");
+    var script = org.alphadelta.harness.Terminal.open(file, typed -> {});
 
     script.comment("a step");
-    script.command(Script.line(List.of("tx", "transfer", "--to", "it's", "--amount", "5")));
+    script.shell("echo %s", "it's");
 
     List<String> lines = Files.readAllLines(file);
     assertThat(lines.get(0)).isEqualTo("#!/bin/sh");
-    assertThat(lines).contains("adn() { command '/opt/a dn/adn' \"$@\"; }", "# a step");
-    assertThat(lines.get(lines.size() - 1)).isEqualTo("adn tx transfer --to 'it'\\''s' --amount 5");
+    assertThat(lines).contains("# a step");
+    assertThat(lines.get(lines.size() - 1)).isEqualTo("echo 'it'\\''s'");
     assertThat(Files.isExecutable(file)).isTrue();
   }
 

@@ -15,15 +15,9 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.harness.CreatedGenesis;
-import org.alphadelta.harness.Generation;
 
 /** Builds node responses that have only the components that a test needs. */
 public final class Fixture {
-  /** The genesis pair that the test proposal asks for. */
-  static final CreatedGenesis PAIR =
-      new CreatedGenesis(
-          new Generation(NetworkId.TESTNET, 1), hash("a").hex(), hash("d").hex(), "pa", "pd");
 
   private Fixture() {}
 

@@ -6,11 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.LiveMember;
 import org.junit.jupiter.api.Test;
 
 /** Tests the JSON and the table that summarise a run. */
@@ -60,23 +57,14 @@ class SummaryTest {
 
   @Test
   void theTableHasARowPerNodeAlsoForOneThatDidNotAnswer() {
-    Participant silent =
-        Participant.of(
-            "v6",
-            NetworkId.TESTNET,
-            Optional.empty(),
-            Path.of("homes/v6"),
-            20_002,
-            20_003,
-            "axtest1y");
-    StatusPoll round = new StatusPoll(Map.of("v1", Fixture.status(1, 12, 7)));
+    LiveMember silent = LiveMember.of("v6", Path.of("homes/v6"), 20_002, 20_003, "");
     Summary summary =
         new Summary(
             Optional.empty(),
             1,
             2,
             List.of(HELD),
-            List.of(SummaryRow.of(v1(), round, "verified"), SummaryRow.of(silent, round, "-")));
+            List.of(v1(), SummaryRow.of(silent, "none", Optional.empty(), "-")));
 
     List<String> lines = summary.text().lines().toList();
 
@@ -88,21 +76,17 @@ class SummaryTest {
     assertThat(summary.console()).hasValue("http://127.0.0.1:20001/");
   }
 
-  private static Participant v1() {
-    return Participant.of(
-        "v1",
-        NetworkId.TESTNET,
-        Optional.of(Ballot.YES),
-        Path.of("homes/v1"),
-        20_000,
-        20_001,
-        "axtest1x");
+  private static SummaryRow v1() {
+    return SummaryRow.of(
+        LiveMember.of("v1", Path.of("homes/v1"), 20_000, 20_001, ""),
+        "yes",
+        Optional.of(Fixture.status(1, 12, 7)),
+        "verified");
   }
 
   private static Summary summary(Optional<ScenarioStep> until, Check... checks) {
-    SummaryRow row =
-        SummaryRow.of(v1(), new StatusPoll(Map.of("v1", Fixture.status(1, 12, 7))), "verified");
-    return new Summary(until, 83.26, 7, List.of(checks), List.of(row));
+
+    return new Summary(until, 83.26, 7, List.of(checks), List.of(v1()));
   }
 
   private static String lastLine(Summary summary) {

@@ -37,6 +37,6 @@ final class Terminal {
   }
 
   private static CommandLine tree(CliContext context) {
-    return Commands.root(context, List.of(TestnetCommand.tree(context, Terminal::tree)));
+    return Commands.root(context, List.of(TestnetCommand.tree(context)));
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.genesis.Pins;
@@ -47,7 +48,7 @@ class TestnetCommandTest {
           --freeze 0                     | --freeze: found 0, expected a number from 1
           --voting-period 1              | --voting-period: found 1, expected a number from 10
           --block-interval-ms 1          | --block-interval-ms: found 1, expected a number from 50
-          --horizon 40                   | --horizon: found 40, expected at least 53
+          --horizon 40                   | --horizon: found 40, expected at least 162
           --delta-min-alpha-blocks=-1    | --delta-min-alpha-blocks must not be negative
           --max-resident-mb 10           | --max-resident-mb: found 10, expected at least 64
           --max-seconds=-5               | --max-seconds must not be negative
@@ -105,7 +106,8 @@ class TestnetCommandTest {
   void initMakesSixHomesAndBothGenesisPairsWithTheCommandsItWritesDown() throws Exception {
     Path base = directory.resolve("runs");
 
-    Terminal.Outcome outcome = terminal.type("testnet", "init", "--dir", base, "-o", "json");
+    Terminal.Outcome outcome =
+        terminal.type("testnet", "init", "--from", "devnet", "--dir", base, "-o", "json");
 
     assertThat(outcome.exitCode()).describedAs(outcome.err()).isZero();
     JsonNode json = new JsonMapper().readTree(outcome.out());
@@ -117,11 +119,10 @@ class TestnetCommandTest {
     assertThat(first.governors()).hasSize(4);
     assertThat(second.generation()).isEqualTo(1);
     assertThat(second.governors()).hasSize(4).isNotEqualTo(first.governors());
-    for (Validator founder : Validators.of(5, 1).founders()) {
-      assertThat(PinFile.read(run.home(founder.label()).resolve("config/pins.json")))
-          .isEqualTo(first);
-      assertThat(run.home(founder.label()).resolve("genesis.cache")).exists();
-      assertThat(run.home(founder.label()).resolve("params")).doesNotExist();
+    for (String founder : Defaults.names(0, 5)) {
+      assertThat(PinFile.read(run.home(founder).resolve("config/pins.json"))).isEqualTo(first);
+      assertThat(run.home(founder).resolve("genesis.cache")).exists();
+      assertThat(run.home(founder).resolve("params")).doesNotExist();
     }
     assertThat(run.home("v6").resolve("config/pins.json")).doesNotExist();
     assertThat(run.home("v6").resolve("genesis.cache")).doesNotExist();

@@ -1,16 +1,12 @@
 package org.alphadelta.harness;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.HeaderJson;
-import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
@@ -83,16 +79,6 @@ public final class BalanceAudit {
     SortedSet<PublicKey> all = new TreeSet<>(stayed.accounts().keySet());
     all.addAll(moved.accounts().keySet());
     return all;
-  }
-
-  /** Returns those of the transaction ids that are in no source block up to the split. */
-  public List<Hash> missed(Collection<Hash> ids) {
-    Set<Hash> included =
-        counted.stream()
-            .flatMap(block -> block.transactions().stream())
-            .map(TransactionJson::id)
-            .collect(Collectors.toSet());
-    return ids.stream().filter(id -> !included.contains(id)).toList();
   }
 
   /**

@@ -72,11 +72,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
     create.addAll(options);
     JsonNode made = adn.apply(create);
     return new CreatedGenesis(
-        generation,
-        made.path("alpha_hash").asText(),
-        made.path("delta_hash").asText(),
-        made.path("alpha_params_hash").asText(),
-        made.path("delta_params_hash").asText());
+        generation, made.path("alpha_hash").asText(), made.path("delta_hash").asText());
   }
 
   /**

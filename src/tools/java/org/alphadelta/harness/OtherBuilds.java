@@ -26,18 +26,6 @@ public record OtherBuilds(Path launcher, String javaOptions) {
             .collect(Collectors.joining(" ")));
   }
 
-  /**
-   * Returns a command that runs a node under the supervisor script {@code deploy/adn-run}. After an
-   * upgrade to mainnet, the script starts the mainnet build, and also an archive node that serves
-   * the old chains.
-   */
-  public List<String> supervised(Path home, Participant archive) {
-    Path supervisor = launcher.resolveSibling("deploy").resolve("adn-run");
-    return environment(
-        List.of("ADN=" + launcher, "ADN_ARCHIVE=" + archive.p2pPort() + " " + archive.restPort()),
-        List.of("sh", supervisor.toString(), home.toString()));
-  }
-
   /** Returns a command line for the mainnet build. */
   public List<String> mainnet(String... arguments) {
     List<String> command = new ArrayList<>(List.of(launcher.toString()));

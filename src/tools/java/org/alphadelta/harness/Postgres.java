@@ -60,18 +60,11 @@ public final class Postgres implements AutoCloseable {
    * {@code adn} without a password. A second role, {@code locked}, needs a password.
    */
   public static Postgres start() throws IOException {
-    return start(LOOPBACK);
-  }
 
-  /**
-   * Starts a PostgreSQL server that listens on the loopback address {@code host} as well as on
-   * 127.0.0.1.
-   */
-  public static Postgres start(String host) throws IOException {
     Postgres server = inNewFolder();
     server.asOwner(
         "initdb", "-D", server.data(), "-A", "trust", "-U", USER, "--no-sync", "--wal-segsize=1");
-    server.configure(LOOPBACK + "," + host);
+    server.configure(LOOPBACK);
     Path access = server.folder.resolve("data").resolve("pg_hba.conf");
     Files.writeString(
         access,

@@ -2,7 +2,6 @@ package org.alphadelta.harness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 
 /**
  * Starts and stops the processes of a test network, and records each in a file as soon as it
@@ -32,7 +30,7 @@ public final class Processes implements AutoCloseable {
   private final Path file;
   private final Map<String, String> environment;
   private final Map<String, Process> running = new LinkedHashMap<>();
-  private final Map<String, Path> logs = new LinkedHashMap<>();
+
   private final Map<String, StartedProcess> started = new LinkedHashMap<>();
   private final Map<String, Map<String, String>> variables = new HashMap<>();
   private final Signals signals = new Signals();
@@ -69,7 +67,7 @@ public final class Processes implements AutoCloseable {
       all.putAll(variables.getOrDefault(name, Map.of()));
       Process process = Launch.start(command, all, log);
       running.put(name, process);
-      logs.put(name, log);
+
       started.put(name, StartedProcess.of(name, process.toHandle()));
       signals.started(process);
       var unused = process.onExit().thenRun(() -> exited(process));
@@ -77,32 +75,6 @@ public final class Processes implements AutoCloseable {
       return process;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  /**
-   * Waits for a process to exit and returns its exit code.
-   *
-   * @throws MissionFailed if it does not exit in time
-   */
-  public int awaitEnd(String name, Duration patience) {
-    Process process;
-    synchronized (this) {
-      process = Optional.ofNullable(running.get(name)).orElseThrow();
-    }
-    try {
-      if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new MissionFailed(
-            name,
-            "the process is still running after "
-                + patience.toSeconds()
-                + " s, but should have exited");
-      }
-      take(name);
-      return process.exitValue();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new MissionFailed(name, "interrupted");
     }
   }
 
@@ -121,65 +93,9 @@ public final class Processes implements AutoCloseable {
     return Optional.ofNullable(running.get(name)).filter(Process::isAlive).map(Process::pid);
   }
 
-  /**
-   * Returns the process id of a node's JVM. If the node runs under a supervisor script, this is the
-   * id of the script's child process.
-   */
-  public synchronized Optional<Long> nodePid(String name) {
-    return Optional.ofNullable(running.get(name))
-        .filter(Process::isAlive)
-        .map(
-            process ->
-                process
-                    .children()
-                    .filter(Processes::isJava)
-                    .findFirst()
-                    .orElse(process.toHandle())
-                    .pid());
-  }
-
-  private static boolean isJava(ProcessHandle process) {
-    return process.info().command().filter(command -> command.endsWith("java")).isPresent();
-  }
-
-  /** Describes a process that exited unexpectedly, if there is any. */
-  public synchronized Optional<String> lost() {
-    for (Map.Entry<String, Process> entry : running.entrySet()) {
-      if (!entry.getValue().isAlive()) {
-        return Optional.of(
-            entry.getKey()
-                + " exited unexpectedly with exit code "
-                + entry.getValue().exitValue()
-                + lastLine(entry.getKey()));
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Returns the path and the last line of a process's log. */
-  private String lastLine(String name) {
-    Optional<Path> log = Optional.ofNullable(logs.get(name));
-    if (log.isEmpty()) {
-      return "";
-    }
-    try (Stream<String> lines = Files.lines(log.get())) {
-      String last =
-          lines.filter(line -> !line.isBlank()).reduce((one, next) -> next).orElse("nothing");
-      return "; " + log.get() + " ends with: " + last;
-    } catch (IOException | UncheckedIOException e) {
-      return "; see " + log.get();
-    }
-  }
-
   /** Kills a process and waits until it is gone. */
   public void kill(String name) {
     take(name).ifPresent(process -> process.destroyForcibly().onExit().join());
-  }
-
-  /** Stops a process. Returns false if it had to be killed. */
-  public boolean stop(String name) {
-    Optional<Process> process = take(name);
-    return process.isEmpty() || end(List.of(process.get().toHandle()), PATIENCE).isEmpty();
   }
 
   @Override

@@ -1,9 +1,11 @@
 package org.alphadelta.testnet;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.core.chain.ChainParameters;
 import picocli.CommandLine.Option;
 
@@ -12,40 +14,32 @@ import picocli.CommandLine.Option;
  * after the upgrade. Periods are counted in Alpha blocks.
  */
 final class ChainParameterFlags {
-  /**
-   * The number of blocks that is added when the test computes an upgrade's activation height. It
-   * allows for the blocks that pass until the upgrade proposal is included in a block.
-   */
-  static final long MARGIN = 16;
 
   private static final long LEAST_INTERVAL_MS = 50;
   private static final long MOST_INTERVAL_MS = 10_000;
-  private static final long INTERVAL_MS_PER_VALIDATOR = 80;
+
   private static final long LEAST_VOTING = 10;
-  private static final long BLOCKS_TO_VERIFY = 15;
+  private static final long BLOCKS_TO_VERIFY = 30;
   private static final long MOST_BLOCKS = 10_000;
 
   @Option(
       names = "--block-interval-ms",
       paramLabel = "MS",
       description =
-          "Time to wait before an empty block (default: 80 per validator). If neither "
-              + "this option nor --keep is given, the chains slow down while the validators "
-              + "vote on the upgrade.")
+          "Time to wait before an empty block (default: 1000). Transfers make blocks sooner.")
   private Optional<Long> blockInterval = Optional.empty();
 
   @Option(
       names = "--min-block-interval-ms",
       paramLabel = "MS",
       description =
-          "Minimum time between two Alpha blocks (default: 95 percent of the block interval, or 20 per validator "
-              + "if the chains slow down while the validators vote).")
+          "Minimum time between two Alpha blocks (default: 100, or 95 percent of a given block interval).")
   private Optional<Long> minBlockInterval = Optional.empty();
 
   @Option(
       names = "--voting-period",
       paramLabel = "BLOCKS",
-      description = "Length of the voting period (default: 15, plus 2 per validator).")
+      description = "Length of the voting period (default: 30, plus 4 per validator).")
   private Optional<Long> votingPeriod = Optional.empty();
 
   @Option(
@@ -80,24 +74,28 @@ final class ChainParameterFlags {
               + "produces its first block (default: ${DEFAULT-VALUE}).")
   private long deltaMinAlphaBlocks = 3;
 
-  long deltaMinAlphaBlocks() {
-    return deltaMinAlphaBlocks;
-  }
-
-  /**
-   * Returns the block interval in milliseconds. The default grows with the number of validators,
-   * because they all run on this machine.
-   */
-  long blockInterval(int validators) {
-    return blockInterval.orElse(INTERVAL_MS_PER_VALIDATOR * validators);
-  }
-
-  /**
-   * Returns the voting period in blocks. The default allows two blocks per validator, because its
-   * vote and its readiness report may each need a separate block.
-   */
+  /** A validator's vote and its readiness report take a block and about a second each. */
   private long votingPeriod(int validators) {
-    return votingPeriod.orElse(BLOCKS_TO_VERIFY + 2L * validators);
+    return votingPeriod.orElse(BLOCKS_TO_VERIFY + 4L * validators);
+  }
+
+  boolean hasNotice() {
+    return notice.isPresent();
+  }
+
+  /** Returns these options as keys of a scenario's {@code network}. */
+  Map<String, Object> network(int validators) {
+    Map<String, Object> keys = new HashMap<>();
+    keys.put("parameters.voting-period", votingPeriod(validators));
+    keys.put("parameters.notice", notice(validators));
+    keys.put("parameters.freeze", freeze);
+    keys.put("parameters.horizon", horizon);
+    keys.put("delta-starts-at", deltaMinAlphaBlocks);
+    blockInterval.ifPresent(millis -> keys.put("block-interval", millis + "ms"));
+    minBlockInterval
+        .or(() -> blockInterval.map(ChainParameters::defaultMinBlockIntervalMillis))
+        .ifPresent(millis -> keys.put("min-block-interval", millis + "ms"));
+    return keys;
   }
 
   private long notice(int validators) {
@@ -112,59 +110,19 @@ final class ChainParameterFlags {
     return freeze + validators;
   }
 
-  /**
-   * Returns the activation height to put in an upgrade proposal that is drafted at Alpha height
-   * {@code now}.
-   */
-  long activationHeight(long now, int validators) {
-    return now + votingPeriod(validators) + notice(validators) + MARGIN;
-  }
-
-  /** Returns whether the user has chosen the block interval. */
-  boolean hasBlockInterval() {
-    return blockInterval.isPresent();
-  }
-
-  /**
-   * Returns the chain parameters as options for {@code adn genesis create}. If {@code paced} is
-   * set, the test triggers each block itself by sending a transfer. The block interval is then set
-   * to its maximum, so that few blocks appear otherwise. The default minimum is then a quarter of
-   * the time between those transfers, which does not slow the test.
-   */
-  List<String> arguments(int validators, boolean paced) {
-    List<String> periods =
-        List.of(
-            "--voting-period", String.valueOf(votingPeriod(validators)),
-            "--notice", String.valueOf(notice(validators)),
-            "--freeze", String.valueOf(freeze),
-            "--horizon", String.valueOf(horizon),
-            "--delta-min-alpha-blocks", String.valueOf(deltaMinAlphaBlocks));
-    return Stream.concat(intervals(validators, paced).stream(), periods.stream()).toList();
-  }
-
-  /** Returns those of the {@link #arguments} that depend on {@code paced}. */
-  List<String> intervals(int validators, boolean paced) {
-    long minimum =
-        paced
-            ? blockInterval(validators) / 4
-            : ChainParameters.defaultMinBlockIntervalMillis(blockInterval(validators));
-    return List.of(
-        "--block-interval-ms", String.valueOf(paced ? MOST_INTERVAL_MS : blockInterval(validators)),
-        "--min-block-interval-ms", String.valueOf(minBlockInterval.orElse(minimum)));
-  }
-
   /** Returns one error line for each option that is out of range. */
-  List<String> impossible(int validators) {
+  List<String> impossible(int validators, long spareBlocks) {
     List<String> lines = new ArrayList<>();
-    long interval = blockInterval(validators);
+    long interval = blockInterval.orElse(Defaults.blockInterval(true).toMillis());
     long least = leastNotice(validators);
     within(lines, "--block-interval-ms", interval, LEAST_INTERVAL_MS, MOST_INTERVAL_MS);
     minBlockInterval.ifPresent(ms -> within(lines, "--min-block-interval-ms", ms, 0, interval));
     within(lines, "--voting-period", votingPeriod(validators), LEAST_VOTING, MOST_BLOCKS);
     within(lines, "--freeze", freeze, 1, MOST_BLOCKS);
-    within(lines, "--delta-min-alpha-blocks", deltaMinAlphaBlocks, 0, MOST_BLOCKS);
+    within(lines, "--delta-min-alpha-blocks", deltaMinAlphaBlocks, 1, MOST_BLOCKS);
     within(lines, "--notice", notice(validators), least, MOST_BLOCKS);
-    within(lines, "--horizon", horizon, activationHeight(0, validators), Long.MAX_VALUE);
+    long activation = votingPeriod(validators) + notice(validators) + spareBlocks;
+    within(lines, "--horizon", horizon, activation, Long.MAX_VALUE);
     return lines;
   }
 

@@ -42,7 +42,7 @@ final class CleanCommand extends AdnCommand {
   protected int run() throws IOException {
     List<RunDirectory> runs = runs();
     for (RunDirectory run : runs) {
-      if (!Preparation.alive(run).isEmpty()) {
+      if (!run.alive().isEmpty()) {
         throw OperatorError.usage(
             "The network in " + run + " is still running. Run 'adn testnet stop' first.");
       }

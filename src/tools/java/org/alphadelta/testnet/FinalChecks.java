@@ -1,170 +1,126 @@
 package org.alphadelta.testnet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.alphadelta.chaos.real.Scene;
 import org.alphadelta.harness.Memory;
-import org.alphadelta.harness.Participant;
+import org.alphadelta.store.disk.HomeLayout;
 
-/**
- * The last checks of a run: memory use, a graceful shutdown, every node's journal, and the
- * duration.
- */
-final class FinalChecks {
-  private static final String STEP = "journals";
-
-  /**
-   * The desired duration of a whole test run on two cores, in seconds. It is only reported, not
-   * enforced.
-   */
-  private static final long TARGET_SECONDS = 120;
-
-  private final RunContext run;
-  private final List<Participant> started;
-
-  FinalChecks(RunContext run, List<Participant> started) {
-    this.run = run;
-    this.started = List.copyOf(started);
+/** The last checks of a run: memory use, the journals and the duration. */
+record FinalChecks(Inspector check, Scene scene) {
+  void memory(long limitMib) {
+    check.log().step("memory", "Measure the resident memory of every validator");
+    Map<String, Long> mib = new TreeMap<>(Maps.toMap(scene.stage().running(), this::residentMib));
+    scene.inspected(
+        "memory",
+        mib.values().stream().allMatch(one -> 0 < one && one < limitMib),
+        mib + " MiB, with a limit of " + limitMib);
   }
 
-  /** Checks the memory use of the running nodes. */
-  void memory() throws IOException {
-    run.begin("memory", "Measure the resident memory of every validator");
-    Map<String, Memory.Resident> resident = new LinkedHashMap<>();
-    for (Participant participant : started) {
-      long pid = run.processes().nodePid(participant.name()).orElse(-1L);
-      if (pid > 0) {
-        resident.put(participant.name(), Memory.of(pid));
-      }
-    }
-    run.runLog().check(NodeAssertions.resident(resident, run.plan().maxResidentMib()));
-  }
-
-  /**
-   * Checks that the nodes' journals record the same decision on the upgrade proposal. {@code
-   * decided} maps the name of each node that recorded a decision to its home directory.
-   */
-  void decisions(Map<String, Path> decided) {
-    if (!decided.isEmpty()) {
-      run.begin(STEP, "Compare the upgrade decision in all journals");
-      Map<String, List<String>> decisions = new LinkedHashMap<>();
-      decided.forEach(
-          (name, home) -> {
-            JsonNode shown =
-                run.runner().demand(STEP, "journal", "show", "ratifier", "--home", home.toString());
-            decisions.put(
-                name,
-                shown.path("records").valueStream().map(r -> r.path("sentence").asText()).toList());
-          });
-      run.runLog().check(VoteAssertions.sameDecisions(decisions, decided.size()));
-      run.runLog().check(explained(decided));
+  private long residentMib(String node) {
+    try {
+      return Memory.of(scene.pid(scene.node(node).name()).orElse(0L)).nowMib();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
   /**
-   * Checks that {@code adn journal explain} can explain how each node upgraded or joined. For each
-   * node in {@code decided}, also checks with {@code adn journal diff} that its journal agrees with
-   * that of the first such node.
+   * Checks that the founders have recorded the same decision, and that each journal explains it.
    */
-  private Check explained(Map<String, Path> decided) {
-    String first = decided.values().iterator().next().toString();
-    List<String> failed = new ArrayList<>();
-    StoryCheck stories = new StoryCheck(run.runner());
-    decided.forEach(
-        (name, home) -> {
-          String at = home.toString();
-          if (!stories.isExplained("upgrade", home)
-              || run.runner().type("journal", "diff", first, at).exitCode() != 0) {
-            failed.add(name);
-          }
-        });
-    List<Participant> joiners =
-        started.stream().filter(node -> !decided.containsKey(node.name())).toList();
-    joiners.stream()
-        .filter(node -> !stories.isExplained("join", node.home()))
-        .forEach(node -> failed.add(node.name()));
-    return Check.of(
+  void decisions(List<String> founders) {
+    check.log().step("journals", "Compare the upgrade decision in all journals");
+    List<List<String>> decisions =
+        founders.stream()
+            .map(
+                node ->
+                    scene
+                        .terminal()
+                        .adn("journal show ratifier --home %s", journal(node))
+                        .path("records")
+                        .findValuesAsText("sentence"))
+            .distinct()
+            .toList();
+    scene.inspected(
+        "journals.compared",
+        decisions.size() == 1 && decisions.getFirst().size() == 1,
+        founders.size() + " journals hold these decisions: " + decisions);
+    Predicate<String> explained =
+        node ->
+            founders.contains(node)
+                ? explains("upgrade", node)
+                    && scene
+                            .terminal()
+                            .type("journal diff %s %s", journal("v1"), journal(node))
+                            .exitCode()
+                        == 0
+                : explains("join", node);
+    check.expect(
         "journals.explained",
-        failed.isEmpty(),
-        failed.isEmpty()
-            ? decided.size()
-                + " journals explain the upgrade and agree; journals that explain a join: "
-                + joiners.size()
-            : "these journals are incomplete or differ: " + failed,
-        "each journal to explain the upgrade or the join from its own events");
+        scene.stage().running().stream().filter(explained.negate()).toList(),
+        List.of(),
+        founders.size()
+            + " journals explain the upgrade and agree, and any other explains its join");
   }
 
-  /** Stops all nodes, unless the user asked with {@code --keep} to leave the network running. */
-  void stop() {
-    if (run.plan().keep()) {
-      return;
-    }
-    run.begin("stop", "Stop all nodes");
-    started.forEach(
-        p ->
-            run.processes()
-                .pid(p.name())
-                .ifPresent(pid -> run.runner().shell("kill " + pid + "   # " + p.name())));
-    List<String> killed = run.processes().stopAll();
-    run.runLog()
-        .check(
-            Check.of(
-                "stop",
-                killed.isEmpty(),
-                killed.isEmpty() ? "all nodes shut down gracefully" : killed + " had to be killed",
-                "a graceful shutdown"));
+  /** Returns the home that has a node's first journal, which a handover moves to the archive. */
+  private Path journal(String node) {
+    HomeLayout home = new HomeLayout(scene.node(node).home());
+    return (Files.exists(home.upgradeInfo()) ? home.archive() : home).home();
   }
 
-  /**
-   * Verifies every journal, on disk if the node is stopped and through its admin port otherwise.
-   */
-  Map<String, String> journals() {
-    run.begin(STEP, "Verify every node's journal");
-    Map<String, Integer> exitCodes = new LinkedHashMap<>();
-    Map<String, String> verdicts = new LinkedHashMap<>();
-    for (Participant participant : started) {
-      CommandRunner.Outcome typed =
-          run.runner().type("journal", "verify", "--home", participant.home().toString());
-      exitCodes.put(participant.name(), typed.exitCode());
-      verdicts.put(participant.name(), verdict(typed.exitCode()));
-      if (typed.exitCode() != 0) {
-        (typed.out() + typed.err()).lines().forEach(run.runLog()::note);
-      }
-    }
-    run.runLog().check(NodeAssertions.journals(exitCodes, started.size()));
-    return verdicts;
+  private boolean explains(String subject, String node) {
+    return restsOn(
+        scene
+            .terminal()
+            .adn("journal explain %s --home %s", subject, journal(node))
+            .path("sentences"),
+        scene.terminal().adn("journal show --home %s", journal(node)).path("records"));
   }
 
-  private static String verdict(int exitCode) {
-    return switch (exitCode) {
-      case 0 -> "verified";
-      case 3 -> "WRONG";
-      case 4 -> "unclear";
-      default -> "exit " + exitCode;
-    };
+  /** Returns whether there are sentences, and each cites only events that are among the records. */
+  static boolean restsOn(JsonNode sentences, JsonNode records) {
+    List<String> known =
+        records
+            .valueStream()
+            .map(one -> one.path("stream").asText() + " " + one.path("sequence").asText())
+            .toList();
+    return !sentences.isEmpty()
+        && sentences
+            .valueStream()
+            .map(one -> one.path("events").valueStream().map(JsonNode::asText).toList())
+            .allMatch(cited -> !cited.isEmpty() && known.containsAll(cited));
   }
 
-  /**
-   * Reports the duration of the test run. This check can fail only if the user has set {@code
-   * --max-seconds}.
-   */
-  void time() {
-    double seconds = run.runLog().seconds();
-    long limit = run.plan().maxSeconds();
-    String measured =
+  void journals() {
+    Map<String, Boolean> verified = check.log().journals();
+    check.expect(
+        RunLog.JOURNALS,
+        verified,
+        Maps.toMap(verified.keySet(), any -> true),
+        verified.size() + " journals verified");
+  }
+
+  /** Reports the duration, which can fail only if there is a limit. */
+  void time(long limitSeconds) {
+    double seconds = check.log().seconds();
+    scene.inspected(
+        "time",
+        limitSeconds == 0 || seconds <= limitSeconds,
         String.format(
             Locale.ROOT,
-            "%.1f s on %d cores (target: under %d s on 2)",
+            "%.1f s on %d cores (%s)",
             seconds,
             Runtime.getRuntime().availableProcessors(),
-            TARGET_SECONDS);
-    run.runLog()
-        .check(
-            Check.of("time", limit == 0 || seconds <= limit, measured, "at most " + limit + " s"));
+            limitSeconds == 0 ? "target: under 120 s on 2" : "limit: " + limitSeconds + " s"));
   }
 }

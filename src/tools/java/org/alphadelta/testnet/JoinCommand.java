@@ -1,26 +1,35 @@
 package org.alphadelta.testnet;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.alphadelta.api.json.GenesisApi.PairJson;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.ChainReader;
 import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.MissionFailed;
-import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
-import picocli.CommandLine;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,12 +45,9 @@ import picocli.CommandLine.Option;
             + "that 'adn testnet run --keep' left running.",
     footer = {"  adn testnet join", "  adn testnet join --name v8"})
 final class JoinCommand extends AdnCommand {
-  private static final String STEP = "join";
-  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,19}");
-  private static final int PORTS = 2;
 
-  private final CliContext context;
-  private final Function<CliContext, CommandLine> commands;
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,19}");
+  private static final Duration PATIENCE = Duration.ofMinutes(15);
 
   @Mixin private final RunsOption where = new RunsOption();
 
@@ -51,71 +57,70 @@ final class JoinCommand extends AdnCommand {
       description = "Name of the new node, its home and its log (default: ${DEFAULT-VALUE}).")
   private String name = "v7";
 
-  JoinCommand(CliContext context, Function<CliContext, CommandLine> commands) {
+  JoinCommand(CliContext context) {
     super(context.shell());
-    this.context = context;
-    this.commands = commands;
   }
 
   @Override
   protected int run() throws IOException {
-    RunDirectory directory =
-        RunDirectory.latest(where.base())
-            .orElseThrow(
-                () ->
-                    OperatorError.usage(
-                        "There is no run in "
-                            + where.base()
-                            + ". Start one with 'adn testnet run --keep'."));
+    RunDirectory directory = where.latest();
     if (!NAME.matcher(name).matches() || Files.exists(directory.home(name))) {
       throw OperatorError.usage(
           "--name", "'" + name + "'", "an unused name of lower-case letters, digits and hyphens");
     }
-    Participant contact = contact(directory, Preparation.alive(directory));
+
     try {
-      return join(directory, contact);
+      return join(directory, contact(directory));
     } catch (MissionFailed failure) {
       throw new OperatorError(ExitCode.FAILURE, String.valueOf(failure.getMessage()));
     }
   }
 
-  private int join(RunDirectory directory, Participant contact) throws IOException {
-    Plan plan = Plan.withoutRun(new ChainParameterFlags());
-    RunContext run =
-        new Preparation(context, commands, where.base())
-            .runContext(plan, directory, System::nanoTime);
-    PairJson pair = contact.pair();
+  /** A running node, with the pair that it runs and the pin file of that pair. */
+  private record Contact(LiveMember node, GenesisPairId pair, Path pins) {}
+
+  private int join(RunDirectory directory, Contact contact) throws IOException {
+    GenesisPairId pair = contact.pair();
     Generation generation = new Generation(pair.network(), pair.generation());
-    run.begin(
-        STEP,
-        name
-            + " joins "
-            + generation
-            + " with only the pin file and the address of "
-            + contact.name());
-    List<Integer> ports = Ports.free(PORTS, (int) ProcessHandle.current().pid());
-    Participant joiner =
-        Bootstrap.home(
-            run,
-            generation.network(),
-            name,
-            Optional.empty(),
-            new InetSocketAddress(
-                entry(directory, contact.name()).orElseThrow().p2pHost(), ports.get(0)),
-            ports.get(1),
-            List.of(contact.p2pPort()),
-            List.of("--observer"));
-    Bootstrap.pin(run, joiner, directory.pins(generation));
-    run.start(joiner, false);
-    Watch watch = run.watch(List.of(contact, joiner));
-    StatusPoll target = watch.now();
-    long alpha = target.height(contact.name(), generation, ChainKind.ALPHA);
-    long delta = target.height(contact.name(), generation, ChainKind.DELTA);
-    watch.untilTrue(
-        STEP,
-        "Alpha " + alpha + " and Delta " + delta + " on " + name,
-        round -> round.reached(List.of(joiner), generation, alpha, delta));
-    run.processes().leaveRunning();
+    RunLog log = new RunLog(shell());
+    log.step(
+        "join",
+        "%s joins %s with only the pin file and the address of %s"
+            .formatted(name, generation, contact.node().name()));
+    Terminal terminal = Terminal.open(directory.commands(), log::command);
+    List<Integer> ports = Ports.free(2, (int) ProcessHandle.current().pid());
+    terminal
+        .setup()
+        .init(
+            directory.home(name),
+            pair.network(),
+            HomeSetup.loopback(ports.getFirst()),
+            ports.getLast(),
+            List.of(contact.node().p2pPort()),
+            List.of("--observer", "--pins", contact.pins().toString()));
+    LiveMember joiner = member(directory, name);
+    long alpha = new ChainReader(contact.node().node(), pair.chain(ChainKind.ALPHA)).height();
+    long delta = new ChainReader(contact.node().node(), pair.chain(ChainKind.DELTA)).height();
+
+    Processes processes =
+        new Processes(
+            directory.processes(),
+            OperatorCommands.environment(shell().environment()),
+            directory.alive());
+    Process process =
+        terminal
+            .on(pair.network())
+            .start(processes, name, directory.log(name), "start --home %s", joiner.home());
+    processes.leaveRunning();
+    if (!Waiting.until(
+            PATIENCE,
+            () ->
+                !process.isAlive()
+                    || (joiner.height(ChainKind.ALPHA) >= alpha
+                        && joiner.height(ChainKind.DELTA) >= delta))
+        || !process.isAlive()) {
+      throw new MissionFailed("join", name + " has not synced. See " + directory.log(name));
+    }
     record Joined(
         String name,
         String home,
@@ -124,45 +129,29 @@ final class JoinCommand extends AdnCommand {
         int generation,
         long alpha,
         long delta) {}
+    String rest = joiner.node().toString();
     print(
         "%s has synced %s to Alpha height %s and Delta height %s. REST API and web console: %s"
-            .formatted(name, generation, alpha, delta, joiner.rest()),
+            .formatted(name, generation, alpha, delta, rest),
         new Joined(
-            name,
-            joiner.home().toString(),
-            joiner.rest(),
-            pair.network(),
-            pair.generation(),
-            alpha,
-            delta));
+            name, joiner.home().toString(), rest, pair.network(), pair.generation(), alpha, delta));
     return ExitCode.DONE;
   }
 
-  /**
-   * Returns a running node to which a new node can connect. Nodes that moved to the new chains in
-   * the upgrade are preferred.
-   */
-  private static Participant contact(RunDirectory directory, List<StartedProcess> running)
-      throws IOException {
-    for (boolean stays : List.of(false, true)) {
-      for (StartedProcess process : running) {
-        String name = process.name();
-        Optional<Participant> node =
-            entry(directory, name)
-                .filter(e -> e.stays() == stays)
-                .map(
-                    e ->
-                        Participant.of(
-                            name,
-                            NetworkId.TESTNET,
-                            Optional.empty(),
-                            directory.home(name),
-                            e.p2pPort(),
-                            e.restPort(),
-                            e.address()))
-                .filter(p -> p.status().isPresent());
-        if (node.isPresent()) {
-          return node.get();
+  /** Returns a running node, of the new chains if there is one. */
+  private static Contact contact(RunDirectory directory) throws IOException {
+    List<LiveMember> nodes =
+        directory.alive().stream()
+            .map(StartedProcess::name)
+            .filter(node -> Files.isDirectory(directory.home(node)))
+            .map(node -> member(directory, node))
+            .toList();
+    for (Path pins : List.of(directory.pins(1), directory.pins(0))) {
+      String pinned = RunDirectory.json(pins).at("/genesis/alpha").asText();
+      for (LiveMember node : nodes) {
+        Optional<PairJson> pair = node.ask("/network/genesis/hash", PairJson.class);
+        if (pair.isPresent() && pair.get().alpha().hex().equals(pinned)) {
+          return new Contact(node, pair.get().id(), pins);
         }
       }
     }
@@ -171,9 +160,13 @@ final class JoinCommand extends AdnCommand {
         "No node in " + directory + " responds. Start a network with 'adn testnet run --keep'.");
   }
 
-  private static Optional<Bootstrap.NodeEntry> entry(RunDirectory directory, String name)
-      throws IOException {
-    return Optional.ofNullable(Json.parse(Files.readString(directory.network())).get(name))
-        .map(json -> Json.read(json, Bootstrap.NodeEntry.class));
+  private static LiveMember member(RunDirectory directory, String node) {
+    Home home = new Home(directory.home(node));
+    return LiveMember.of(
+        node,
+        directory.home(node),
+        ConfigLoader.peek(home, Map.of(), ConfigKeys.P2P_PORT),
+        ConfigLoader.peek(home, Map.of(), ConfigKeys.REST_PORT),
+        "");
   }
 }

@@ -1,261 +1,186 @@
 package org.alphadelta.testnet;
 
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.real.Narrator;
+import org.alphadelta.chaos.real.Scene;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ScenarioRunner;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.MissionFailed;
-import org.alphadelta.harness.Participant;
-import org.alphadelta.harness.Postgres;
+import org.alphadelta.store.disk.StoreDamage;
 
-/**
- * Runs the steps of {@code adn testnet run} in order. The steps create a network, check consensus
- * and a transfer, and vote on an upgrade. They then check the old and the new chains, add a joining
- * validator, audit the balances, and run the final checks. Each step is a class that observes the
- * nodes from outside.
- */
-final class Mission {
-  /**
-   * Nodes that are meant to miss the upgrade are stopped this many blocks before the activation
-   * height. The number is small because the chain then slows down: it waits a block interval
-   * whenever a stopped node should propose.
-   */
-  private static final int LATE_BLOCKS = 7;
+/** Runs the scenario of a {@link Plan}, and narrates it. A failed check does not end the run. */
+final class Mission implements Narrator {
+  /** What the user allows. A {@code seconds} of 0 is no limit. */
+  record Allowance(boolean keep, long residentMib, long seconds) {}
 
-  private final RunContext run;
-  private final SourcePace pace = new SourcePace();
-  private Optional<BootstrappedNetwork> network = Optional.empty();
-  private Optional<ClusterStep> cluster = Optional.empty();
-  private Optional<RemoteSignerStep> signer = Optional.empty();
-  private List<Participant> started = List.of();
-  private Map<String, Path> decided = Map.of();
+  private final Plan plan;
+  private final Scenario scenario;
+  private final Allowance allowed;
+  private final RunDirectory directory;
+  private final RunLog log;
+  private final Map<LiveMember, Optional<StatusJson>> lastSeen = new LinkedHashMap<>();
+  private Optional<Checker> checker = Optional.empty();
+  private Optional<Story> story = Optional.empty();
+  private int operations;
+  private boolean finished;
 
-  Mission(RunContext run) {
-    this.run = run;
+  Mission(Plan plan, long seed, Allowance allowed, RunDirectory directory, Shell shell) {
+    this.plan = plan;
+    this.scenario = plan.scenario().withSeed(seed);
+    this.allowed = allowed;
+    this.directory = directory;
+    this.log = new RunLog(shell);
   }
 
-  /** Runs all steps. A step that fails is reported as a failed check, not as an exception. */
   Summary run() throws IOException {
-    try (pace) {
-      attempt(
-          () -> {
-            steps();
-            new FinalChecks(run, started).memory();
-          });
-    }
-    network.ifPresent(this::showHowToJoin);
-    return end();
-  }
-
-  /** Prints the command that creates an observer of a network that stays running on loopback. */
-  private void showHowToJoin(BootstrappedNetwork made) {
-    Scenario scenario = run.plan().scenario();
-    if (run.plan().keep() && !scenario.cluster() && !scenario.endsInMainnet()) {
-      run.runLog()
-          .step(
-              "observer",
-              "To create one: adn init --network %s --observer --pins %s --peer 127.0.0.1:%s"
-                  .formatted(
-                      scenario.source().network(),
-                      run.directory().pins(0),
-                      made.founders().getFirst().p2pPort()));
-    }
-  }
-
-  private interface Part {
-    void run() throws IOException;
-  }
-
-  private void attempt(Part part) throws IOException {
+    log.step("seed", scenario.seed() + "; homes, logs and results are in " + directory);
+    log.step("keys", "Each node gets a home directory and its keys");
+    var files = new org.alphadelta.chaos.run.RunDirectory(directory.root());
     try {
-      part.run();
-    } catch (MissionFailed failure) {
-      run.runLog().check(new Check(failure.step(), false, String.valueOf(failure.getMessage())));
-      lost();
+      Result result =
+          new ScenarioRunner(ChaosCatalog.builtIn(), log::follow, () -> false, line -> {})
+              .narrate(scenario, files, this::reading)
+              .result();
+      log.check(
+          "properties",
+          finished && result.verdict() != Verdict.INVALID,
+          result.summary() + " See " + files.report());
     } catch (OperatorError failure) {
-      run.runLog().check(new Check("answer", false, String.join("; ", failure.lines())));
-      lost();
+      log.check("processes", false, String.join("; ", failure.lines()));
     }
+    Optional<List<String>> no = plan.upgrade().map(one -> one.arguments().list("no"));
+    List<SummaryRow> rows = new ArrayList<>();
+    lastSeen.forEach(
+        (node, status) -> {
+          String vote =
+              no.filter(any -> scenario.network().members().contains(node.name()))
+                  .map(voters -> voters.contains(node.name()) ? "no" : "yes")
+                  .orElse("none");
+          String journal =
+              Optional.ofNullable(log.journals().get(node.name()))
+                  .map(ok -> ok ? "verified" : "WRONG")
+                  .orElse("-");
+          rows.add(SummaryRow.of(node, vote, status, journal));
+        });
+    return new Summary(plan.until(), log.seconds(), scenario.seed(), log.checks(), rows);
   }
 
-  /** Reports a node that exited unexpectedly, which is often the cause of the failure. */
-  private void lost() {
-    run.processes()
-        .lost()
-        .ifPresent(words -> run.runLog().check(new Check("processes", false, words)));
+  private Narrator reading(Checker ofRun) {
+    checker = Optional.of(ofRun);
+    return this;
   }
 
-  private void changeValidators() throws IOException {
-    ChangeMission changes = new ChangeMission(run);
+  private Inspector inspector(Scene scene) {
+    return new Inspector(scene, checker.orElseThrow().readings(), log);
+  }
+
+  @Override
+  public Extent extent() {
+    return allowed.keep() ? Extent.KEPT : Extent.WHOLE;
+  }
+
+  @Override
+  public boolean persists() {
+    return checker.orElseThrow().holds("no-crash");
+  }
+
+  @Override
+  public void typed(String command) {
+    if (command.startsWith("adn genesis create") && !Files.exists(directory.genesis(0))) {
+      log.step(
+          "genesis",
+          "Create the genesis of %s g0 with governors %s and public validators %s"
+              .formatted(
+                  plan.flags().from,
+                  scenario.network().governors(),
+                  scenario.network().validators()));
+    }
+    log.command(command);
+  }
+
+  @Override
+  public void prepared(Scene scene) {
+    story =
+        Optional.of(
+            plan.flags().changeValidators
+                ? new ChangeStory(inspector(scene), scene)
+                : new UpgradeStory(inspector(scene), plan, directory));
+    log.step("agreement", "Start " + scenario.network().members() + ", each in its own process");
+  }
+
+  @Override
+  public void before(Operation operation, Scene scene) {
+    story.orElseThrow().before(operation);
+  }
+
+  @Override
+  public void submitted(Operation upgrade, Hash proposal, long activation, Scene scene) {
+    story.orElseThrow().submitted(upgrade, proposal, activation);
+  }
+
+  @Override
+  public void after(Operation operation, Scene scene) {
     try {
-      changes.run();
-    } finally {
-      started = changes.started();
+      story.orElseThrow().after(operation);
+      if (++operations == scenario.life().size()) {
+        story.orElseThrow().audit();
+        new FinalChecks(inspector(scene), scene).memory(allowed.residentMib());
+      }
+    } catch (OperatorError | StoreDamage failure) {
+      scene.inspected("answer", false, String.valueOf(failure.getMessage()));
     }
   }
 
-  private void steps() throws IOException {
-    if (run.plan().scenario().changesValidators()) {
-      changeValidators();
-      return;
-    }
-    BootstrappedNetwork made =
-        run.plan().scenario().cluster() ? bootstrapCluster() : new Bootstrap(run).run();
-    network = Optional.of(made);
-    started = made.founders();
-    if (run.plan().scenario().remoteSigner()) {
-      List<Participant> machines =
-          cluster.map(ClusterStep::machines).orElse(List.of(made.of(made.validators().proposer())));
-      signer = Optional.of(new RemoteSignerStep(run, made, machines));
-    }
-    pace.start(run.plan(), made);
-    new ConsensusStep(run, made).run();
-    Optional<Participant> signing = cluster.map(ClusterStep::start);
-    if (run.plan().includes(ScenarioStep.TRANSFER)) {
-      new TransferStep(run, made).run();
-      signer.ifPresent(RemoteSignerStep::exercise);
-    }
-    if (!run.plan().includes(ScenarioStep.VOTES)) {
-      return;
-    }
-    try (Payments payments = new Payments(made)) {
-      upgrade(made, signing, payments);
+  @Override
+  public void ending(Scene scene) {
+    scene.stage().places().keySet().stream()
+        .map(node -> scene.machines(node).getFirst())
+        .forEach(node -> lastSeen.put(node, node.status()));
+    if (!allowed.keep()) {
+      log.step("stop", "Stop all nodes, read their disks and verify their journals");
+    } else if (scene.stage().network() != NetworkId.MAINNET) {
+      log.step(
+          "observer",
+          "To create one: adn init --network %s --observer --pins %s --peer 127.0.0.1:%s"
+              .formatted(
+                  plan.flags().from,
+                  directory.pins(0),
+                  scene.node(scene.stage().signing().getFirst()).p2pPort()));
     }
   }
 
-  /** Runs the vote and all later steps, while transfers are being sent. */
-  private void upgrade(BootstrappedNetwork made, Optional<Participant> signing, Payments payments)
-      throws IOException {
-    BalancesStep balances = new BalancesStep(run, made, payments);
-    payments.start();
-    pace.hold();
-    VoteStep.Voted voted = new VoteStep(run, made).run(signing);
-    signer.ifPresent(RemoteSignerStep::voted);
-    cluster.ifPresent(step -> step.preflight(voted));
-    if (!run.plan().includes(ScenarioStep.SPLIT)) {
-      return;
+  @Override
+  public void finished(Scene scene) {
+    finished = true;
+    FinalChecks last = new FinalChecks(inspector(scene), scene);
+    if (!allowed.keep()) {
+      inspector(scene).stopped("stop", scene.stage().running());
     }
-    if (!made.validators().approved()) {
-      pace.resume();
-      new UnchangedStep(run, made, voted).run();
-      decided = homes(made.founders(), Participant::home);
-      balances.unchanged();
-      return;
+    if (!plan.flags().changeValidators && plan.includes(ScenarioStep.SPLIT)) {
+      try {
+        last.decisions(scenario.network().members());
+      } catch (MissionFailed failure) {
+        scene.inspected("journals", false, String.valueOf(failure.getMessage()));
+      }
     }
-    Runnable proceed =
-        () -> {
-          payments.surgeBefore(voted.activation());
-          pace.resume();
-        };
-    if (run.plan().scenario().late()) {
-      pace.holdAt(voted.activation() - LATE_BLOCKS);
-      late(made, voted, proceed);
-    } else {
-      proceed.run();
-      activation(made, voted);
-    }
-    if (run.plan().scenario().inherits() && run.plan().includes(ScenarioStep.SWAP)) {
-      balances.upgraded(voted, started);
-    }
-  }
-
-  /**
-   * Creates a test network in which one validator runs on several machines with a shared database.
-   * The database keeps running after the nodes stop, because the final checks read the validator's
-   * journal from it.
-   */
-  private BootstrappedNetwork bootstrapCluster() throws IOException {
-    Hosts hosts = Hosts.create(run, ClusterSetup.MACHINES);
-    Postgres database = Postgres.start(hosts.address(0));
-    if (run.plan().keep()) {
-      run.processes().start("postgresql", database.keeper(), run.directory().log("postgresql"));
-    }
-    BootstrappedNetwork made = new Bootstrap(run, hosts.address(0)).run();
-    cluster = Optional.of(new ClusterStep(new ClusterSetup(run, hosts, database), made));
-    return made;
-  }
-
-  /**
-   * Runs the steps of the scenario that take place at and after the upgrade's activation height.
-   */
-  private void activation(BootstrappedNetwork made, VoteStep.Voted voted) throws IOException {
-    cluster.ifPresent(step -> step.upgrade(voted));
-    if (!made.stayers().isEmpty()) {
-      new SplitStep(run, made, voted).run();
-    }
-    if (run.plan().includes(ScenarioStep.SWAP)) {
-      swap(made, voted);
-      signer.ifPresent(RemoteSignerStep::upgraded);
-    }
-    if (run.plan().includes(ScenarioStep.JOINER)) {
-      started = new ArrayList<>(made.participants().values());
-      new JoinStep(run, made).run();
-    }
-    cluster.ifPresent(ClusterStep::noEvidence);
-  }
-
-  /** Runs the scenario with late nodes. {@code proceed} lets the chain reach the activation. */
-  private void late(BootstrappedNetwork made, VoteStep.Voted voted, Runnable proceed)
-      throws IOException {
-    if (run.plan().scenario().endsInMainnet()) {
-      LateHandoverStep handover = new LateHandoverStep(run, made, voted);
-      handover.leave();
-      proceed.run();
-      handover.run();
-      started = List.copyOf(made.participants().values());
-      decided = homes(made.leavers(), Archives::home);
-      return;
-    }
-    LateStep late = new LateStep(run, made, voted);
-    late.leave();
-    proceed.run();
-    new SwapStep(run, made, voted, late.absent()).run();
-    started = List.copyOf(made.participants().values());
-    late.comeBack();
-    decided = homes(started, Participant::home);
-  }
-
-  private void swap(BootstrappedNetwork made, VoteStep.Voted voted) throws IOException {
-    new SwapStep(run, made, voted, List.of()).run();
-    decided = homes(made.stayers(), Participant::home);
-    List<Participant> keepers = made.leavers();
-    if (run.plan().scenario().endsInMainnet()) {
-      keepers = new HandoverStep(run, made, voted, made.leavers()).run();
-      decided.putAll(homes(made.leavers(), Archives::home));
-    } else {
-      decided.putAll(homes(made.leavers(), Participant::home));
-    }
-    if (made.stayers().isEmpty()) {
-      new ConcludedStep(run, made, voted, keepers).run();
-    }
-  }
-
-  private static Map<String, Path> homes(
-      List<Participant> participants, Function<Participant, Path> home) {
-    Map<String, Path> homes = new TreeMap<>();
-    participants.forEach(participant -> homes.put(participant.name(), home.apply(participant)));
-    return homes;
-  }
-
-  private Summary end() throws IOException {
-    List<Participant> shown =
-        network.map(f -> List.copyOf(f.participants().values())).orElse(started);
-    StatusPoll last = StatusPoll.ask(started);
-    FinalChecks finalChecks = new FinalChecks(run, started);
-    finalChecks.stop();
-    attempt(() -> finalChecks.decisions(decided)); // Faster from files than from running nodes.
-    Map<String, String> journals = started.isEmpty() ? Map.of() : finalChecks.journals();
-    finalChecks.time();
-    List<SummaryRow> rows =
-        shown.stream()
-            .map(p -> SummaryRow.of(p, last, journals.getOrDefault(p.name(), "-")))
-            .toList();
-    return new Summary(
-        run.plan().until(), run.runLog().seconds(), run.plan().seed(), run.runLog().checks(), rows);
+    last.journals();
+    last.time(allowed.seconds());
   }
 }

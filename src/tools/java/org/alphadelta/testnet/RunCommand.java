@@ -3,14 +3,12 @@ package org.alphadelta.testnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,8 +35,10 @@ import picocli.CommandLine.Option;
       "  adn testnet run --seed 7 -o json"
     })
 final class RunCommand extends AdnCommand {
+  /** A node cannot run in less memory, so a lower limit must be a mistake. */
+  private static final long LEAST_RESIDENT_MIB = 64;
+
   private final CliContext context;
-  private final Function<CliContext, CommandLine> commands;
 
   @Option(
       names = "--until",
@@ -50,7 +50,7 @@ final class RunCommand extends AdnCommand {
               + "steps).")
   private Optional<ScenarioStep> until = Optional.empty();
 
-  @Mixin private final Scenario scenario = new Scenario();
+  @Mixin private final MissionFlags flags = new MissionFlags();
 
   @Option(
       names = "--keep",
@@ -81,62 +81,45 @@ final class RunCommand extends AdnCommand {
 
   @Mixin private final ChainParameterFlags numbers = new ChainParameterFlags();
 
-  RunCommand(CliContext context, Function<CliContext, CommandLine> commands) {
+  RunCommand(CliContext context) {
     super(context.shell());
     this.context = context;
-    this.commands = commands;
   }
 
   @Override
   protected int run() throws IOException {
     long chosen = seed.orElseGet(() -> context.shell().random().nextLong() >>> 1);
-    Plan plan = new Plan(until, scenario, keep, chosen, numbers, maxResidentMib, maxSeconds);
-    Preparation preparation = new Preparation(context, commands, where.base());
-    preparation.refuse(plan);
-    RunContext run = preparation.runContext(plan, LocalDateTime.now(ZoneId.systemDefault()));
-    run.runLog().step("seed", chosen + "; homes, logs and results are in " + run.directory());
-    Thread hook = new Thread(run.processes()::stopAll, "adn-testnet-end");
-    Runtime.getRuntime().addShutdownHook(hook);
-    Summary summary = ended(run, hook);
-    Files.writeString(run.directory().summary(), summary.json().toPrettyString() + "\n");
+    Plan plan = new Plan(flags, numbers, until);
+    RunDirectory directory = where.create(plan, mistakes(), context);
+    Mission.Allowance allowed = new Mission.Allowance(keep, maxResidentMib, maxSeconds);
+    Summary summary = new Mission(plan, chosen, allowed, directory, shell()).run();
+    Files.writeString(directory.summary(), summary.json().toPrettyString() + "\n");
     print(summary.text().lines().toList(), summary.json());
-    if (keep) {
+    if (keep && !directory.alive().isEmpty()) {
       summary.console().ifPresent(address -> shell().say("Web console: " + address));
       shell()
           .say(
               "The network is still running in "
-                  + run.directory()
+                  + directory
                   + ". To stop it, run: adn testnet stop"
                   + directoryOption());
     }
     return summary.passed() ? ExitCode.DONE : ExitCode.NO;
   }
 
-  /**
-   * Runs the scenario. Then stops the nodes, unless {@code --keep} asks to leave them running, and
-   * removes the JVM shutdown hook.
-   */
-  private Summary ended(RunContext run, Thread hook) throws IOException {
-    boolean finished = false;
-    try {
-      Summary summary = new Mission(run).run();
-      finished = true;
-      return summary;
-    } finally {
-      if (finished && keep) {
-        run.processes().leaveRunning();
-      }
-      run.processes().close();
-      removeHook(hook);
+  private List<String> mistakes() {
+    List<String> lines = new ArrayList<>();
+    if (maxResidentMib < LEAST_RESIDENT_MIB) {
+      lines.add(
+          "--max-resident-mb: found "
+              + maxResidentMib
+              + ", expected at least "
+              + LEAST_RESIDENT_MIB);
     }
-  }
-
-  private static void removeHook(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException ending) {
-      // The JVM is shutting down already, and the hook runs.
+    if (keep && flags.endsInMainnet() && until.equals(Optional.of(ScenarioStep.VOTES))) {
+      lines.add("Nothing restarts a kept node at its handover to mainnet. Use --until swap.");
     }
+    return lines;
   }
 
   private String directoryOption() {

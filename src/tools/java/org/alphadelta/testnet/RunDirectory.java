@@ -1,6 +1,8 @@
 package org.alphadelta.testnet;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -10,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.StartedProcess;
 
 /** Paths in the directory of one run, like {@code adn-testnet/20260101-120000}. */
 record RunDirectory(Path root) {
@@ -18,7 +20,6 @@ record RunDirectory(Path root) {
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
   private static final String LATEST = "latest";
   private static final int MOST_IN_ONE_SECOND = 100;
-  private static final List<Integer> PAIRS = List.of(0, 1);
 
   /**
    * Creates the directory for a new test run below {@code base}, and makes {@code base/latest}
@@ -32,8 +33,7 @@ record RunDirectory(Path root) {
       if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
         Files.createDirectory(root);
         RunDirectory made = new RunDirectory(root);
-        Files.createDirectory(made.homes());
-        Files.createDirectory(made.logs());
+
         made.becomeLatest(base);
         return made;
       }
@@ -66,20 +66,12 @@ record RunDirectory(Path root) {
     Files.createSymbolicLink(link, base.relativize(root));
   }
 
-  Path homes() {
-    return root.resolve("homes");
-  }
-
   Path home(String name) {
-    return homes().resolve(name);
-  }
-
-  Path logs() {
-    return root.resolve("logs");
+    return root.resolve("homes").resolve(name);
   }
 
   Path log(String name) {
-    return logs().resolve(name + ".log");
+    return root.resolve("logs").resolve(name + ".log");
   }
 
   /**
@@ -91,38 +83,24 @@ record RunDirectory(Path root) {
     return root.resolve("genesis" + pair);
   }
 
-  /** Returns the directory of the target genesis that is derived from the running network. */
-  Path proposed() {
-    return root.resolve("proposed");
-  }
-
   Path pins(int pair) {
     return genesis(pair).resolve("pins.json");
   }
 
-  /**
-   * Returns the pin file (the list of trusted governors) for the chains of the given network
-   * generation.
-   */
-  Path pins(Generation generation) throws IOException {
-    for (int pair : PAIRS) {
-      if (generation.equals(Generation.of(Json.parse(Files.readString(pins(pair)))))) {
-        return pins(pair);
-      }
+  /** Returns the processes of this run that are still alive. */
+  List<StartedProcess> alive() throws IOException {
+    return StartedProcess.read(processes()).stream()
+        .filter(one -> one.alive().isPresent())
+        .toList();
+  }
+
+  /** Reads a JSON file. A missing file reads as an empty object. */
+  static JsonNode json(Path file) {
+    try {
+      return Json.parse(Files.exists(file) ? Files.readString(file) : "{}");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    throw new IOException(
-        root
-            + " has no pin file for "
-            + generation
-            + ". Start a new network with 'adn testnet run --keep'.");
-  }
-
-  Path pair(int pair) {
-    return genesis(pair).resolve("genesis.pair");
-  }
-
-  Path terms() {
-    return root.resolve("upgrade.terms");
   }
 
   Path summary() {
@@ -136,11 +114,6 @@ record RunDirectory(Path root) {
   /** Returns the file that lists the run's processes for {@code adn testnet stop}. */
   Path processes() {
     return root.resolve("processes.json");
-  }
-
-  /** Returns the file that lists the nodes' ports and addresses for {@code adn testnet join}. */
-  Path network() {
-    return root.resolve("network.json");
   }
 
   @Override

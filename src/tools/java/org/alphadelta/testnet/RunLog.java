@@ -1,50 +1,94 @@
 package org.alphadelta.testnet;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.LongSupplier;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.cli.Shell;
 
-/** Prints the progress of a run to stderr and collects its checks. */
+/** Prints the progress of a run to stderr, and collects its inspections and exits. Thread-safe. */
 final class RunLog {
+  static final String JOURNALS = "journals.verified";
+
   private final Shell shell;
-  private final LongSupplier nanos;
-  private final long started;
-  private final List<Check> checks = new ArrayList<>();
+  private final long startNanos = System.nanoTime();
+  private final List<Check> checks = new CopyOnWriteArrayList<>();
+  private final List<Event.NodeStopped> exits = new CopyOnWriteArrayList<>();
+  private final Map<String, Boolean> journals = new ConcurrentSkipListMap<>();
+  private final Set<String> approved = ConcurrentHashMap.newKeySet();
+  private volatile String lastCommand = "";
+  private volatile String step = "keys";
 
-  RunLog(Shell shell, LongSupplier nanos) {
+  RunLog(Shell shell) {
     this.shell = shell;
-    this.nanos = nanos;
-    this.started = nanos.getAsLong();
   }
 
-  /** Returns the seconds since the run started. */
   double seconds() {
-    return (nanos.getAsLong() - started) / 1e9;
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 
-  /** Announces a step. */
   void step(String name, String sentence) {
+    step = name;
     shell.say(String.format(Locale.ROOT, "[%6.1f s] %-10s %s", seconds(), name, sentence));
   }
 
-  /** Prints a command as a user would type it. */
   void command(String typed) {
-    shell.say("             $ " + typed);
+    note("$ " + typed);
+    if (typed.startsWith("adn signer approve ")) {
+      approved.add(lastCommand);
+    } else {
+      lastCommand = typed;
+    }
+  }
+
+  /**
+   * Returns the commands after which a signer's operator had to approve. The caller may clear it.
+   */
+  Set<String> approved() {
+    return approved;
   }
 
   void note(String line) {
     shell.say("             " + line);
   }
 
-  void check(Check check) {
-    checks.add(check);
-    shell.say(
-        "             " + (check.ok() ? "ok   " : "FAIL ") + check.name() + ": " + check.detail());
+  void check(String name, boolean ok, String detail) {
+    checks.add(new Check(name, ok, detail));
+    note((ok ? "ok   " : "FAIL ") + name + ": " + detail);
+  }
+
+  void follow(Entry entry) {
+    if (entry.event() instanceof Event.Inspected seen) {
+      if (seen.check().equals(JOURNALS) && !seen.node().isEmpty()) {
+        journals.put(seen.node(), seen.ok());
+      } else {
+        check(seen.check(), seen.ok(), seen.detail());
+      }
+    } else if (entry.event() instanceof Event.OperationEnded ended) {
+      ended.failure().ifPresent(why -> check(step, false, why));
+    } else if (entry.event() instanceof Event.NodeStopped exit) {
+      exits.add(exit);
+      if (exit.cause() == Event.StopCause.CRASHED) {
+        check("processes", false, exit.node() + " stopped unexpectedly with " + exit.detail());
+      }
+    }
   }
 
   List<Check> checks() {
     return List.copyOf(checks);
+  }
+
+  List<Event.NodeStopped> exits(String node) {
+    return exits.stream().filter(exit -> exit.node().equals(node)).toList();
+  }
+
+  /** Returns for each machine whether the runner could verify its journal. */
+  Map<String, Boolean> journals() {
+    return journals;
   }
 }

@@ -1,19 +1,15 @@
 package org.alphadelta.testnet;
 
-import java.util.Locale;
+import org.alphadelta.core.Labeled;
 
 /** The steps after which {@code --until} can stop a run. The final checks always follow. */
-enum ScenarioStep {
+enum ScenarioStep implements Labeled {
   AGREEMENT,
   TRANSFER,
   VOTES,
   SPLIT,
   SWAP,
   JOINER;
-
-  String label() {
-    return name().toLowerCase(Locale.ROOT);
-  }
 
   @Override
   public String toString() {

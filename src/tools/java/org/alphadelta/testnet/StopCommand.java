@@ -3,12 +3,10 @@ package org.alphadelta.testnet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine.Command;
@@ -28,12 +26,8 @@ final class StopCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    Optional<RunDirectory> latest = RunDirectory.latest(where.base());
-    if (latest.isEmpty()) {
-      throw OperatorError.usage(
-          "There is no run in " + where.base() + ". Start one with 'adn testnet run --keep'.");
-    }
-    List<StartedProcess> alive = Preparation.alive(latest.get());
+    RunDirectory latest = where.latest();
+    List<StartedProcess> alive = latest.alive();
     List<ProcessHandle> handles = new ArrayList<>();
     alive.forEach(s -> s.alive().ifPresent(handles::add));
     List<ProcessHandle> killed = Processes.end(handles, Processes.PATIENCE);
@@ -51,7 +45,7 @@ final class StopCommand extends AdnCommand {
                     .formatted(p.name(), p.pid(), p.killed() ? "was killed" : "stopped"));
     print(
         lines.isEmpty() ? List.of("No node was running.") : lines,
-        new Report(latest.get().toString(), stopped));
+        new Report(latest.toString(), stopped));
     return ExitCode.DONE;
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Labeled;
 
 /** The result of a run, as a table for users and as JSON for scripts. */
 record Summary(
@@ -16,25 +17,15 @@ record Summary(
     List<Check> checks,
     List<SummaryRow> nodes) {
 
-  enum Result {
+  enum Result implements Labeled {
     /** All steps ran and all checks passed. */
-    COMPLETE("complete"),
+    COMPLETE,
     /** The run stopped early because of {@code --until}, and all checks passed. */
-    PARTIAL("partial"),
-    FAILED("failed");
-
-    private final String label;
-
-    Result(String label) {
-      this.label = label;
-    }
-
-    String label() {
-      return label;
-    }
+    PARTIAL,
+    FAILED
   }
 
-  private static final String FORM = "%-4s %-5s %-11s %7s %7s  %-9s %-9s %-9s %s";
+  private static final String FORM = "%-4s %-5s %-11s %7s %7s  %-9.8s %-9.8s %-9s %s";
 
   Summary {
     checks = List.copyOf(checks);
@@ -82,19 +73,7 @@ record Summary(
   /** Returns the table of nodes, followed by the verdict. */
   String text() {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            FORM,
-            "node",
-            "vote",
-            "network",
-            "alpha",
-            "delta",
-            "genesis a",
-            "genesis d",
-            "journal",
-            "REST"));
+    lines.add("node vote  network       alpha   delta  genesis a genesis d journal   REST");
     for (SummaryRow row : nodes) {
       lines.add(
           String.format(
@@ -105,8 +84,8 @@ record Summary(
               row.generation() < 0 ? "-" : row.network() + " g" + row.generation(),
               shown(row.alpha().height()),
               shown(row.delta().height()),
-              Assertions.brief(row.alpha().genesisHash()),
-              Assertions.brief(row.delta().genesisHash()),
+              shown(row.alpha().genesisHash()),
+              shown(row.delta().genesisHash()),
               row.journal(),
               row.rest()));
     }

@@ -3,10 +3,9 @@ package org.alphadelta.testnet;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.harness.Generation;
-import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.LiveMember;
 
 /**
  * One node's row in the final table of a test run and in {@code summary.json}. The heights and
@@ -29,26 +28,32 @@ record SummaryRow(
   }
 
   /** Creates a row from the node's last status. */
-  static SummaryRow of(Participant node, StatusPoll poll, String journal) {
-    Optional<Generation> running =
-        poll.of(node.name()).map(s -> new Generation(s.network(), s.generation()));
+  static SummaryRow of(LiveMember node, String vote, Optional<StatusJson> status, String journal) {
     List<Chain> chains =
         Json.list(
-            List.of(ChainKind.ALPHA, ChainKind.DELTA),
+            List.of(ChainKind.values()),
             kind ->
-                running
-                    .flatMap(generation -> poll.chain(node.name(), generation, kind))
+                status.stream()
+                    .flatMap(
+                        s ->
+                            s.chains().stream()
+                                .filter(
+                                    c ->
+                                        c.chain() == kind
+                                            && c.network() == s.network()
+                                            && c.generation() == s.generation()))
+                    .findFirst()
                     .map(c -> new Chain(String.valueOf(c.height()), c.genesisHash().hex()))
                     .orElse(Chain.UNKNOWN));
     return new SummaryRow(
         node.name(),
-        node.vote().map(Ballot::label).orElse("none"),
-        running.map(g -> g.network().label()).orElse(""),
-        running.map(Generation::number).orElse(-1),
+        vote,
+        status.map(s -> s.network().label()).orElse(""),
+        status.map(StatusJson::generation).orElse(-1),
         chains.getFirst(),
         chains.getLast(),
         journal,
-        node.rest(),
+        node.node().toString(),
         node.home().toString());
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.testnet;
 
-import java.util.function.Function;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
@@ -17,17 +16,12 @@ public final class TestnetCommand extends CommandGroup {
 
   private TestnetCommand() {}
 
-  /**
-   * Returns {@code adn testnet} with its subcommands.
-   *
-   * @param commands builds the tree of ordinary adn commands, which a test run executes as an
-   *     operator would
-   */
-  public static CommandLine tree(CliContext context, Function<CliContext, CommandLine> commands) {
+  /** Returns {@code adn testnet} with its subcommands. */
+  public static CommandLine tree(CliContext context) {
     return new CommandLine(new TestnetCommand())
-        .addSubcommand(new RunCommand(context, commands))
-        .addSubcommand(new InitNetworkCommand(context, commands))
-        .addSubcommand(new JoinCommand(context, commands))
+        .addSubcommand(new RunCommand(context))
+        .addSubcommand(new InitNetworkCommand(context))
+        .addSubcommand(new JoinCommand(context))
         .addSubcommand(new StopCommand(context.shell()))
         .addSubcommand(new CleanCommand(context.shell()));
   }

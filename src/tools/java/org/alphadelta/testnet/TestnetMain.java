@@ -12,12 +12,7 @@ public final class TestnetMain {
 
   public static void main(String[] args) {
     CliContext context = Main.context(Shell.ofProcess());
-    CommandLine testnet = TestnetCommand.tree(context, TestnetMain::commands);
+    CommandLine testnet = TestnetCommand.tree(context);
     System.exit(Main.commands(context, List.of(testnet)).execute(args));
-  }
-
-  /** Returns the tree of ordinary adn commands, which a test run executes as an operator would. */
-  private static CommandLine commands(CliContext context) {
-    return Main.commands(context, List.of());
   }
 }

@@ -22,10 +22,6 @@ public final class ToolboxMain {
   /** Returns the whole command tree. */
   public static CommandLine commands(CliContext context) {
     return Main.commands(
-        context,
-        List.of(
-            TestnetCommand.tree(context, inner -> Main.commands(inner, List.of())),
-            new ChaosMain(),
-            new BenchMain()));
+        context, List.of(TestnetCommand.tree(context), new ChaosMain(), new BenchMain()));
   }
 }

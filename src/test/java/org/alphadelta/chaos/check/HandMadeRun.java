@@ -378,6 +378,12 @@ public final class HandMadeRun {
     return new Checker(scenario(), cache, List.of(more));
   }
 
+  Readings readings() {
+    Checker checker = checker();
+    entries.forEach(checker);
+    return checker.readings();
+  }
+
   /** Checks the history so far, as if the run ended now for this reason. */
   Result result(Event.EndCause cause, Property... more) {
     Checker checker = checker(more);

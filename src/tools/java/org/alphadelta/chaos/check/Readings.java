@@ -237,4 +237,12 @@ public final class Readings {
         .map(all -> Maps.filterValues(all, account -> !account.equals(Account.EMPTY)))
         .map(accounts -> new Books(run.chain(chain).height(), owners, accounts));
   }
+
+  /** Returns the newest balance of an account, once it has any credits. */
+  public Optional<Long> credits(ChainName chain, PublicKey owner) {
+    return run.chain(chain)
+        .state()
+        .map(state -> state.account(owner).balance())
+        .filter(credits -> credits > 0);
+  }
 }

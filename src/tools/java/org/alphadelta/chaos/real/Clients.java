@@ -41,6 +41,8 @@ final class Clients implements AutoCloseable {
   /** One transfer in this many goes to Delta, which makes a block for each one. */
   private static final int DELTA_EVERY = 7;
 
+  private static final int SURGE_TRANSFERS = 75;
+
   private record Account(ChainName chain, PublicKey key) {}
 
   private record Request(String node, ChainName chain, Hash transaction) {}
@@ -52,6 +54,8 @@ final class Clients implements AutoCloseable {
   private final Map<Request, Long> unanswered = new HashMap<>();
   private final ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();
   private long turns;
+  private long extraTurns;
+  private int surgeLeft;
   private int inFlight;
   private volatile boolean alphaPaused;
 
@@ -77,11 +81,27 @@ final class Clients implements AutoCloseable {
         .toList();
   }
 
+  /** Adds a transfer to each of the next ticks. Any thread may call this. */
+  void surge() {
+    run.loop().execute(() -> surgeLeft = SURGE_TRANSFERS);
+  }
+
+  /** In a life, Alpha gets only as many transfers as Delta while a starting node needs the CPU. */
+  private boolean isSpared(long id) {
+    return run.scenario().isLife()
+        && id % DELTA_EVERY != 1
+        && nodes.all().stream().anyMatch(NodeProcess::isAwaited);
+  }
+
   void begin() {
     if (senders.isShutdown() || keys.isEmpty()) {
       return;
     }
-    long due = run.loop().nowMillis() * run.scenario().transfersPerSecond() / 1_000;
+    if (surgeLeft > 0) {
+      surgeLeft--;
+      extraTurns++;
+    }
+    long due = extraTurns + run.loop().nowMillis() * run.scenario().transfersPerSecond() / 1_000;
     turns = Math.max(turns, due - MOST_IN_FLIGHT);
     List<NodeProcess> servers =
         nodes.all().stream()
@@ -105,7 +125,7 @@ final class Clients implements AutoCloseable {
     PublicKey recipient = clients.get((int) ((id + 1) % clients.size())).publicKey();
     ChainName chain = chain(id, node.record());
     Account account = new Account(chain, sender.publicKey());
-    if (alphaPaused && chain.kind() == ChainKind.ALPHA) {
+    if ((alphaPaused || isSpared(id)) && chain.kind() == ChainKind.ALPHA) {
       return;
     }
     if (chain.pair() != PairName.SOURCE && !nextSequences.containsKey(account)) {

@@ -40,6 +40,9 @@ final class Governance {
   /** The Alpha blocks that may pass between the draft of a proposal and its inclusion. */
   private static final long MARGIN_BLOCKS = 10;
 
+  /** A surge begins this many blocks early, so that some transfers still wait at the activation. */
+  private static final long SURGE_BLOCKS = 4;
+
   private static final Pattern KEY_REQUEST =
       Pattern.compile("'adn keys generate (.+) --passphrase-file (.+)', copy");
 
@@ -280,6 +283,8 @@ final class Governance {
       }
     }
     clients.pauseAlpha(false);
+    crew.awaitHeight(chain(ChainKind.ALPHA), activation - SURGE_BLOCKS);
+    clients.surge();
     crew.awaitHeight(chain(ChainKind.ALPHA), activation);
     if (crew.chains().isUpgraded(crew.stage().pair()) == next.rejected()) {
       throw new MissionFailed(

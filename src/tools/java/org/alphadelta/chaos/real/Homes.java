@@ -85,7 +85,7 @@ final class Homes {
     this.clients = genesis.clients();
     pairs.putAll(genesis.create(scenario.deployment().startsAs()));
     own.parallelStream()
-        .filter(name -> arrival(name).isEmpty())
+        .filter(name -> arrival(name).isEmpty() || isEarly(name))
         .map(this::node)
         .forEach(this::install);
   }
@@ -148,7 +148,11 @@ final class Homes {
   boolean isFirst(String name) {
     return part(name) != Roster.Part.JOINER
         && scenario.nodeOf(name).equals(name)
-        && !(scenario.isLife() && part(name) == Roster.Part.NEWCOMER);
+        && (!scenario.isLife() || part(name) != Roster.Part.NEWCOMER || isEarly(name));
+  }
+
+  private boolean isEarly(String name) {
+    return arrival(name).filter(add -> add.arguments().flag("early")).isPresent();
   }
 
   /** Returns the network for which a node's home is made: that of its pin file. */
@@ -248,6 +252,9 @@ final class Homes {
     List<String> given = arrival(from).map(one -> one.arguments().list("peers")).orElse(List.of());
     if (!given.isEmpty()) {
       return given.contains(to);
+    }
+    if (arrival(to).filter(join -> !join.arguments().list("peers").isEmpty()).isPresent()) {
+      return false; // It must find the others through those peers.
     }
     return switch (part(to)) {
       case GOVERNOR, VALIDATOR, NEWCOMER ->

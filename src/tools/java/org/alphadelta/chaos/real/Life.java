@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Operation;
@@ -120,7 +119,9 @@ final class Life {
         operation
             .arguments()
             .text("fails-over")
-            .ifPresent(cluster -> new SwapFailover(crew, governance, clients, cluster).run());
+            .ifPresent(
+                cluster ->
+                    new SwapFailover(crew, governance, clients, cluster).run(maintenance(cluster)));
         governance.activate();
       }
       case JOIN -> {
@@ -181,7 +182,9 @@ final class Life {
         .ifPresent(
             node -> {
               join(node, run.homes().pins(crew.stage().pair()));
-              crew.awaitWorking(List.of(node));
+              if (!run.homes().isFirst(node)) {
+                crew.awaitWorking(List.of(node));
+              }
             });
     governance.change(change);
     if (change.kind() == Change.Kind.ROTATE) {
@@ -221,7 +224,7 @@ final class Life {
             .arguments()
             .text("to")
             .map(name -> run.homes().addressOf(name, network))
-            .orElse(new Address(network, Roster.keysOf("payee of " + node).publicKey()));
+            .orElse(new Address(network, Scene.payee(node)));
     crew.send(
         node,
         Payload.TransferPublic.class,

@@ -118,11 +118,12 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     rebuild();
   }
 
-  private void rebuild() {
+  void rebuild() {
     crew.wipe(node);
     signer().filter(SignerHost::isLocal).ifPresent(this::recover);
     if (isClustered()) {
-      NodeHome other = crew.machines(node.name()).get(1);
+      NodeHome holder = crew.holder(node.name());
+      NodeHome other = holder.equals(node) ? crew.machines(node.name()).get(1) : holder;
       crew.insist(
           "a new home for " + node.name(),
           () -> crew.services().cluster(node.name()).add(node, other));

@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Terminal;
@@ -26,6 +28,11 @@ public final class Scene {
     this.run = run;
     this.crew = crew;
     this.clients = clients;
+  }
+
+  /** Returns the account that a transfer of this node creates, unless it names a receiver. */
+  public static PublicKey payee(String node) {
+    return Roster.keysOf("payee of " + node).publicKey();
   }
 
   public Stage stage() {

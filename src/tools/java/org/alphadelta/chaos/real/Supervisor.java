@@ -16,10 +16,11 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.Processes;
 
 /** Takes a real network through one run: the start, the scenario, the stop and the audit. */
 final class Supervisor implements AutoCloseable {
-  private static final Duration STOP_PATIENCE = Duration.ofSeconds(45);
+  private static final Duration STOP_PATIENCE = Processes.PATIENCE;
   private static final long TICK_MILLIS = 25;
 
   /** The time in which a node sends the newest records of its journal. */

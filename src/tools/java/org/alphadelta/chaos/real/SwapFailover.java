@@ -13,14 +13,16 @@ import org.alphadelta.core.chain.ChainKind;
 
 /**
  * Takes a cluster of three machines through an upgrade. The machine that has voted is killed before
- * the activation height, and the next one while it switches to the new chains.
+ * the activation height, and the next one while it switches to the new chains. The first returns
+ * with an empty disk.
  */
 record SwapFailover(Crew crew, Governance governance, Clients clients, String node) {
   /** Alpha slows down this many blocks early, so that the swap lasts for seconds. */
   private static final long SLOW_BLOCKS = 5;
 
-  void run() {
-    NodeHome voter = holder();
+  void run(Maintenance first) {
+    NodeHome voter = first.node();
+    crew.seat(voter);
     crew.kill(voter);
     long height = crew.chains().height(ChainName.of(crew.stage().pair(), ChainKind.ALPHA));
     record(
@@ -38,8 +40,9 @@ record SwapFailover(Crew crew, Governance governance, Clients clients, String no
     clients.pauseAlpha(false);
     awaitSignatures("cluster.signs", holder());
 
-    List.of(voter, swapper).forEach(crew::start);
-    crew.awaitWorking(List.of(node));
+    crew.start(swapper);
+    first.rebuild();
+    awaitSignatures("cluster.signs.replaced", voter);
     crew.seat(swapper);
     awaitSignatures("cluster.signs.returned", swapper);
   }

@@ -46,6 +46,8 @@ public record ScenarioSource(String name, String text) {
           "crash-during-an-upgrade",
           "liar-during-an-upgrade",
           "retired-quorum",
+          "mission",
+          "changing-validators",
           "whole-life");
 
   private static final int MOST_BYTES_PER_CHARACTER = 4;

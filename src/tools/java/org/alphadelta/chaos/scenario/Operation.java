@@ -19,7 +19,9 @@ public record Operation(Kind kind, Arguments arguments) {
     ADD(
         "Starts a new node, which applies and is voted into the committee.",
         newNode("node"),
-        role()),
+        role(),
+        Parameter.optional(
+            "early", Type.FLAG, "Starts the node with the founders. No upgrade may come before.")),
     REMOVE("Votes a validator out of the committee, without its own vote.", node()),
     REPLACE("Gives a validator's place to a new node.", node(), newNode("with")),
     ROLE("Gives a validator another role.", node(), role()),
@@ -33,7 +35,7 @@ public record Operation(Kind kind, Arguments arguments) {
         Parameter.optional(
             "fails-over",
             Type.NODE,
-            "A cluster of three machines. Its signing machine is killed first, and the next one during the swap.")),
+            "A cluster of three machines. Its signing machine is killed and loses its disk, and the next one is killed during the swap.")),
     JOIN(
         "Starts a node that has only a pin file. It is an observer, unless an upgrade has listed it under 'newcomers'.",
         newNode("node"),

@@ -242,7 +242,12 @@ public record Stage(
                     node + " has stayed on older chains. Choose a node of the newest chains."));
     return switch (operation.kind()) {
       case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
-          changeProblem(operation.change().orElseThrow());
+          changeProblem(operation.change().orElseThrow())
+              .or(
+                  () ->
+                      unless(
+                          pair == PairName.SOURCE || !operation.arguments().flag("early"),
+                          "A node that starts with the founders would miss the upgrade. Remove 'early'."));
       case UPGRADE, PROPOSE -> upgradeProblem(operation);
       case ACTIVATE ->
           unless(proposed.isPresent(), "Nothing is proposed. Put a 'propose' before this.")

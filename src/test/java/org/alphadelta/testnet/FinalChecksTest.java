@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StoryCheckTest {
+class FinalChecksTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -21,7 +21,7 @@ class StoryCheckTest {
       throws IOException {
     JsonMapper json = new JsonMapper();
     assertThat(
-            StoryCheck.restsOn(
+            FinalChecks.restsOn(
                 json.readTree(sentences),
                 json.readTree("[{\"stream\":\"node\",\"sequence\":\"1\"}]")))
         .isEqualTo(holds);

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Progression;
-import org.alphadelta.harness.Generation;
-import org.alphadelta.harness.Postgres;
-import org.alphadelta.harness.SignerSetup;
 import picocli.CommandLine.Option;
 
 /**
  * The command-line options that define a test run: the networks before and after the upgrade, the
  * number of validators, and how they vote.
  */
-final class Scenario {
+final class MissionFlags {
   private static final int LEAST_VALIDATORS = 4;
 
   /** The maximum number of validators. It is low because each is a process on this machine. */
   private static final int MOST_VALIDATORS = 16;
+
+  /** The Yes voters must be a quorum of the new chains before the newcomer has joined. */
+  private static final int LEAST_LEAVERS = 3;
 
   private static final int VALIDATORS = 5;
   private static final int MORE_VALIDATORS = 7;
@@ -27,7 +27,7 @@ final class Scenario {
       names = "--from",
       paramLabel = "NETWORK",
       description = "Network to upgrade: testnet or devnet (default: ${DEFAULT-VALUE}).")
-  private NetworkId from = NetworkId.TESTNET;
+  NetworkId from = NetworkId.TESTNET;
 
   @Option(
       names = "--to",
@@ -35,7 +35,7 @@ final class Scenario {
       description =
           "Network to upgrade to. For mainnet, the upgraded nodes exit and are restarted "
               + "with the mainnet build of adn (default: ${DEFAULT-VALUE}).")
-  private NetworkId to = NetworkId.TESTNET;
+  NetworkId to = NetworkId.TESTNET;
 
   @Option(
       names = "--validators",
@@ -56,7 +56,7 @@ final class Scenario {
       names = "--one-short",
       description =
           "Cast one Yes vote fewer than approval requires, and check that no upgrade " + "happens.")
-  private boolean oneShort;
+  boolean oneShort;
 
   @Option(
       names = "--late",
@@ -64,7 +64,7 @@ final class Scenario {
           "Keep some validators offline during the upgrade, restore one validator from an "
               + "old backup, and add a non-signing node afterwards. With --to mainnet, only "
               + "read-only archive nodes still serve the old chains.")
-  private boolean late;
+  boolean late;
 
   @Option(
       names = "--cluster",
@@ -72,73 +72,33 @@ final class Scenario {
           "Run the first validator on three machines with PostgreSQL. The signing machine "
               + "is killed after the votes, and the machine that takes over is killed while it "
               + "switches to the new chains.")
-  private boolean cluster;
+  boolean cluster;
 
   @Option(
       names = "--remote-signer",
       description =
           "Keep the first validator's key in SoftHSM, behind 'adn signer serve'. Its transfers and "
               + "votes are approved at the signer, which is also killed and restarted.")
-  private boolean remoteSigner;
+  boolean remoteSigner;
 
   @Option(
       names = "--change-validators",
       description =
           "Grow a network from one validator to four, rotate a key, remove the founder, upgrade, and add a node that trusts only the founder. With --from mainnet, the nodes run the mainnet build and do not upgrade.")
-  private boolean changeValidators;
+  boolean changeValidators;
 
   @Option(
       names = "--listed-accounts",
       description =
           "Let the new genesis list its own accounts, so that the old balances are lost "
               + "(default: the new chains inherit all accounts).")
-  private boolean listedAccounts;
+  boolean listedAccounts;
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
       description = "Configuration setting for every node, as in 'adn init'. May be repeated.")
-  private List<String> settings = List.of();
-
-  /**
-   * Returns the {@code KEY=VALUE} configuration settings that apply to every node of the test
-   * network.
-   */
-  List<String> settings() {
-    return settings;
-  }
-
-  /** Returns whether the first validator runs on several machines. */
-  boolean cluster() {
-    return cluster;
-  }
-
-  boolean remoteSigner() {
-    return remoteSigner;
-  }
-
-  /** Returns whether the run is a {@link ChangeMission}. */
-  boolean changesValidators() {
-    return changeValidators;
-  }
-
-  /** Returns whether some nodes miss the upgrade and catch up later. */
-  boolean late() {
-    return late;
-  }
-
-  /** Returns whether the target chains inherit the accounts of the source chains. */
-  boolean inherits() {
-    return !listedAccounts;
-  }
-
-  Generation source() {
-    return new Generation(from, 0);
-  }
-
-  Generation target() {
-    return new Generation(to, to == from ? 1 : 0);
-  }
+  List<String> settings = List.of();
 
   /**
    * Returns whether the test run upgrades to mainnet, in which case the mainnet build takes over
@@ -156,16 +116,8 @@ final class Scenario {
   }
 
   /** Returns the number of validators that vote No. */
-  private int stay() {
+  int stay() {
     return staying.orElse(late && endsInMainnet() ? 0 : 1);
-  }
-
-  Validators validators() {
-    int stay = stay();
-    if (late) {
-      return Validators.of(size(), stay).withObserver();
-    }
-    return oneShort ? Validators.oneShort(size(), stay) : Validators.of(size(), stay);
   }
 
   /** Returns one error line for each invalid or contradictory option. */
@@ -173,15 +125,13 @@ final class Scenario {
     if (changeValidators) {
       return noChanges();
     }
-    List<String> lines = new ArrayList<>(cluster ? noCluster() : List.of());
-    if (remoteSigner && late) {
-      lines.add("--remote-signer cannot be combined with --late.");
-    } else if (remoteSigner && SignerSetup.softHsm().isEmpty()) {
-      lines.add("--remote-signer needs SoftHSM. Install the Debian package softhsm2.");
+    List<String> lines = new ArrayList<>();
+    if (cluster && (late || oneShort || endsInMainnet())) {
+      lines.add("--cluster cannot be combined with --late, --one-short or --to mainnet.");
     }
     if (from == NetworkId.MAINNET) {
       lines.add("--from: " + from + " has no successor. Choose testnet or devnet.");
-    } else if (!Progression.allows(from, 0, to, target().number())) {
+    } else if (!Progression.allows(from, 0, to, to == from ? 1 : 0)) {
       lines.add("--to: found " + to + ", expected " + from + " or a network that follows it");
     }
     if (size() < LEAST_VALIDATORS || size() > MOST_VALIDATORS) {
@@ -204,7 +154,7 @@ final class Scenario {
               + staysWhenLate
               + ", and cannot be combined with --one-short.");
     }
-    int most = size() - Validators.LEAST_LEAVERS - (oneShort ? 1 : 0);
+    int most = size() - LEAST_LEAVERS - (oneShort ? 1 : 0);
     int stay = stay();
     if (stay < 0 || stay > most) {
       lines.add(
@@ -215,7 +165,7 @@ final class Scenario {
               + ", expected 0 to "
               + most
               + ", because at least "
-              + Validators.LEAST_LEAVERS
+              + LEAST_LEAVERS
               + " validators must move to the target chains");
     }
     return lines;
@@ -240,16 +190,5 @@ final class Scenario {
                 + ". To run it on that network, use --from "
                 + to
                 + ".");
-  }
-
-  private List<String> noCluster() {
-    if (late || oneShort || endsInMainnet()) {
-      return List.of("--cluster cannot be combined with --late, --one-short or --to mainnet.");
-    }
-    return Postgres.programs().isPresent()
-        ? List.of()
-        : List.of(
-            "--cluster needs PostgreSQL in /usr/lib/postgresql. Install the Debian "
-                + "package postgresql.");
   }
 }
