@@ -2,6 +2,7 @@ package org.alphadelta.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,7 @@ class ProcessesTest {
     assertThat(remembered.name()).isEqualTo("v1");
     assertThat(processes.pid("v1")).contains(remembered.pid());
     ProcessHandle handle = remembered.alive().orElseThrow();
-    assertThat(processes.stopAll()).isEmpty();
+    processes.close();
     assertThat(handle.isAlive()).isFalse();
     assertThat(remembered.alive()).isEmpty();
     assertThat(StartedProcess.read(file)).isEmpty();
@@ -85,6 +86,42 @@ class ProcessesTest {
 
     node.onExit().get(10, TimeUnit.SECONDS);
     assertThat(node.isAlive()).isFalse();
+  }
+
+  @Test
+  void aFrozenProcessStopsInGoodOrderAndKeepsItsExitCode() {
+    try (Processes processes = new Processes()) {
+      processes.freeze(processes.start("v1", SLEEP, directory.resolve("v1.log")), true);
+
+      processes.stop(List.of("v1"));
+
+      assertThat(processes.newest("v1").map(Process::exitValue)).contains(128 + 15);
+    }
+  }
+
+  /** Starts a process, prints its id, and dies without running a shutdown hook. */
+  static final class Halting {
+    private Halting() {}
+
+    public static void main(String[] arguments) {
+      System.out.println(new Processes().start("v1", SLEEP, Path.of(arguments[0])).pid());
+      Runtime.getRuntime().halt(0);
+    }
+  }
+
+  @Test
+  void noProcessOutlivesAKilledRun() {
+    List<String> command =
+        List.of(
+            Launch.ofBuiltJar().java().toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            Halting.class.getName(),
+            directory.resolve("v1.log").toString());
+    long pid = Long.parseLong(SystemCommand.run(command).lines().toList().getLast());
+
+    // A process that nobody has reaped yet has no command.
+    await().until(() -> ProcessHandle.of(pid).flatMap(one -> one.info().command()).isEmpty());
   }
 
   @Test

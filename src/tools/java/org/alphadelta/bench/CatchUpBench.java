@@ -112,7 +112,6 @@ final class CatchUpBench extends Benchmark {
                 VALIDATORS,
                 BLOCK_INTERVAL_MILLIS,
                 accounts.stream().map(KeyPair::publicKey).toList())) {
-      Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
       List<LiveMember> signers = network.members().subList(1, VALIDATORS);
       Path chain = folder.path().resolve("chain");
       say("writing " + blocks + " blocks of " + perBlock + " transfers");

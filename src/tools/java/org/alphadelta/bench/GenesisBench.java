@@ -99,7 +99,6 @@ final class GenesisBench extends Benchmark {
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
             LiveNetwork.found(folder.path(), validators, BLOCK_INTERVAL_MILLIS, keys)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
       List<LiveMember> members = network.members();
       double firstStart = start(network, members);
       double firstStartCpu = processor(network, members) / validators;

@@ -71,7 +71,6 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
    */
   static LoadedNetwork start(LiveNetwork network, List<KeyPair> keys, List<String> java)
       throws IOException {
-    Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
     for (LiveMember member : network.members()) {
       List<String> options = new ArrayList<>(java);
       options.add(MeteredNode.option(NetworkSample.counts(member)));

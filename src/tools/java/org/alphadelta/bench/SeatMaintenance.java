@@ -94,13 +94,9 @@ final class SeatMaintenance {
             String.valueOf(ChainTiming.DELTA_GATE));
     try (Postgres database = Postgres.start();
         LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, List.of(), timing)) {
-      Thread last = new Thread(network::close, "stop-network");
-      Runtime.getRuntime().addShutdownHook(last);
       SeatMaintenance run = new SeatMaintenance(network, log);
       run.setUp(database);
-      Report report = run.measure(moves, restarts);
-      Runtime.getRuntime().removeShutdownHook(last);
-      return report;
+      return run.measure(moves, restarts);
     }
   }
 

@@ -4,19 +4,16 @@ import com.google.common.math.Quantiles;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
-import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.SignerSetup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +34,6 @@ final class SignerBench extends Benchmark {
 
   private static final long BLOCK_INTERVAL_MILLIS = 1;
   private static final int MOST_ROUNDS = 100;
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   @Mixin private final LoadOptions load = new LoadOptions();
 
@@ -79,33 +75,24 @@ final class SignerBench extends Benchmark {
   }
 
   private double blockMillis(boolean remote) throws IOException {
-    List<Process> signers = new CopyOnWriteArrayList<>();
+
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
             LiveNetwork.found(folder.path(), load.validators, BLOCK_INTERVAL_MILLIS)) {
-      Runnable stopSigners =
-          () -> Processes.end(signers.stream().map(Process::toHandle).toList(), PATIENCE);
-      Runtime.getRuntime().addShutdownHook(new Thread(stopSigners, "stop-signers"));
-      try {
-        for (LiveMember member : remote ? network.members() : List.<LiveMember>of()) {
-          signers.add(startSigner(member, folder.path().resolve(member.name() + "-signer")));
-        }
-        LoadedNetwork.start(network, List.of(), load.java());
-        return blockMillis(network.members().getFirst());
-      } finally {
-        stopSigners.run();
+      for (LiveMember member : remote ? network.members() : List.<LiveMember>of()) {
+        startSigner(network, member);
       }
+      LoadedNetwork.start(network, List.of(), load.java());
+      return blockMillis(network.members().getFirst());
     }
   }
 
-  private Process startSigner(LiveMember member, Path directory) throws IOException {
-    SignerSetup signer = new SignerSetup(directory, OperatorCommands::json);
+  private void startSigner(LiveNetwork network, LiveMember member) throws IOException {
+    String name = member.name() + "-signer";
+    SignerSetup signer = new SignerSetup(network.directory().resolve(name), OperatorCommands::json);
     signer.run("init", "--network", "devnet", "--from", member.home().toString(), "--yes");
     List<String> serve = signer.command("serve", "--node", signer.connect(member.home()));
-    return Launch.start(
-        Launch.ofBuiltJar().withOptions(load.java()).adn(serve, false),
-        OperatorCommands.environment(System.getenv()),
-        directory.resolveSibling(member.name() + "-signer.log"));
+    network.start(name, Launch.ofBuiltJar().withOptions(load.java()).adn(serve, false));
   }
 
   private double blockMillis(LiveMember member) throws IOException {

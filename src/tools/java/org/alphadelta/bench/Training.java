@@ -141,7 +141,6 @@ final class Training {
         OtherBuilds.isNeededFor(NetworkId.DEVNET) ? NetworkId.MAINNET : NetworkId.DEVNET;
     List<String> timing = LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS);
     try (LiveNetwork network = LiveNetwork.found(folder, kind, VALIDATORS, accounts, timing)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
       LiveMember recorder = network.members().getFirst();
       network.start(recorder, Main.class, with(RECORDING, recording));
       network.members().stream().skip(1).forEach(network::start);

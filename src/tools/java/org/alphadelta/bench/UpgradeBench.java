@@ -175,7 +175,6 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
             UpgradeScenario.VALIDATORS,
             IntStream.range(0, count).mapToObj(BenchChain::key).toList(),
             timing.options(NetworkId.DEVNET))) {
-      Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
       List<LiveMember> nodes = network.members();
       nodes.forEach(network::start);
       LoadedNetwork.awaitBlocks(network, nodes, FIRST_START);

@@ -10,8 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -25,7 +23,8 @@ import org.alphadelta.genesis.GenesisPair;
 
 /**
  * A network of real node processes on this machine. This class creates the nodes' home directories
- * and genesis with {@code adn} commands, and starts, stops and kills the processes.
+ * and genesis with {@code adn} commands, and starts, stops and kills the processes. No node
+ * outlives this process.
  */
 public final class LiveNetwork implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -37,10 +36,10 @@ public final class LiveNetwork implements AutoCloseable {
   private final List<LiveMember> members;
   private final GenesisPairId pair;
   private final Launch launch;
-  private final Map<String, Process> running = new LinkedHashMap<>();
+  private final Processes processes = new Processes();
+  private final Thread atExit = new Thread(this::end, "stop-nodes");
   private final Map<ChainId, Pacemaker> pacemakers = new LinkedHashMap<>();
   private final List<Relay> relays = new ArrayList<>();
-  private boolean closed;
 
   private LiveNetwork(Path directory, List<LiveMember> members, GenesisPairId pair) {
     this.directory = directory;
@@ -188,6 +187,7 @@ public final class LiveNetwork implements AutoCloseable {
     }
     LiveNetwork founded = new LiveNetwork(directory, List.copyOf(members), pair);
     founded.relays.addAll(relays);
+    Runtime.getRuntime().addShutdownHook(founded.atExit);
     return founded;
   }
 
@@ -345,13 +345,13 @@ public final class LiveNetwork implements AutoCloseable {
 
   private synchronized void start(
       LiveMember member, List<String> command, Map<String, String> more) {
-    if (closed || isAlive(member)) {
-      throw new IllegalStateException(
-          member.name() + " cannot start: it is already running, or the network is closed");
-    }
-    Map<String, String> environment = new TreeMap<>(OperatorCommands.environment(System.getenv()));
-    environment.putAll(more);
-    running.put(member.name(), Launch.start(command, environment, log(member)));
+    processes.setVariables(member.name(), more);
+    start(member.name(), command);
+  }
+
+  /** Starts any process, such as a signer. It ends with the network. */
+  public synchronized void start(String name, List<String> command) {
+    processes.start(name, command, directory.resolve(name + ".log"));
   }
 
   public Path log(LiveMember member) {
@@ -381,38 +381,34 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   private Optional<Process> process(LiveMember member) {
-    return Optional.ofNullable(running.get(member.name()));
+    return processes.newest(member.name());
   }
 
   /** Sends SIGKILL; returns when the process is gone. */
   public synchronized void kill(LiveMember member) {
-    process(member).ifPresent(p -> p.destroyForcibly());
-    process(member).ifPresent(LiveNetwork::await);
+    processes.kill(member.name());
   }
 
   /** Sends SIGTERM to these nodes and waits. Kills those that do not exit in time. */
   public synchronized void stop(List<LiveMember> some) {
-    some.forEach(m -> process(m).ifPresent(Process::destroy));
-    some.forEach(m -> process(m).ifPresent(LiveNetwork::await));
-  }
-
-  private static void await(Process process) {
-    try {
-      if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-        process.destroyForcibly().waitFor();
-      }
-    } catch (InterruptedException e) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-    }
+    processes.stop(some.stream().map(LiveMember::name).toList());
   }
 
   @Override
-  public synchronized void close() {
-    closed = true;
+  public void close() {
+    end();
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException exiting) {
+      // The hook finds nothing left to do.
+    }
+  }
+
+  private synchronized void end() {
     pacemakers.values().forEach(Pacemaker::close);
     stop(members);
-    running.values().forEach(Process::destroyForcibly);
+    processes.names().forEach(processes::kill);
+    processes.close();
     relays.forEach(Relay::close);
   }
 }

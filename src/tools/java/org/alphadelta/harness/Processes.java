@@ -4,16 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Starts and stops the processes of a test network, and records each in a file as soon as it
@@ -27,14 +24,21 @@ public final class Processes implements AutoCloseable {
    */
   public static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  private final Path file;
-  private final Map<String, String> environment;
-  private final Map<String, Process> running = new LinkedHashMap<>();
+  private static final Duration POLL = Duration.ofMillis(10);
 
+  private final Optional<Path> file;
+  private final Map<String, String> environment;
+  private final Map<String, Process> newest = new LinkedHashMap<>();
   private final Map<String, StartedProcess> started = new LinkedHashMap<>();
   private final Map<String, Map<String, String>> variables = new HashMap<>();
   private final Signals signals = new Signals();
   private boolean closed;
+
+  /** Creates an instance that writes no file. */
+  Processes() {
+    this.file = Optional.empty();
+    this.environment = OperatorCommands.environment(System.getenv());
+  }
 
   /**
    * Creates an instance that has not started any process yet.
@@ -43,7 +47,7 @@ public final class Processes implements AutoCloseable {
    * @param earlier processes that an earlier command started; they remain listed in {@code file}
    */
   public Processes(Path file, Map<String, String> environment, List<StartedProcess> earlier) {
-    this.file = file;
+    this.file = Optional.of(file);
     earlier.forEach(one -> started.put(one.name(), one));
     this.environment = Map.copyOf(environment);
   }
@@ -58,96 +62,78 @@ public final class Processes implements AutoCloseable {
     if (closed) {
       throw new MissionFailed(name, "cannot start a process while the run is shutting down");
     }
-    Process earlier = running.get(name);
-    if (earlier != null && earlier.isAlive()) {
-      throw new IllegalStateException(name + " is already running as process " + earlier.pid());
+    if (pid(name).isPresent()) {
+      throw new IllegalStateException(name + " is already running");
     }
-    try {
-      Map<String, String> all = new HashMap<>(environment);
-      all.putAll(variables.getOrDefault(name, Map.of()));
-      Process process = Launch.start(command, all, log);
-      running.put(name, process);
-
-      started.put(name, StartedProcess.of(name, process.toHandle()));
-      signals.started(process);
-      var unused = process.onExit().thenRun(() -> exited(process));
-      remember();
-      return process;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private synchronized void exited(Process process) {
-    if (!closed) {
-      signals.exited(process);
-    }
+    Map<String, String> all = new HashMap<>(environment);
+    all.putAll(variables.getOrDefault(name, Map.of()));
+    Process process = Launch.start(command, all, log);
+    newest.put(name, process);
+    signals.guard(process);
+    started.put(name, StartedProcess.of(name, process.toHandle()));
+    remember();
+    return process;
   }
 
   /** Suspends a process with SIGSTOP, or lets it continue. */
-  public synchronized void freeze(Process process, boolean frozen) {
+  public void freeze(Process process, boolean frozen) {
     signals.freeze(process, frozen);
   }
 
-  public synchronized Optional<Long> pid(String name) {
-    return Optional.ofNullable(running.get(name)).filter(Process::isAlive).map(Process::pid);
+  /** Returns the last process that was started under a name. It may have exited. */
+  synchronized Optional<Process> newest(String name) {
+    return Optional.ofNullable(newest.get(name));
+  }
+
+  synchronized List<String> names() {
+    return List.copyOf(newest.keySet());
+  }
+
+  public Optional<Long> pid(String name) {
+    return newest(name).filter(Process::isAlive).map(Process::pid);
   }
 
   /** Kills a process and waits until it is gone. */
   public void kill(String name) {
-    take(name).ifPresent(process -> process.destroyForcibly().onExit().join());
+    newest(name).ifPresent(process -> exits(process.destroyForcibly(), PATIENCE));
   }
 
+  /** Stops processes as {@link #end} does, even frozen ones. Their exit codes are then known. */
+  void stop(List<String> names) {
+    List<Process> some =
+        names.stream().flatMap(name -> newest(name).stream()).filter(Process::isAlive).toList();
+    some.forEach(process -> freeze(process, false));
+    end(some.stream().map(Process::toHandle).toList(), PATIENCE);
+    some.forEach(process -> exits(process, PATIENCE));
+  }
+
+  /** Stops all processes and refuses further starts. A second caller waits for the first. */
   @Override
-  public void close() {
-    stopAll();
-  }
-
-  /**
-   * Stops all processes and refuses further starts. Returns the names of those that had to be
-   * killed.
-   */
-  public List<String> stopAll() {
-    Map<String, Process> all;
-    synchronized (this) {
-      if (closed) {
-        return List.of();
-      }
+  public synchronized void close() {
+    if (!closed) {
       closed = true;
-      all = new LinkedHashMap<>(running);
-      running.clear();
-    }
-    List<ProcessHandle> killed =
-        end(all.values().stream().map(Process::toHandle).toList(), PATIENCE);
-    synchronized (this) {
+      stop(names());
+      signals.close();
       started.clear();
-      try {
-        signals.release();
-        signals.close();
-        remember();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      remember();
     }
-    return all.entrySet().stream()
-        .filter(e -> killed.contains(e.getValue().toHandle()))
-        .map(Map.Entry::getKey)
-        .toList();
   }
 
   /** Leaves the processes running until {@code adn testnet stop}. */
   public synchronized void leaveRunning() {
     closed = true;
-    signals.release();
-    running.clear();
+    signals.close();
+    newest.clear();
   }
 
-  private synchronized Optional<Process> take(String name) {
-    return Optional.ofNullable(running.remove(name));
-  }
-
-  private void remember() throws IOException {
-    StartedProcess.write(file, new ArrayList<>(started.values()));
+  private void remember() {
+    try {
+      if (file.isPresent()) {
+        StartedProcess.write(file.get(), List.copyOf(started.values()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
@@ -156,31 +142,27 @@ public final class Processes implements AutoCloseable {
    */
   public static List<ProcessHandle> end(List<ProcessHandle> handles, Duration patience) {
     handles.forEach(ProcessHandle::destroy);
-    CompletableFuture<?> all =
-        CompletableFuture.allOf(
-            handles.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
-    if (waited(all, patience)) {
-      return List.of();
-    }
+    BooleanSupplier gone = () -> handles.stream().noneMatch(ProcessHandle::isAlive);
+    Waiting.until(patience, POLL, gone);
     List<ProcessHandle> stubborn = handles.stream().filter(ProcessHandle::isAlive).toList();
     List<ProcessHandle> children = stubborn.stream().flatMap(ProcessHandle::descendants).toList();
     stubborn.forEach(ProcessHandle::destroyForcibly);
     children.forEach(ProcessHandle::destroyForcibly);
-    waited(all, patience);
+    Waiting.until(patience, POLL, gone);
     return stubborn;
   }
 
-  private static boolean waited(CompletableFuture<?> all, Duration patience) {
+  /**
+   * Returns whether a process exits in time. An interrupt is kept for later. {@link Process#onExit}
+   * would need a free thread of the common pool.
+   */
+  static boolean exits(Process process, Duration patience) {
     try {
-      all.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-      return true;
-    } catch (TimeoutException e) {
-      return false;
+      return process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
+      boolean exited = exits(process, patience);
       Thread.currentThread().interrupt();
-      return false;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("cannot wait for a process", e);
+      return exited;
     }
   }
 }

@@ -18,7 +18,7 @@ final class Signals implements AutoCloseable {
       trap '' HUP INT TERM
       alive=
       while read -r what pids; do
-        if [ "$what" = alive ]; then alive=$pids; else kill -s "$what" $pids; fi
+        case $what in alive) alive=$pids ;; exit) exit ;; *) kill -s "$what" $pids ;; esac
       done
       [ -z "$alive" ] || kill -s KILL $alive
       """;
@@ -40,25 +40,23 @@ final class Signals implements AutoCloseable {
     commands = shell.outputWriter(StandardCharsets.US_ASCII);
   }
 
-  void started(Process process) {
+  /** Guards a process until it exits. The system may then give its id to another one. */
+  synchronized void guard(Process process) {
     alive.add(process.pid());
     listAlive();
+    var unused = process.onExit().thenRun(() -> forget(process));
   }
 
-  /** Forgets a process, because the system may give its id to another one. */
-  void exited(Process process) {
-    alive.remove(process.pid());
-    listAlive();
+  private synchronized void forget(Process process) {
+    if (alive.remove(process.pid())) {
+      listAlive();
+    }
   }
 
-  /** Lets all processes outlive this one. */
-  void release() {
-    alive.clear();
-    listAlive();
-  }
-
-  void freeze(Process process, boolean frozen) {
-    send((frozen ? "STOP " : "CONT ") + process.pid());
+  synchronized void freeze(Process process, boolean frozen) {
+    if (process.isAlive() && alive.contains(process.pid())) {
+      send((frozen ? "STOP " : "CONT ") + process.pid());
+    }
   }
 
   private void listAlive() {
@@ -74,8 +72,13 @@ final class Signals implements AutoCloseable {
     }
   }
 
+  /** Ends the shell, and lets all remaining processes live. */
   @Override
-  public void close() throws IOException {
-    commands.close();
+  public synchronized void close() {
+    alive.clear();
+    if (shell.isAlive()) {
+      send("exit");
+      Processes.exits(shell, Processes.PATIENCE);
+    }
   }
 }

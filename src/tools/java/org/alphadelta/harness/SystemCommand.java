@@ -3,14 +3,14 @@ package org.alphadelta.harness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Runs short operating system commands, which must succeed. */
 public final class SystemCommand {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=@,+-]+");
 
@@ -40,12 +40,7 @@ public final class SystemCommand {
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile())
                 .start();
-        boolean ended =
-            !process
-                .onExit()
-                .completeOnTimeout(process, PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .join()
-                .isAlive();
+        boolean ended = Processes.exits(process, PATIENCE);
         String said = Files.readString(out);
         if (!ended || process.exitValue() != 0) {
           process.destroyForcibly();

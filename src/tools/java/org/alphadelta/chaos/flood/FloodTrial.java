@@ -38,7 +38,6 @@ final class FloodTrial implements AutoCloseable {
   private final FloodResources resources;
   private final FloodMeter meter;
   private final Consumer<String> log;
-  private final Thread shutdownHook;
   private double reference;
   private boolean healthy = true;
 
@@ -48,7 +47,6 @@ final class FloodTrial implements AutoCloseable {
     this.meter =
         new FloodMeter(resources, whole ? resources.fourth() : resources.victims().getFirst());
     this.log = log;
-    this.shutdownHook = new Thread(resources.network()::close, "stop-nodes");
   }
 
   /**
@@ -61,7 +59,6 @@ final class FloodTrial implements AutoCloseable {
         FloodResources.create(plan, plan.directory().resolve("network" + number));
     boolean whole = kind == FloodKind.Network.WHOLE;
     FloodTrial trial = new FloodTrial(resources, whole, log);
-    Runtime.getRuntime().addShutdownHook(trial.shutdownHook);
     resources.network().archiveClasses();
     resources.victims().forEach(resources::start);
     if (whole) {
@@ -200,6 +197,5 @@ final class FloodTrial implements AutoCloseable {
   public void close() {
     resources.simulated().close();
     resources.network().close();
-    Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 }

@@ -76,7 +76,6 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
    */
   private static SingleValidatorUpgrade killedAfter(
       LiveNetwork network, Function<LiveMember, Supplier<TrialGoal>> life) {
-    Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-sole"));
     try {
       LiveMember voter = network.members().getFirst();
       // Without a launcher, the preflight does not look for an installed mainnet build.

@@ -38,7 +38,6 @@ final class UpgradeNetwork implements AutoCloseable {
    */
   static UpgradeNetwork found(Path directory, Consumer<String> log) throws IOException {
     LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, ChainTiming.ON_DEMAND);
-    Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
     try {
       // This node is restarted after its upgrade, so its class-data archive has all classes that
       // the cases load.
