@@ -165,36 +165,21 @@ final class AgreementBench extends Benchmark {
   }
 
   private List<Load> loads() {
-    return Stream.concat(
-            Stream.of(new Load(window, via, bytes)),
-            then.stream().flatMap(text -> Load.parse(text).stream()))
+    return Stream.concat(Stream.of(new Load(window, via, bytes)), then.stream().map(Load::parse))
         .toList();
   }
 
   @Override
-  Optional<String> usageError() {
-    return load.usageError().or(this::loadError);
-  }
-
-  private Optional<String> loadError() {
-    return then.stream()
-        .filter(text -> Load.parse(text).isEmpty())
-        .findFirst()
-        .flatMap(text -> LoadOptions.wrong("--then", text, "a load like 1000,p2p,256"))
-        .or(() -> loads().stream().flatMap(one -> one.usageError().stream()).findFirst())
-        .or(() -> outside("--delay-ms", List.of(delayMillis), 0, MOST_DELAY_MILLIS))
-        .or(() -> outside("--overload", List.of(overload), 0, MOST_OVERLOAD))
-        .or(() -> outside("--floor-seconds", List.of(floorSeconds), 0, LoadOptions.MOST_SECONDS))
-        .or(this::accountsError);
-  }
-
-  private Optional<String> accountsError() {
+  void checkOptions() {
+    load.checkOptions();
+    loads().forEach(Load::checkOptions);
+    requireWithin("--delay-ms", delayMillis, 0, MOST_DELAY_MILLIS);
+    requireWithin("--overload", overload, 0, MOST_OVERLOAD);
+    requireWithin("--floor-seconds", floorSeconds, 0, LoadOptions.MOST_SECONDS);
     int least = loads().stream().mapToInt(Load::window).reduce(2, Math::max);
-    return accounts < least || accounts > MOST_ACCOUNTS
-        ? LoadOptions.wrong(
-            "--accounts",
-            accounts,
-            least + " (one account per transfer in --window) to " + MOST_ACCOUNTS)
-        : Optional.empty();
+    if (accounts < least || accounts > MOST_ACCOUNTS) {
+      String range = least + " (one account per transfer in --window) to " + MOST_ACCOUNTS;
+      throw wrong("--accounts", accounts, range);
+    }
   }
 }

@@ -2,9 +2,7 @@ package org.alphadelta.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -15,18 +13,15 @@ import org.alphadelta.harness.ToolCommand;
  * report.
  */
 abstract class Benchmark extends ToolCommand {
-  /** Returns a one-line error message for the first invalid option, if there is one. */
-  abstract Optional<String> usageError();
+  /** Throws a usage error for the first invalid option, if there is one. */
+  void checkOptions() {}
 
   /** Runs the benchmark and returns its report, a record or map that {@link Json} can write. */
   abstract Object measure() throws IOException;
 
   @Override
   public final Integer call() throws IOException {
-    Optional<String> usageError = usageError();
-    if (usageError.isPresent()) {
-      throw OperatorError.usage(usageError.get());
-    }
+    checkOptions();
     String report = Json.write(measure()).utf8();
     if (wantsJson()) {
       print(report);
@@ -54,11 +49,14 @@ abstract class Benchmark extends ToolCommand {
     }
   }
 
-  /** Returns an error message if any of an option's values is outside the inclusive range. */
-  static Optional<String> outside(String option, List<Integer> found, int least, int most) {
-    return found.stream()
-        .filter(one -> one < least || one > most)
-        .findFirst()
-        .flatMap(one -> LoadOptions.wrong(option, one, least + " to " + most));
+  /** Throws a usage error if an option's value is outside the inclusive range. */
+  static void requireWithin(String option, int found, int least, int most) {
+    if (found < least || found > most) {
+      throw wrong(option, found, least + " to " + most);
+    }
+  }
+
+  static OperatorError wrong(String option, Object found, String expected) {
+    return OperatorError.usage(option + ": found " + found + ", expected " + expected);
   }
 }

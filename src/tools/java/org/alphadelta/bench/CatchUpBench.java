@@ -88,9 +88,9 @@ final class CatchUpBench extends Benchmark {
       Optional<BigDecimal> othersBusy) {}
 
   @Override
-  Optional<String> usageError() {
-    return outside("--blocks", List.of(blocks), LEAST_BLOCKS, MOST_BLOCKS)
-        .or(() -> outside("--transfers", transfers, 0, MOST_TRANSFERS));
+  void checkOptions() {
+    requireWithin("--blocks", blocks, LEAST_BLOCKS, MOST_BLOCKS);
+    transfers.forEach(count -> requireWithin("--transfers", count, 0, MOST_TRANSFERS));
   }
 
   @Override

@@ -3,8 +3,6 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,9 +53,9 @@ final class FloorBench extends Benchmark {
   }
 
   @Override
-  Optional<String> usageError() {
-    return load.usageError()
-        .or(() -> outside("--transactions", List.of(transactions), 1, MOST_TRANSACTIONS))
-        .or(() -> outside("--bytes", List.of(bytes), FloorBlock.SIGNED_BYTES + 1, MOST_BYTES));
+  void checkOptions() {
+    load.checkOptions();
+    requireWithin("--transactions", transactions, 1, MOST_TRANSACTIONS);
+    requireWithin("--bytes", bytes, FloorBlock.SIGNED_BYTES + 1, MOST_BYTES);
   }
 }

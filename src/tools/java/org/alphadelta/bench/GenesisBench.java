@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json.Numeric;
@@ -28,8 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "genesis",
     description = {
-      "Measures startup times for different numbers of genesis accounts: the "
-          + "validators' first",
+      "Measures startup times for different numbers of genesis accounts: the validators' first",
       "start, a new node that downloads the genesis from them, and that node's restart."
     },
     footer = {"  adn bench genesis --accounts 1000,100000"})
@@ -65,9 +63,9 @@ final class GenesisBench extends Benchmark {
   private final MonotonicClock clock = MonotonicClock.system();
 
   @Override
-  Optional<String> usageError() {
-    return outside("--accounts", accounts, 1, MOST_ACCOUNTS)
-        .or(() -> outside("--validators", List.of(validators), 1, MOST_VALIDATORS));
+  void checkOptions() {
+    accounts.forEach(count -> requireWithin("--accounts", count, 1, MOST_ACCOUNTS));
+    requireWithin("--validators", validators, 1, MOST_VALIDATORS);
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.home.JournalRepair;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
@@ -76,9 +77,11 @@ final class JournalBench extends Benchmark {
       @Numeric long checkedAndRecoveredFromSnapshotPerSecond) {}
 
   @Override
-  Optional<String> usageError() {
-    return keep.filter(Files::exists)
-        .map(path -> "--keep: " + path + " already exists. Choose a new directory.");
+  void checkOptions() {
+    if (keep.filter(Files::exists).isPresent()) {
+      throw OperatorError.usage(
+          "--keep: " + keep.get() + " already exists. Choose a new directory.");
+    }
   }
 
   @Override

@@ -2,7 +2,6 @@ package org.alphadelta.bench;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The command-line options that {@code adn bench agreement} and {@code adn bench floor} share. */
@@ -34,15 +33,11 @@ final class LoadOptions {
               + "The default heap is -Xmx512m.")
   List<String> javaOptions = new ArrayList<>();
 
-  /** Returns a one-line error message for the first invalid option, if there is one. */
-  Optional<String> usageError() {
-    return Benchmark.outside("--validators", List.of(validators), 1, MOST_VALIDATORS)
-        .or(() -> Benchmark.outside("--seconds", List.of(seconds), 1, MOST_SECONDS))
-        .or(() -> Benchmark.outside("--warm-up", List.of(warmUp), 0, MOST_SECONDS));
-  }
-
-  static Optional<String> wrong(String option, Object found, String expected) {
-    return Optional.of(option + ": found " + found + ", expected " + expected);
+  /** Throws a usage error for the first invalid option, if there is one. */
+  void checkOptions() {
+    Benchmark.requireWithin("--validators", validators, 1, MOST_VALIDATORS);
+    Benchmark.requireWithin("--seconds", seconds, 1, MOST_SECONDS);
+    Benchmark.requireWithin("--warm-up", warmUp, 0, MOST_SECONDS);
   }
 
   /**

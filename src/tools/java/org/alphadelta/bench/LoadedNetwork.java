@@ -1,7 +1,5 @@
 package org.alphadelta.bench;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
@@ -225,11 +223,9 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
         return WireClient.dial(member.p2pPort(), network.pair(), own, Optional.empty());
       } catch (IOException e) {
         if (attempt == MOST_DIALS) {
-          throw new IOException(
-              lenientFormat(
-                  "%s did not accept a connection in %s attempts: %s",
-                  member.name(), attempt, e.getMessage()),
-              e);
+          String refused =
+              member.name() + " did not accept a connection in " + attempt + " attempts";
+          throw new IOException(refused + ": " + e.getMessage(), e);
         }
       }
     }

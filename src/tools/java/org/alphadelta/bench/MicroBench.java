@@ -4,10 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,9 +38,9 @@ final class MicroBench extends Benchmark {
   private int forks = 1;
 
   @Override
-  Optional<String> usageError() {
-    return outside("--millis", List.of(millis), 1, MOST_MILLIS)
-        .or(() -> outside("--forks", List.of(forks), 0, MOST_FORKS));
+  void checkOptions() {
+    requireWithin("--millis", millis, 1, MOST_MILLIS);
+    requireWithin("--forks", forks, 0, MOST_FORKS);
   }
 
   /** The median, minimum and maximum nanoseconds per operation. */

@@ -9,7 +9,6 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
@@ -20,6 +19,7 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
@@ -71,12 +71,14 @@ final class SeatBench extends Benchmark {
   @Mixin private final HomesOption homes = new HomesOption();
 
   @Override
-  Optional<String> usageError() {
-    return Postgres.programs().isEmpty()
-        ? Optional.of("PostgreSQL is not installed. On Debian, install the package postgresql.")
-        : outside("--writes", List.of(writes), 1, 1_000_000)
-            .or(() -> outside("--moves", List.of(moves), 0, 1_000))
-            .or(() -> outside("--restarts", List.of(restarts), 0, 1_000));
+  void checkOptions() {
+    if (Postgres.programs().isEmpty()) {
+      throw OperatorError.usage(
+          "PostgreSQL is not installed. On Debian, install the package postgresql.");
+    }
+    requireWithin("--writes", writes, 1, 1_000_000);
+    requireWithin("--moves", moves, 0, 1_000);
+    requireWithin("--restarts", restarts, 0, 1_000);
   }
 
   /**

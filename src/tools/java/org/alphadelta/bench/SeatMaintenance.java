@@ -1,5 +1,7 @@
 package org.alphadelta.bench;
 
+import static org.alphadelta.harness.Terminal.words;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,11 +89,9 @@ final class SeatMaintenance {
   static Report measure(Path directory, int moves, int restarts, Consumer<String> log)
       throws IOException {
     List<String> timing =
-        List.of(
-            "--block-interval-ms",
-            String.valueOf(BLOCK_INTERVAL_MILLIS),
-            "--delta-min-alpha-blocks",
-            String.valueOf(ChainTiming.DELTA_GATE));
+        words(
+            "--block-interval-ms %s --delta-min-alpha-blocks %s",
+            BLOCK_INTERVAL_MILLIS, ChainTiming.DELTA_GATE);
     try (Postgres database = Postgres.start();
         LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, List.of(), timing)) {
       SeatMaintenance run = new SeatMaintenance(network, log);
@@ -105,8 +105,7 @@ final class SeatMaintenance {
     Path keys = clustered.home().resolve("keys");
     for (String name : FURTHER_MACHINES) {
       LiveMember machine =
-          network.newcomer(
-              name, List.of("--passphrase-file", keys.resolve("passphrase").toString()));
+          network.newcomer(name, words("--passphrase-file %s", keys.resolve("passphrase")));
       for (String key : List.of("validator.key", "cluster.key")) {
         Files.copy(
             keys.resolve(key),
@@ -120,18 +119,11 @@ final class SeatMaintenance {
   }
 
   private void join(LiveMember machine, Postgres database) {
-    ProposedUpgrade.adn(
-        "cluster",
-        "init",
-        "--home",
-        machine.home(),
-        "--machine",
-        machine.name(),
-        "--database",
-        "127.0.0.1:" + database.port(),
-        "--no-tls",
-        "--listen",
-        "127.0.0.1:" + Ports.free(1, 7 * machine.p2pPort()).getFirst());
+    String listen = "127.0.0.1:" + Ports.free(1, 7 * machine.p2pPort()).getFirst();
+    OperatorCommands.json(
+        words(
+            "cluster init --home %s --machine %s --database %s --no-tls --listen %s",
+            machine.home(), machine.name(), "127.0.0.1:" + database.port(), listen));
     machines.add(machine);
   }
 

@@ -7,7 +7,6 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Launch;
@@ -52,8 +51,9 @@ final class SignerBench extends Benchmark {
       boolean targetMet) {}
 
   @Override
-  Optional<String> usageError() {
-    return load.usageError().or(() -> outside("--rounds", List.of(rounds), 1, MOST_ROUNDS));
+  void checkOptions() {
+    load.checkOptions();
+    requireWithin("--rounds", rounds, 1, MOST_ROUNDS);
   }
 
   @Override

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.alphadelta.core.MonotonicClock;
@@ -60,9 +59,9 @@ final class StateBench extends Benchmark {
   private final Random random = new Random(1);
 
   @Override
-  Optional<String> usageError() {
-    return outside("--accounts", accounts, 1, MOST_ACCOUNTS)
-        .or(() -> outside("--proposals", List.of(proposals), 0, MOST_PROPOSALS));
+  void checkOptions() {
+    accounts.forEach(count -> requireWithin("--accounts", count, 1, MOST_ACCOUNTS));
+    requireWithin("--proposals", proposals, 0, MOST_PROPOSALS);
   }
 
   /**

@@ -3,7 +3,6 @@ package org.alphadelta.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.alphadelta.app.Main;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Launch;
@@ -30,11 +29,6 @@ final class TrainCommand extends Benchmark {
   /** The entry point of a package's mainnet build, which has none of the other tools. */
   public static void main(String[] arguments) {
     System.exit(Main.tool(new TrainCommand()).execute(arguments));
-  }
-
-  @Override
-  Optional<String> usageError() {
-    return Optional.empty();
   }
 
   @Override

@@ -3,7 +3,6 @@ package org.alphadelta.bench;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,30 +11,28 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Json.Numeric;
-import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.OutputOption;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.ToolCommand;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.log.LogCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code adn bench upgrade} command. It measures the time from an upgrade's activation height
@@ -52,7 +49,7 @@ import picocli.CommandLine.Spec;
       "  adn bench upgrade --situation one-dead",
       "  adn bench upgrade --situation all-present --accounts 1000,100000"
     })
-final class UpgradeBench extends HelpOptions implements Callable<Integer> {
+final class UpgradeBench extends ToolCommand {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /**
@@ -81,8 +78,6 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
       List<UpgradeTimes> upgrades,
       Optional<PauseTarget> target) {}
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Option(
       names = "--situation",
       description = "Run only this scenario: all-present, one-dead or one-no. May be repeated.")
@@ -108,42 +103,30 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
       description = "Timeout in seconds for each awaited block (default ${DEFAULT-VALUE}).")
   private int patienceSeconds = 180;
 
-  @Option(
-      names = "--dir",
-      description =
-          "New directory for the nodes' home directories and logs (default: a temporary "
-              + "directory, which is kept).")
-  private Optional<Path> directory = Optional.empty();
-
-  @Mixin private final OutputOption output = new OutputOption();
+  @Mixin private final HomesOption homes = new HomesOption();
 
   @Override
   public Integer call() throws IOException {
     List<UpgradeScenario> situations = situations();
-    Optional<String> wrong = Benchmark.outside("--accounts", accounts, 1, MOST_ACCOUNTS);
-    if (wrong.isPresent()) {
-      throw OperatorError.usage(wrong.get());
-    }
-    Path base = directory.isPresent() ? directory.get() : Files.createTempDirectory("adn-bench");
-    log("homes and logs: " + base);
+    accounts.forEach(count -> Benchmark.requireWithin("--accounts", count, 1, MOST_ACCOUNTS));
+    Path base = homes.directory("adn-bench");
+    say("homes and logs: " + base);
 
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter lines = output.json() ? spec.commandLine().getErr() : out;
+    Consumer<String> lines = wantsJson() ? this::say : this::print;
     List<UpgradeTimes> measured = new ArrayList<>();
     for (UpgradeScenario situation : situations) {
       for (int count : accounts(situation)) {
-        Path where = base.toAbsolutePath().resolve(situation.label() + "-" + count);
+        Path where = base.resolve(situation.label() + "-" + count);
         measured.add(measure(situation, count, where));
-        lines.println(measured.getLast().line());
+        lines.accept(measured.getLast().line());
       }
     }
     Optional<PauseTarget> target = PauseTarget.of(measured);
-    target.map(PauseTarget::line).ifPresent(lines::println);
-    if (output.json()) {
+    target.map(PauseTarget::line).ifPresent(lines);
+    if (wantsJson()) {
       Report report = new Report(blockInterval, ChainTiming.DELTA_GATE, measured, target);
-      out.println(Json.tree(report).toPrettyString());
+      print(Json.tree(report).toPrettyString());
     }
-    out.flush();
     return ExitCode.DONE;
   }
 
@@ -239,11 +222,5 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
                     lenientFormat(
                         "timed out after %s s while waiting for %s. Use --patience to wait longer.",
                         patienceSeconds, what)));
-  }
-
-  private void log(String line) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println(line);
-    err.flush();
   }
 }
