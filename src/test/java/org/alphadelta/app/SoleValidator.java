@@ -164,13 +164,11 @@ final class SoleValidator implements AutoCloseable {
     SoleValidator sole = new SoleValidator(directory, directory.resolve("v1"));
     String address = initialize(sole.home, network);
     GenesisPairId first =
-        HomeSetup.QUIET
-            .genesis(
-                sole.genesis(0),
-                new Generation(network, 0),
-                Optional.empty(),
-                governedBy(address, options))
-            .id();
+        HomeSetup.QUIET.genesis(
+            sole.genesis(0),
+            new Generation(network, 0),
+            Optional.empty(),
+            governedBy(address, options));
     Generation next = ProposedUpgrade.successor(first);
     Address successor = new Address(next.network(), Address.parse(network, address).key());
     HomeSetup.QUIET.genesis(

@@ -1,5 +1,7 @@
 package org.alphadelta.harness;
 
+import static org.alphadelta.harness.Terminal.words;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.disk.HomeLayout;
@@ -41,7 +44,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
       List<String> more) {
     String host = p2p.getHostString();
     List<String> init =
-        new ArrayList<>(List.of("init", "--home", home.toString(), "--network", network.label()));
+        new ArrayList<>(words("init --home %s --network %s", home, network.label()));
     init.addAll(List.of("--p2p-host", host, "--p2p-port", String.valueOf(p2p.getPort())));
     init.addAll(List.of("--rest-port", String.valueOf(restPort), "--admin-port", "0"));
     peers.forEach(port -> init.addAll(List.of("--peer", host + ":" + port)));
@@ -62,17 +65,17 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
    * @param options committee members, accounts and chain parameters, as options of {@code adn
    *     genesis create}
    */
-  public CreatedGenesis genesis(
+  public GenesisPairId genesis(
       Path out, Generation generation, Optional<GenesisPairId> predecessor, List<String> options) {
-    List<String> create =
-        new ArrayList<>(List.of("genesis", "create", "--network", generation.network().label()));
-    create.addAll(
-        List.of("--generation", String.valueOf(generation.number()), "--out", out.toString()));
+    NetworkId network = generation.network();
+    List<String> create = new ArrayList<>(words("genesis create --network %s", network.label()));
+    create.addAll(words("--generation %s --out %s", generation.number(), out));
     predecessor.ifPresent(pair -> create.addAll(List.of("--predecessor", pair.alpha().hex())));
     create.addAll(options);
     JsonNode made = adn.apply(create);
-    return new CreatedGenesis(
-        generation, made.path("alpha_hash").asText(), made.path("delta_hash").asText());
+    Hash alpha = Hash.ofHex(made.path("alpha_hash").asText());
+    Hash delta = Hash.ofHex(made.path("delta_hash").asText());
+    return new GenesisPairId(network, generation.number(), alpha, delta);
   }
 
   /**
@@ -93,12 +96,6 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
    */
   public void importGenesis(Path genesis, Path home) {
     JsonNode unused =
-        adn.apply(
-            List.of(
-                "genesis",
-                "import",
-                genesis.resolve("genesis.pair").toString(),
-                "--home",
-                home.toString()));
+        adn.apply(words("genesis import %s --home %s", genesis.resolve("genesis.pair"), home));
   }
 }

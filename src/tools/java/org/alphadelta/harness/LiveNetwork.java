@@ -78,27 +78,18 @@ public final class LiveNetwork implements AutoCloseable {
       List<PublicKey> accounts,
       Duration delay)
       throws IOException {
+    List<String> numbers = withoutPause(blockIntervalMillis);
     return found(
-        directory,
-        NetworkId.DEVNET,
-        validators,
-        accounts,
-        withoutPause(blockIntervalMillis),
-        delay,
-        HomeSetup.QUIET);
+        directory, NetworkId.DEVNET, validators, accounts, numbers, delay, HomeSetup.QUIET);
   }
 
   /**
    * Returns the options of {@code adn genesis create} for chains with no minimum block interval.
    */
   public static List<String> withoutPause(long blockIntervalMillis) {
-    return List.of(
-        "--block-interval-ms",
-        String.valueOf(blockIntervalMillis),
-        "--min-block-interval-ms",
-        "0",
-        "--delta-min-alpha-blocks",
-        String.valueOf(ChainTiming.DELTA_GATE));
+    return Terminal.words(
+        "--block-interval-ms %s --min-block-interval-ms 0 --delta-min-alpha-blocks %s",
+        blockIntervalMillis, ChainTiming.DELTA_GATE);
   }
 
   /**
@@ -180,7 +171,7 @@ public final class LiveNetwork implements AutoCloseable {
       accounts.forEach(account -> create.addAll(List.of("--account", line(network, account))));
     }
     GenesisPairId pair =
-        HomeSetup.QUIET.genesis(genesis, new Generation(network, 0), Optional.empty(), create).id();
+        HomeSetup.QUIET.genesis(genesis, new Generation(network, 0), Optional.empty(), create);
     for (LiveMember member : members) {
       HomeSetup.pin(genesis, member.home());
       build.importGenesis(genesis, member.home());

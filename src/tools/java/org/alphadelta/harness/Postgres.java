@@ -1,5 +1,7 @@
 package org.alphadelta.harness;
 
+import static org.alphadelta.harness.Terminal.words;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -7,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,8 +63,7 @@ public final class Postgres implements AutoCloseable {
   public static Postgres start() throws IOException {
 
     Postgres server = inNewFolder();
-    server.asOwner(
-        "initdb", "-D", server.data(), "-A", "trust", "-U", USER, "--no-sync", "--wal-segsize=1");
+    server.asOwner("initdb", "-D %s -A trust -U %s --no-sync --wal-segsize=1", server.data(), USER);
     server.configure(LOOPBACK);
     Path access = server.folder.resolve("data").resolve("pg_hba.conf");
     Files.writeString(
@@ -71,14 +71,8 @@ public final class Postgres implements AutoCloseable {
         "host all locked 127.0.0.1/32 scram-sha-256\nhost adn adn 127.0.0.0/8 trust\n"
             + Files.readString(access));
     server.begin();
-    server.sql(
-        "postgres",
-        "-v",
-        "passwords=off",
-        "-f",
-        roles().toString(),
-        "-c",
-        "CREATE ROLE locked LOGIN PASSWORD 'known'");
+    String locked = "CREATE ROLE locked LOGIN PASSWORD 'known'";
+    server.sql("postgres", "-v", "passwords=off", "-f", roles().toString(), "-c", locked);
     server.renew();
     return server;
   }
@@ -177,18 +171,7 @@ public final class Postgres implements AutoCloseable {
 
   /** Takes a logical backup with pg_dump, for {@link #restoreDump}. */
   public void saveDump() {
-    asOwner(
-        "pg_dump",
-        "-h",
-        LOOPBACK,
-        "-p",
-        String.valueOf(port),
-        "-U",
-        USER,
-        "--clean",
-        "-f",
-        dump(),
-        "adn");
+    asOwner("pg_dump", "%s --clean -f %s adn", login(port), dump());
   }
 
   /** Replaces the tables with those of the saved dump, while the server keeps running. */
@@ -202,12 +185,8 @@ public final class Postgres implements AutoCloseable {
 
   /** Makes every commit wait for the standby of this name. An empty name turns that off. */
   public void waitFor(String standby) {
-    sql(
-        USER,
-        "-c",
-        "ALTER SYSTEM SET synchronous_standby_names = '" + standby + "'",
-        "-c",
-        "SELECT pg_reload_conf()");
+    String setting = "ALTER SYSTEM SET synchronous_standby_names = '" + standby + "'";
+    sql(USER, "-c", setting, "-c", "SELECT pg_reload_conf()");
   }
 
   /** Restarts the server from the saved backup. */
@@ -233,15 +212,11 @@ public final class Postgres implements AutoCloseable {
 
   /** Promotes this standby to a primary. The caller is responsible for stopping the old primary. */
   public void promote() {
-    asOwner("pg_ctl", "-D", data(), "-w", "promote");
+    asOwner("pg_ctl", "-D %s -w promote", data());
   }
 
   private void backUp(int from, Path to, String... more) {
-    List<String> arguments =
-        new ArrayList<>(List.of("-D", to.toString(), "-c", "fast", "--no-sync"));
-    arguments.addAll(List.of("-h", "127.0.0.1", "-p", String.valueOf(from), "-U", USER));
-    arguments.addAll(List.of(more));
-    asOwner("pg_basebackup", arguments.toArray(String[]::new));
+    asOwner("pg_basebackup", "-D %s -c fast --no-sync %s %s", to, login(from), List.of(more));
   }
 
   /**
@@ -266,12 +241,12 @@ public final class Postgres implements AutoCloseable {
    * connections.
    */
   public void begin() {
-    asOwner("pg_ctl", "-D", data(), "-w", "-l", folder.resolve("log").toString(), "start");
+    asOwner("pg_ctl", "-D %s -w -l %s start", data(), folder.resolve("log"));
   }
 
   /** Stops the server immediately, as a crash would. */
   public void kill() {
-    asOwner("pg_ctl", "-D", data(), "-w", "-m", "immediate", "stop");
+    asOwner("pg_ctl", "-D %s -w -m immediate stop", data());
   }
 
   /** Kills and starts the server. Queries and backups of other threads wait meanwhile. */
@@ -282,41 +257,29 @@ public final class Postgres implements AutoCloseable {
 
   /** Runs psql as the superuser and returns its output. */
   public synchronized String sql(String database, String... arguments) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                programs.resolve("psql").toString(),
-                "-h",
-                "127.0.0.1",
-                "-p",
-                String.valueOf(port),
-                "-U",
-                USER,
-                "-qAt",
-                "-v",
-                "ON_ERROR_STOP=1",
-                database));
-    command.addAll(List.of(arguments));
-    return SystemCommand.run(command);
+    List<String> psql =
+        words("%s %s -qAt -v ON_ERROR_STOP=1", programs.resolve("psql"), login(port));
+    return SystemCommand.run(words("%s %s %s", psql, database, List.of(arguments)));
   }
 
   private String data() {
     return folder.resolve("data").toString();
   }
 
-  private void asOwner(String program, String... arguments) {
-    SystemCommand.run(ownersCommand(programs.resolve(program), List.of(arguments)));
+  /** Runs a PostgreSQL program. For its arguments, see {@link Terminal#words}. */
+  private void asOwner(String program, String line, Object... values) {
+    SystemCommand.run(ownersCommand(programs.resolve(program), words(line, values)));
+  }
+
+  /** Returns the options with which a program connects to this port as the superuser. */
+  private static List<String> login(int port) {
+    return words("-h %s -p %s -U %s", LOOPBACK, port, USER);
   }
 
   /** Returns a command line that runs as the database user if this process is root. */
   public static List<String> ownersCommand(Path program, List<String> arguments) {
-    List<String> command = new ArrayList<>();
-    if (SystemCommand.isRoot()) {
-      command.addAll(List.of("runuser", "-u", USER, "--"));
-    }
-    command.add(program.toString());
-    command.addAll(arguments);
-    return command;
+    List<String> command = words("%s %s", program, arguments);
+    return SystemCommand.isRoot() ? words("runuser -u %s -- %s", USER, command) : command;
   }
 
   /** Stops the server and deletes its files. A shutdown hook also calls this. */

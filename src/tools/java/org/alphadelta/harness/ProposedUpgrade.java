@@ -73,7 +73,7 @@ public record ProposedUpgrade(
     for (LiveMember member : governors) {
       all.addAll(words("--governor %s", new Address(next.network(), member.key())));
     }
-    GenesisPairId target = HomeSetup.QUIET.genesis(parameters, next, Optional.of(source), all).id();
+    GenesisPairId target = HomeSetup.QUIET.genesis(parameters, next, Optional.of(source), all);
 
     LiveMember proposer = network.members().getFirst();
     Pacemaker pacemaker = network.pacemaker(source.chain(ChainKind.ALPHA));

@@ -9,9 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.upgrade.UpgradeCase.Start;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,5 +141,22 @@ class UpgradeMatrixTest {
         start,
         InjectedFault.KILLED_BEFORE,
         new FaultPoint("ChainSwap", "write", "chains/current", occurrence));
+  }
+
+  @Test
+  void theResultCountsFailedAndBlockedCases() {
+    FaultPoint point = FaultPoint.parse("ChainSwap write chains 1");
+    var one = new UpgradeCase(UpgradeCase.Start.BEFORE_VOTE, InjectedFault.DISK_FULL, point);
+    var outcome = new UpgradeTrial.Outcome(true, false, true, Optional.of("lost"), 2.6);
+
+    UpgradeMatrixResult result = UpgradeMatrixResult.of(9, Map.of(one, outcome), 7.2);
+
+    assertThat(result.passed()).isFalse();
+    assertThat(Json.write(result).utf8())
+        .isEqualToIgnoringWhitespace(
+            """
+            {"available":9,"cases":1,"ok":0,"blocked":1,"by_kind":{"disk-full":1},
+            "seconds":7,"slowest_case_seconds":3,"failures":["lost"]}
+            """);
   }
 }

@@ -30,38 +30,15 @@ final class FloodResources {
   private final FloodTarget target;
   private final FloodAttacks attacks;
 
-  private FloodResources(
-      LiveNetwork network,
-      List<KeyPair> accounts,
-      Cid parameters,
-      long seed,
-      SimulatedValidators simulated)
-      throws IOException {
-    this.network = network;
-    this.simulated = simulated;
-    this.target =
-        new FloodTarget(
-            network.genesis(),
-            fourth().validatorKeys(),
-            victims().getFirst().key(),
-            this::nextSequence,
-            seed);
-    KeyPair proposer = network.members().get(1).validatorKeys();
-    this.attacks =
-        new FloodAttacks(
-            target,
-            Optional.of(new FloodAttacks.Prepared(accounts, parameters, proposer, simulated)));
-  }
-
   /**
    * Creates the home directories of four validators, and stores a 1 MiB file in each for the
    * attackers to request. Does not start the validators.
    */
-  static FloodResources create(FloodPlan plan, Path directory) throws IOException {
+  FloodResources(FloodPlan plan, Path directory) throws IOException {
     List<KeyPair> accounts = FloodTransactions.keys(plan.seed(), FloodTransactions.ACCOUNTS);
     List<KeyPair> others =
         FloodTransactions.keys(~plan.seed(), plan.committee() - FloodPlan.PROCESSES);
-    LiveNetwork network =
+    network =
         LiveNetwork.found(
             directory,
             FloodPlan.PROCESSES,
@@ -72,12 +49,17 @@ final class FloodResources {
     for (LiveMember member : network.members()) {
       new ParameterStore(new FileDisk(), new HomeLayout(member.home())).write(content);
     }
-    return new FloodResources(
-        network,
-        accounts,
-        cid,
-        plan.seed(),
-        new SimulatedValidators(network, others, plan.blockIntervalMillis()));
+    simulated = new SimulatedValidators(network, others, plan.blockIntervalMillis());
+    target =
+        new FloodTarget(
+            network.genesis(),
+            fourth().validatorKeys(),
+            victims().getFirst().key(),
+            this::nextSequence,
+            plan.seed());
+    KeyPair proposer = network.members().get(1).validatorKeys();
+    var prepared = new FloodAttacks.Prepared(accounts, cid, proposer, simulated);
+    attacks = new FloodAttacks(target, Optional.of(prepared));
   }
 
   /** Returns the genesis options. No pause between blocks or proposals slows the attacker down. */

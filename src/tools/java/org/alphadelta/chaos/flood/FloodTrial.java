@@ -56,7 +56,7 @@ final class FloodTrial implements AutoCloseable {
   static FloodTrial start(FloodPlan plan, FloodKind.Network kind, int number, Consumer<String> log)
       throws IOException {
     FloodResources resources =
-        FloodResources.create(plan, plan.directory().resolve("network" + number));
+        new FloodResources(plan, plan.directory().resolve("network" + number));
     boolean whole = kind == FloodKind.Network.WHOLE;
     FloodTrial trial = new FloodTrial(resources, whole, log);
     resources.network().archiveClasses();

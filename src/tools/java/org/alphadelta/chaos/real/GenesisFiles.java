@@ -126,8 +126,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
     Generation generation = new Generation(network, network == voted.network() ? 1 : 0);
     return terminal
         .setup()
-        .genesis(folder, generation, Optional.of(read(PairName.SOURCE).id()), options)
-        .id();
+        .genesis(folder, generation, Optional.of(read(PairName.SOURCE).id()), options);
   }
 
   GenesisPair read(PairName pair) {

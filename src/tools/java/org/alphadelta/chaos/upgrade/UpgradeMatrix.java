@@ -71,8 +71,8 @@ final class UpgradeMatrix {
         SingleValidatorUpgrade leaving =
             SingleValidatorUpgrade.beforeHandover(directory.resolve("handover"))) {
       Map<Start, UpgradeTrial> trials = new EnumMap<>(Start.class);
-      trials.put(Start.BEFORE_ACTIVATION, network.trial(Start.BEFORE_ACTIVATION));
-      trials.put(Start.BEFORE_GENESIS, network.trial(Start.BEFORE_GENESIS));
+      trials.put(Start.BEFORE_ACTIVATION, network.victimTrial());
+      trials.put(Start.BEFORE_GENESIS, network.newcomerTrial());
       trials.put(Start.BEFORE_VOTE, voting.trial());
       trials.put(Start.BEFORE_HANDOVER, leaving.trial());
       List<UpgradeCase> all =

@@ -21,15 +21,8 @@ import org.alphadelta.store.disk.HomeLayout;
  * old and the new chains. The validator under test can therefore repeat the upgrade many times from
  * a backup of its home directory.
  */
-final class UpgradeNetwork implements AutoCloseable {
+record UpgradeNetwork(LiveNetwork network, ProposedUpgrade upgrade) implements AutoCloseable {
   private static final int VALIDATORS = 4;
-  private final LiveNetwork network;
-  private final ProposedUpgrade upgrade;
-
-  private UpgradeNetwork(LiveNetwork network, ProposedUpgrade upgrade) {
-    this.network = network;
-    this.upgrade = upgrade;
-  }
 
   /**
    * Starts a network and takes it through an upgrade. Returns once the validator under test has
@@ -95,25 +88,20 @@ final class UpgradeNetwork implements AutoCloseable {
     return network.proposer(0);
   }
 
-  /** Prepares the node on which the fault tests with this initial state run. */
-  UpgradeTrial trial(UpgradeCase.Start start) throws IOException {
-    LiveMember node =
-        switch (start) {
-          case BEFORE_ACTIVATION -> victim();
-          case BEFORE_GENESIS -> newcomer();
-          case BEFORE_VOTE, BEFORE_HANDOVER ->
-              throw new IllegalArgumentException("this network has no node for " + start);
-        };
-    GenesisPairId last =
-        switch (start) {
-          case BEFORE_ACTIVATION -> upgrade.target();
-          case BEFORE_GENESIS, BEFORE_VOTE, BEFORE_HANDOVER -> network.pair();
-        };
+  /** Prepares the fault tests of the validator that was killed before the activation height. */
+  UpgradeTrial victimTrial() throws IOException {
+    InheritedBalances balances = new InheritedBalances(network.genesis(), upgrade);
+    return trial(victim(), upgrade.target(), Optional.of(balances));
+  }
+
+  /** Prepares the fault tests of a node that has no genesis yet. */
+  UpgradeTrial newcomerTrial() throws IOException {
+    return trial(newcomer(), network.pair(), Optional.empty());
+  }
+
+  private UpgradeTrial trial(
+      LiveMember node, GenesisPairId last, Optional<InheritedBalances> balances) {
     Path scratch = network.directory().resolve(node.name() + ".scratch");
-    Optional<InheritedBalances> balances =
-        last.equals(upgrade.target())
-            ? Optional.of(new InheritedBalances(network.genesis(), upgrade))
-            : Optional.empty();
     return new UpgradeTrial(
         network, node, new UpgradeGoal(node, network.pair(), last, scratch, balances));
   }
