@@ -31,6 +31,7 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -456,7 +457,7 @@ final class SoleValidator implements AutoCloseable {
   ChainId alpha() {
     JsonNode hash = get("/network/genesis/hash?chain=alpha").body();
     return new ChainId(
-        Generation.of(hash).network(),
+        Labeled.of(NetworkId.class, hash.path("network").asText()).orElseThrow(),
         0,
         ChainKind.ALPHA,
         Hash.ofHex(hash.path("genesis_hash").asText()));

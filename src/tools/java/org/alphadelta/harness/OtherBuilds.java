@@ -2,7 +2,6 @@ package org.alphadelta.harness;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.alphadelta.config.BuildInfo;
@@ -28,16 +27,9 @@ public record OtherBuilds(Path launcher, String javaOptions) {
 
   /** Returns a command line for the mainnet build. */
   public List<String> mainnet(String... arguments) {
-    List<String> command = new ArrayList<>(List.of(launcher.toString()));
-    command.addAll(Arrays.asList(arguments));
-    return environment(List.of("ADN_BUILD=mainnet"), command);
-  }
-
-  private List<String> environment(List<String> variables, List<String> command) {
-    List<String> all = new ArrayList<>(List.of("env"));
-    all.addAll(variables);
-    all.add("ADN_JAVA_OPTS=" + javaOptions);
-    all.addAll(command);
+    List<String> all = new ArrayList<>(List.of("env", "ADN_BUILD=mainnet"));
+    all.addAll(List.of("ADN_JAVA_OPTS=" + javaOptions, launcher.toString()));
+    all.addAll(List.of(arguments));
     return List.copyOf(all);
   }
 }

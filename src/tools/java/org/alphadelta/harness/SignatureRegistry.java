@@ -34,7 +34,7 @@ public final class SignatureRegistry {
    * The numbers of signed messages that have been recorded so far. {@code seen} includes repeated
    * copies of a message, and {@code doubles} describes each double signature.
    */
-  public record Count(long seen, long votes, long proposals, long forged, List<String> doubles) {
+  public record Count(long seen, long votes, long forged, List<String> doubles) {
     public Count {
       doubles = List.copyOf(doubles);
     }
@@ -49,7 +49,7 @@ public final class SignatureRegistry {
   private final List<String> doubles = new ArrayList<>();
   private long seen;
   private long votes;
-  private long proposals;
+
   private long forged;
 
   public SignatureRegistry(GenesisPairId pair, Committee committee, SignatureVerifier verifier) {
@@ -109,14 +109,11 @@ public final class SignatureRegistry {
       return;
     }
     slots.put(slot, message);
-    switch (message) {
-      case OwnMessage.OfVote vote -> votes++;
-      case OwnMessage.OfProposal proposal -> proposals++;
-    }
+    votes += message instanceof OwnMessage.OfVote ? 1 : 0;
   }
 
   public synchronized Count count() {
-    return new Count(seen, votes, proposals, forged, doubles);
+    return new Count(seen, votes, forged, doubles);
   }
 
   /** Returns the newest step on a chain at which this key was seen to sign. */

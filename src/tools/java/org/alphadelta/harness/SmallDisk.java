@@ -37,10 +37,6 @@ public record SmallDisk(Path home) implements AutoCloseable {
     }
   }
 
-  public void free() {
-    Directories.delete(filler());
-  }
-
   private Path filler() {
     return home.resolve("filler");
   }
@@ -52,7 +48,7 @@ public record SmallDisk(Path home) implements AutoCloseable {
   /** Unmounts the disk and leaves a copy of the home at the same path. */
   @Override
   public void close() {
-    free();
+    run("rm", "-f", filler());
     Path after = home.resolveSibling(home.getFileName() + ".after");
     run("cp", "-a", home, after);
     run("umount", home);
