@@ -142,7 +142,7 @@ install_tools() {
   command -v softhsm2-util >/dev/null || apt_install softhsm2 || echo "No SoftHSM: keys in a PKCS#11 token will not be tested."
   command -v zsh >/dev/null || apt_install zsh || echo "No zsh: its completion will not be tested."
   command -v fish >/dev/null || apt_install fish || echo "No fish: its completion will not be tested."
-  command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: cluster machines will share one network namespace."
+  command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: ClusterGuideIT cannot create its network namespaces."
   # Tests start their own servers, so the packages must not start any for the system.
   has_postgres || {
     apt_install postgresql-common &&
