@@ -60,7 +60,7 @@ final class Mission implements Narrator {
               .result();
       log.check(
           "properties",
-          finished && result.verdict() != Verdict.INVALID,
+          finished && passes(result.verdict(), allowed.keep()),
           result.summary() + " See " + files.report());
     } catch (OperatorError failure) {
       log.check("processes", false, String.join("; ", failure.lines()));
@@ -80,6 +80,11 @@ final class Mission implements Narrator {
           rows.add(SummaryRow.of(node, vote, status, journal));
         });
     return new Summary(plan.until(), log.seconds(), scenario.seed(), log.checks(), rows);
+  }
+
+  /** The disks of a kept network are not read, so its history may lack some blocks. */
+  static boolean passes(Verdict verdict, boolean kept) {
+    return verdict == Verdict.VALID || (kept && verdict == Verdict.UNKNOWN);
   }
 
   private Narrator reading(Checker ofRun) {

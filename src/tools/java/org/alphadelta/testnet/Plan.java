@@ -35,6 +35,9 @@ record Plan(MissionFlags flags, ChainParameterFlags numbers, Optional<ScenarioSt
   List<String> impossible() {
     List<String> lines = new ArrayList<>(flags.impossible());
     lines.addAll(numbers.impossible(flags.size(), SPARE_BLOCKS));
+    flags.settings.stream()
+        .filter(setting -> !setting.contains("="))
+        .forEach(setting -> lines.add("--set: found " + setting + ", expected KEY=VALUE"));
     if (flags.changeValidators && until.isPresent()) {
       lines.add("--change-validators cannot be combined with --until.");
     }
