@@ -95,6 +95,22 @@ class LifePropertiesTest {
     assertThat(blamed("chains-go-on")).containsOnly("v3", "v4");
   }
 
+  @Test
+  void aLifeThatEndsWithoutAQuorumIsNotValid() {
+    HandMadeRun life = new HandMadeRun(Mode.REAL);
+    life.living(Operation.of(Operation.Kind.STOP, "v1"), Operation.of(Operation.Kind.STOP, "v2"));
+    life.add(new Event.CalmStarted());
+    assertThat(life.verdict("chains-go-on")).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void aFailedOperationDoesNotAskForMoreTime() {
+    giveUp(run);
+    assertThat(run.result(Event.EndCause.TIME_LIMIT).toString())
+        .contains("The operators gave up")
+        .doesNotContain("at-most");
+  }
+
   private List<String> blamed(String property) {
     return HandMadeRun.property(run.result(), property).findings().stream()
         .flatMap(finding -> finding.nodes().stream())

@@ -62,6 +62,18 @@ class LifeTest {
       life = [{ does = wait }], upgrade {} | Remove 'upgrade'
       life = [{ does = wait }], faults = [{ does = drop, during = 2 }] | this scenario has 1
       life = [{ does = wait }], network.relays = false, faults = [{ does = drop }] | only relays
+      life = [{ does = stop, node = v1b }], network.clustered = [v1] | one machine of a cluster
+      life = [{ does = backup, node = v1 }, { does = upgrade, target = mainnet }, { does = restore, node = v1 }], network.clustered = [v1] | has since handed over
+      life = [{ does = upgrade, newcomers = [n] }, { does = join, node = n, stays = true }] | Remove 'stays'
+      life = [{ does = upgrade, min-governors = 5 }] | from 1 to 4
+      life = [{ does = upgrade, min-governors = 0 }] | from 1 to 4
+      life = [{ does = upgrade, min-public = 1 }] | at most 0
+      life = [{ does = wait }], byzantine.v4 = [{ does = early-swap }] | Add { does = upgrade }
+      life = [{ does = wait }], network.parameters { freeze = 5, notice = 8 } | at least 9
+      life = [{ does = upgrade }], network.parameters { notice = 20, horizon = 60 } | at least 70
+      life = [{ does = wait }], network.settings = [fast] | KEY=VALUE
+      life = [{ does = upgrade, newcomers = [a, b] }] | Shorten 'newcomers'
+      life = [{ does = stop, node = v2 }, { does = join, node = j1 }], network.governors = 2 | the chains stand still
       network.tokens = [v1] | Add 'life
       """)
   void anImpossibleLifeIsRefusedInOneLine(String text, String advice) {

@@ -29,6 +29,10 @@ final class ChainsGoOn extends NamedProperty {
   @Override
   public void atEnd(RunFacts run, Findings findings) {
     Stage stage = run.scenario().stageAfter(run.scenario().life().size());
+    if (!heightsAtCalm.isEmpty() && !stage.hasQuorum()) {
+      findings.unknown(
+          "The life ends with too few running validators, so nothing shows that its nodes work; add a 'start' or a 'join' for the others.");
+    }
     heightsAtCalm.forEach(
         (name, height) -> {
           ChainFacts chain = run.chain(name);

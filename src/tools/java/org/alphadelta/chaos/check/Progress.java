@@ -100,10 +100,14 @@ final class Progress extends NamedProperty {
 
   private void judge(RunFacts run, Findings findings) {
     if (run.scenario().isLife()) {
+      boolean outOfTime =
+          run.millis() >= run.scenario().end().atMost().toMillis()
+              && run.life().results().stream().noneMatch(one -> one.outcome().equals("failed"));
       findings.unknown(
-          "The life was given up after "
-              + Words.seconds(run.millis())
-              + "; if nothing has failed, raise end.at-most.");
+          (outOfTime
+                  ? "The life reached its time limit after %s; raise end.at-most."
+                  : "The operators gave up after %s, so the life is incomplete.")
+              .formatted(Words.seconds(run.millis())));
       return;
     }
     List<Duty> open =

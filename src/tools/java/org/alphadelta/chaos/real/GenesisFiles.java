@@ -56,6 +56,27 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
         + scenario.validators().size();
   }
 
+  /** Returns a sentence if a life's genesis or its proposals cannot have the given periods. */
+  static Optional<String> refusal(Scenario life) {
+    Map<String, Long> given = life.deployment().parameters();
+    long leastNotice =
+        given.getOrDefault("freeze", Defaults.FREEZE) + life.network().members().size();
+    long notice = given.getOrDefault("notice", notice(life));
+    long leastHorizon =
+        given.getOrDefault("voting-period", LIFE_VOTING_PERIOD) + notice + Governance.MARGIN_BLOCKS;
+    if (notice < leastNotice) {
+      return Optional.of(
+          "Raise 'network.parameters.notice' to at least "
+              + leastNotice
+              + ", the freeze plus one block for each validator.");
+    }
+    return Optional.of(
+            "Raise 'network.parameters.horizon' to at least "
+                + leastHorizon
+                + ", so that the voting period and the notice fit.")
+        .filter(any -> given.getOrDefault("horizon", NEVER) < leastHorizon);
+  }
+
   /** Returns the keys of the clients' accounts. */
   List<KeyPair> clients() {
     long count =

@@ -38,7 +38,7 @@ import org.alphadelta.ledger.Transaction;
 final class Governance {
 
   /** The Alpha blocks that may pass between the draft of a proposal and its inclusion. */
-  private static final long MARGIN_BLOCKS = 10;
+  static final long MARGIN_BLOCKS = 10;
 
   /** A surge begins this many blocks early, so that some transfers still wait at the activation. */
   private static final long SURGE_BLOCKS = 4;

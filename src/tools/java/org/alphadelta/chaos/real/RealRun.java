@@ -67,6 +67,7 @@ public final class RealRun {
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     refusals.addAll(ofDeployment(scenario));
+    GenesisFiles.refusal(scenario).ifPresent(refusals::add);
     if (scenario.changes().stream().anyMatch(change -> change.kind() == Change.Kind.ROTATE)) {
       refusals.add(
           "A change that rotates a key runs only in the simulator. Use 'replace', or rotate it in a 'life'.");

@@ -123,8 +123,10 @@ public final class ResultText {
               "open the report in a browser. It shows the messages around the failure."
                   + (simulated ? "" : " The nodes' logs are beside it, in logs/.");
           default ->
-              "see the lines marked UNKNOWN. More heights, a higher chance or a longer end.at-most"
-                  + " usually let a run test all that it should.";
+              "see the lines marked UNKNOWN. "
+                  + (run.path("operations").isEmpty()
+                      ? "More heights, a higher chance or a longer end.at-most usually let a run test all that it should."
+                      : "What the operators typed, and why it was refused, is in commands.sh beside the report.");
         };
   }
 }

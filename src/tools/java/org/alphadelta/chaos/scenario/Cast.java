@@ -30,7 +30,7 @@ record Cast(
     if (chain
         .filter(name -> List.of(PairName.values()).indexOf(name.pair()) > upgrades())
         .isPresent()) {
-      field.refuse("Only an upgrade creates this chain. Add an 'upgrade {}' block.");
+      field.refuse("Only an upgrade creates this chain. " + upgradeAdvice());
     }
     if (chain.equals(Optional.of(ChainName.DELTA)) && network.deltaGate().isEmpty()) {
       field.refuse("Delta never starts in this scenario. Set 'network.delta-starts-at'.");
@@ -59,8 +59,7 @@ record Cast(
       case MEMBER -> outside(node, "validator", network.members());
       case GOVERNOR -> outside(node, "governor", network.governors());
       case UPGRADE ->
-          Optional.of("needs an upgrade. Add an 'upgrade {}' block.")
-              .filter(text -> upgrades() == 0);
+          Optional.of("needs an upgrade. " + upgradeAdvice()).filter(text -> upgrades() == 0);
       case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
       case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
       case LIFE -> Optional.of("needs operations. Add a 'life'.").filter(text -> life.isEmpty());
@@ -83,5 +82,9 @@ record Cast(
             name ->
                 "needs a %s, and %s is not one. Choose from %s."
                     .formatted(noun, name, String.join(", ", group)));
+  }
+
+  String upgradeAdvice() {
+    return life.isEmpty() ? "Add an 'upgrade {}' block." : "Add { does = upgrade } to 'life'.";
   }
 }

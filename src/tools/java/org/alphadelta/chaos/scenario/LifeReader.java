@@ -2,6 +2,8 @@ package org.alphadelta.chaos.scenario;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the list {@code life}, and checks each operation against the {@link Stage} before it. */
@@ -50,6 +52,43 @@ final class LifeReader {
     return List.copyOf(life);
   }
 
+  /** On halted chains, nothing would show whether an operation has worked. */
+  private Optional<String> quorumProblem(Operation operation) {
+    boolean local =
+        Set.of(Operation.Kind.STOP, Operation.Kind.START, Operation.Kind.BACKUP)
+            .contains(operation.kind());
+    return Optional.of(
+            "Too few validators run at this point, so the chains stand still. Put a 'start' before this.")
+        .filter(
+            any ->
+                !local
+                    && !stage.hasQuorum()
+                    && !(operation.kind() == Operation.Kind.JOIN
+                        && stage.after(operation).hasQuorum()));
+  }
+
+  /** The checker would blame the nodes for an upgrade that its own terms defeat. */
+  private Optional<String> termsProblem(Operation upgrade) {
+    if (!upgrade.kind().proposes()) {
+      return Optional.empty();
+    }
+    Stage.Proposal proposal = stage.proposing(upgrade).proposed().orElseThrow();
+    if (!stage.proposing(upgrade).activated().hasQuorum()) {
+      return Optional.of(
+          "The Yes voters must be more than two thirds of the new committee. Shorten 'newcomers'.");
+    }
+    long governors =
+        proposal.yes().stream().filter(stage.committee().governors()::contains).count();
+    long others = proposal.yes().size() - governors;
+    long least = upgrade.arguments().number("min-governors").orElse(1);
+    boolean met =
+        least <= governors && upgrade.arguments().number("min-public").orElse(0) <= others;
+    return Optional.of(
+            "With these Yes voters, 'min-governors' must be from 1 to %s, and 'min-public' at most %s."
+                .formatted(Math.max(1, governors), others))
+        .filter(any -> least < 1 || (proposal.passes() && !met));
+  }
+
   private void read(Operation.Kind kind, Field field) {
     Arguments arguments =
         new ArgumentReader(nodes.nodes()).read(field, kind.entry(), List.of("does"));
@@ -63,6 +102,10 @@ final class LifeReader {
       nodes.add(operation.node(), field);
     }
     life.add(operation);
-    stage.problem(operation).ifPresentOrElse(field::refuse, () -> stage = stage.after(operation));
+    stage
+        .problem(operation)
+        .or(() -> quorumProblem(operation))
+        .or(() -> termsProblem(operation))
+        .ifPresentOrElse(field::refuse, () -> stage = stage.after(operation));
   }
 }

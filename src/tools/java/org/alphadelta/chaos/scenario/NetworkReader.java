@@ -86,7 +86,11 @@ final class NetworkReader {
     Field numbers = field.get("parameters").block(Deployment.PARAMETERS);
     SortedMap<String, Long> parameters = new TreeMap<>();
     Deployment.PARAMETERS.forEach(
-        key -> numbers.get(key).number(1, Long.MAX_VALUE).ifPresent(n -> parameters.put(key, n)));
+        key ->
+            numbers
+                .get(key)
+                .number(1, key.equals("horizon") ? Long.MAX_VALUE : Limits.NUMBER)
+                .ifPresent(n -> parameters.put(key, n)));
     Deployment deployment =
         new Deployment(
             field
@@ -100,6 +104,11 @@ final class NetworkReader {
             field.get("archives").count(0, Limits.VALIDATORS).orElse(standard.archives()),
             texts(field.get("settings")),
             parameters);
+    deployment.settings().stream()
+        .filter(setting -> !setting.contains("="))
+        .forEach(
+            setting ->
+                field.get("settings").refuse("Write the setting '" + setting + "' as KEY=VALUE."));
     if (life) {
       network.clustered().stream()
           .flatMap(node -> deployment.machinesOf(node, network).stream().skip(1))

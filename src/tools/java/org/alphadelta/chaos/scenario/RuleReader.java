@@ -139,7 +139,7 @@ final class RuleReader {
       at.refuse("'at' needs a height, a round, 'signs', 'step' or 'change'.");
     }
     if (step.isPresent() && cast.upgrades() == 0) {
-      at.get("step").refuse("'at.step' names a step of an upgrade. Add an 'upgrade {}' block.");
+      at.get("step").refuse("'at.step' names a step of an upgrade. " + cast.upgradeAdvice());
     }
     if (step.isPresent() && (height.isPresent() || round.isPresent() || signs.isPresent())) {
       at.refuse("'at.step' cannot be combined with a height, a round or 'signs'.");

@@ -70,6 +70,11 @@ public record Stage(
     return committee.members().stream().filter(running()::contains).toList();
   }
 
+  /** Returns whether enough validators of the newest chains run to decide blocks. */
+  public boolean hasQuorum() {
+    return Quorum.agreement(signing().size(), committee.members().size());
+  }
+
   public boolean hasSigner(String node) {
     return committee.hasSigner(node) || deployment.tokens().contains(node);
   }
@@ -223,7 +228,10 @@ public record Stage(
             observers,
             left,
             stopped,
-            backups,
+            Set.copyOf(
+                Sets.filter(
+                    backups,
+                    node -> !isClustered(node) || successors().clustered().contains(node))),
             Optional.empty(),
             false)
         .placing(moving, next, successors(), List.of());
@@ -233,7 +241,14 @@ public record Stage(
   public Optional<String> problem(Operation operation) {
     String node = operation.node();
     Optional<String> idle =
-        unless(running().contains(node), node + " does not run at this point. Start it first.");
+        unless(
+            running().contains(node),
+            stopped.contains(node)
+                ? node + " does not run at this point. Start it first."
+                : node
+                    + " has not joined, or is one machine of a cluster. Choose from "
+                    + String.join(", ", running())
+                    + ".");
     Optional<String> stayed =
         idle.or(
             () ->
@@ -254,7 +269,15 @@ public record Stage(
               .or(() -> operation.arguments().text("fails-over").flatMap(this::failoverProblem));
       case JOIN ->
           unless(
-              !places.containsKey(node), node + " has already joined. Give the joiner a new name.");
+                  !places.containsKey(node),
+                  node + " has already joined. Give the joiner a new name.")
+              .or(
+                  () ->
+                      unless(
+                          !committee.members().contains(node)
+                              || !operation.arguments().flag("stays")
+                              || pinned(operation) == pair,
+                          node + " is a validator of the newest chains. Remove 'stays'."));
       case START ->
           unless(stopped.contains(node), node + " is not stopped. Put a 'stop' before this.");
       case STOP -> idle;
@@ -272,7 +295,8 @@ public record Stage(
               () ->
                   unless(
                       backups.contains(backup(operation)),
-                      node + " has no backup. Put a 'backup' before this."));
+                      node
+                          + " has no backup, or only one of a cluster that has since handed over. Put a 'backup' before this."));
       case LOSE_SIGNER ->
           stayed.or(
               () ->
