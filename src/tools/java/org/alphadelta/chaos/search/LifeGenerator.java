@@ -164,6 +164,8 @@ public final class LifeGenerator {
                 .with("accounts", word("inherited", "inherited", "listed"));
         yield dice.oneIn(2) ? terms : terms.with("no", new Arguments.Words(dice.some(1, members)));
       }
+      case FAIL_OVER ->
+          node.with("fault", word("kill", "database-cut", "database-restart", "move", "restart"));
       case ACTIVATE -> Arguments.NONE;
       default -> node;
     };
