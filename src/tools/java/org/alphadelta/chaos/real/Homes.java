@@ -267,10 +267,12 @@ final class Homes {
   private List<String> settings(String name) {
     List<String> settings = new ArrayList<>();
     if (scenario.rules().stream().anyMatch(rule -> rule.does().equals(Attacks.FORGED_SNAPSHOT))) {
+      // In a life, a snapshot of every second block is gone before a joiner has chosen it.
+      String often = scenario.isLife() ? SNAPSHOTS.getFirst() : "adn.state.snapshot-heights=2";
       settings.add(
           part(name) == Roster.Part.JOINER && !isPruned(name)
               ? "adn.ledger.keep-blocks=1000000"
-              : "adn.state.snapshot-heights=2");
+              : often);
     } else if (!scenario.deployment().pruned().isEmpty()) {
       settings.addAll(SNAPSHOTS);
     }
