@@ -280,6 +280,7 @@ final class Governance {
       if (crew.stage().isClustered(node) && !next.isClustered(node)) {
         crew.seat(run.homes().node(node));
         crew.machines(node).stream().skip(1).forEach(crew::stop);
+        run.terminal().shell("rm -f %s/cluster.key", run.homes().node(node).beside("saved-keys"));
       }
     }
     clients.pauseAlpha(false);
