@@ -13,6 +13,14 @@ final class OperationDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "SAVED_ADDRESS_IS_VERIFIED",
+              "actor.peer.SavedEndpointsTest#forgedEndpointInTheFileIsNotDialed",
+              edit("actor.peer.SavedEndpoints", "signed.verify(node.verifier())", "true")),
+          row(
+              "SAVED_ADDRESS_IS_A_MEMBERS",
+              "actor.peer.SavedEndpointsTest#madeUpValidatorsAndReplaysCauseNoWrite",
+              edit("actor.peer.SavedEndpoints", "book::isPreferred", "key -> true")),
+          row(
               "ROTATED_KEY_IS_NO_FIRST_KEY",
               "crypto.ValidatorKeyFilesTest#aRotatedKeyNeverBecomesAFirstKey",
               edit("crypto.ValidatorKeyFiles", "listed().indexOf(key.publicKey()) > 0", "false")),

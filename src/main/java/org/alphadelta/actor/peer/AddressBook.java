@@ -80,6 +80,13 @@ final class AddressBook {
     forgetUnwanted();
   }
 
+  /** Adds verified endpoints from before a restart, as if they had just arrived. */
+  void restore(Iterable<SignedEndpoint> saved, long nowMillis) {
+    saved.forEach(
+        one -> book.putIfAbsent(Entry.of(one), KnownEndpoint.first(one, Entry.of(one), nowMillis)));
+    forgetUnwanted();
+  }
+
   /** Drops the endpoints of this validator's own keys, and of keys that have left the chains. */
   void forgetUnwanted() {
     book.keySet().removeIf(entry -> isUnwanted(entry.validator()));
@@ -207,7 +214,7 @@ final class AddressBook {
    * to another network but may still serve their old chains.
    */
   List<ListenAddress> ofMembers(Set<PublicKey> members, long nowMillis) {
-    return Stream.concat(dialable(members::contains, nowMillis).stream(), archives.stream())
+    return Stream.concat(dialable(lastKnown(members, nowMillis)).stream(), archives.stream())
         .distinct()
         .toList();
   }
@@ -240,9 +247,28 @@ final class AddressBook {
         .toList();
   }
 
+  /**
+   * Returns the current endpoints of these members, and the expired ones of members that have no
+   * other. After a long outage, the last known address is the only way to find a member again.
+   */
+  private List<SignedEndpoint> lastKnown(Set<PublicKey> members, long nowMillis) {
+    List<SignedEndpoint> known = new ArrayList<>(endpoints(members::contains, nowMillis));
+    Set<PublicKey> silent = new HashSet<>(members);
+    known.forEach(signed -> silent.remove(signed.endpoint().validator()));
+    book.values().stream()
+        .map(KnownEndpoint::signed)
+        .filter(signed -> silent.contains(signed.endpoint().validator()))
+        .forEach(known::add);
+    return known;
+  }
+
   private List<ListenAddress> dialable(Predicate<PublicKey> wanted, long nowMillis) {
+    return dialable(endpoints(wanted, nowMillis));
+  }
+
+  private List<ListenAddress> dialable(List<SignedEndpoint> endpoints) {
     Set<ListenAddress> targets = new LinkedHashSet<>(settings.peers().keySet());
-    endpoints(wanted, nowMillis).stream()
+    endpoints.stream()
         .map(SignedEndpoint::endpoint)
         .filter(endpoint -> !endpoint.nodeKey().equals(settings.nodeKey()))
         .forEach(endpoint -> targets.add(endpoint.address()));

@@ -189,6 +189,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       new LinkedHashMap<>();
   private final Dialing dialing = new Dialing();
   private final AddressBook book;
+  private final SavedEndpoints saved;
   private final KnownHosts hosts;
   private final AddressGossip gossip;
   private final DialPlan plan;
@@ -220,6 +221,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.signing = KeySigning.of(context.getSystem());
     this.served = new ServedPairs(environment.pins().network());
     this.book = new AddressBook(settings, environment, served);
+    this.saved =
+        new SavedEndpoints(
+            book, environment, settings.clock(), SavedEndpoints.writer(context), now());
     this.hosts = new KnownHosts(book, now());
     this.gossip = new AddressGossip(book, new OwnEndpoints(settings, served), environment.checks());
     this.plan = new DialPlan(settings, environment, served, book, dialing);
@@ -305,6 +309,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void maintainConnections() {
     unreachable.update();
+    saved.update(now());
     connections().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
     hosts.renew(now());
     showKeys();

@@ -155,6 +155,11 @@ public record HomeLayout(Path home, Path records) {
     return state().resolve("known.histories");
   }
 
+  /** Returns the file with the signed addresses of the validators that this node knows. */
+  public Path endpoints() {
+    return state().resolve("known.endpoints");
+  }
+
   /** Returns the directory of the upgrade certificates that are only evidence. */
   public Path rivalCertificates() {
     return quarantine().resolve("certificates");

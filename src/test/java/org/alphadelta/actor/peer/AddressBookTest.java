@@ -84,7 +84,7 @@ class AddressBookTest {
     return KeyPair.ofSeed(org.alphadelta.core.Bytes.of(seed));
   }
 
-  private static SignedEndpoint endpoint(KeyPair validator, int port, long serial) {
+  static SignedEndpoint endpoint(KeyPair validator, int port, long serial) {
     return endpoint(NetworkId.TESTNET, validator, port, serial);
   }
 
@@ -141,12 +141,13 @@ class AddressBookTest {
   }
 
   @Test
-  void expiredEndpointIsNeitherDialedNorGossiped() {
+  void expiredEndpointIsNotGossipedAndIsDialedOnlyForAMember() {
     learns(endpoint(Actors.pair(1), 1, 1), "a", 0);
     learns(endpoint(key(100), 2, 1), "a", 0);
     assertThat(book.shared(NetworkId.TESTNET, LIFE - 1)).hasSize(2);
     assertThat(book.shared(NetworkId.TESTNET, LIFE)).isEmpty();
     assertThat(book.gossiped(LIFE)).isEmpty();
+    assertThat(ports(book.ofMembers(Set.copyOf(MEMBERS.keys()), LIFE))).containsExactly(1);
   }
 
   @Test
