@@ -24,6 +24,7 @@ tests:
       - {series: 'adn_condition{code="file-descriptors-low", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="clock-wrong", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="approval-needed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="sentry-down", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="too-few-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="no-committee-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="join-incomplete", severity="warning"}', values: 0x11 1x5 0x5}
@@ -40,6 +41,7 @@ tests:
       - {series: 'adn_condition{code="change-vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="upgrade-scheduled", severity="info"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="links-missing", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="change-pending", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="proposal-open", severity="info"}', values: 0x11 1x5 0x5}
     promql_expr_test:
@@ -64,6 +66,7 @@ tests:
           - {labels: '{alertname="AdnFileDescriptorsLow", code="file-descriptors-low"}', value: 1}
           - {labels: '{alertname="AdnClockWrong", code="clock-wrong"}', value: 1}
           - {labels: '{alertname="AdnApprovalNeeded", code="approval-needed"}', value: 1}
+          - {labels: '{alertname="AdnSentryDown", code="sentry-down"}', value: 1}
           - {labels: '{alertname="AdnTooFewPeers", code="too-few-peers"}', value: 1}
           - {labels: '{alertname="AdnNoCommitteePeers", code="no-committee-peers"}', value: 1}
           - {labels: '{alertname="AdnJoinIncomplete", code="join-incomplete"}', value: 1}
@@ -80,6 +83,7 @@ tests:
           - {labels: '{alertname="AdnChangeVoteNeeded", code="change-vote-needed"}', value: 1}
           - {labels: '{alertname="AdnVoteNeeded", code="vote-needed"}', value: 1}
           - {labels: '{alertname="AdnUpgradeScheduled", code="upgrade-scheduled"}', value: 1}
+          - {labels: '{alertname="AdnLinksMissing", code="links-missing"}', value: 1}
           - {labels: '{alertname="AdnChangePending", code="change-pending"}', value: 1}
           - {labels: '{alertname="AdnProposalOpen", code="proposal-open"}', value: 1}
       - {expr: ALERTS, eval_time: 90s, exp_samples: []}

@@ -206,6 +206,14 @@ groups:
           next_step: "Synchronize this machine's clock; 'timedatectl' shows its state."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/time.md"
 
+      - alert: AdnSentryDown
+        expr: adn_condition{code="sentry-down"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has lost a sentry."
+          next_step: "Start the sentry, and check that its adn.p2p.private-peers has this node's key."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/firewall.md"
+
       - alert: AdnTooFewPeers
         expr: adn_condition{code="too-few-peers"} == 1
         for: 15s
@@ -341,6 +349,14 @@ groups:
           summary: "{{ $labels.instance }} expects an upgrade."
           next_step: "Keep this node running until the upgrade is complete."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"
+
+      - alert: AdnLinksMissing
+        expr: adn_condition{code="links-missing"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} reaches some validators only indirectly, or not at all."
+          next_step: "Ask those operators whether their nodes run, and advertise an address that you can dial."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/firewall.md"
 
       - alert: AdnChangePending
         expr: adn_condition{code="change-pending"} == 1

@@ -71,6 +71,7 @@ class LabelsTest {
             "heap-low",
             "file-descriptors-low",
             "clock-wrong",
+            "sentry-down",
             "too-few-peers",
             "no-committee-peers",
             "genesis-missing",
@@ -86,6 +87,7 @@ class LabelsTest {
             "change-concerns-validator",
             "change-vote-needed",
             "vote-needed",
+            "links-missing",
             "change-pending",
             "upgrade-scheduled",
             "proposal-open");

@@ -26,6 +26,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             ProofDefences.ROWS,
             WalletDefences.ROWS,
             TokenDefences.ROWS,
+            TunnelDefences.ROWS,
             SpecDefences.VOTING_ROWS,
             SpecDefences.SWAP_ROWS,
             InheritanceRuleDefences.ROWS,

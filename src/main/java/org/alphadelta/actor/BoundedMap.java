@@ -38,4 +38,8 @@ public final class BoundedMap<K, V> {
   public void remove(K key) {
     entries.remove(key);
   }
+
+  public void clear() {
+    entries.clear();
+  }
 }

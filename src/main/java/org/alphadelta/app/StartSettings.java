@@ -2,17 +2,21 @@ package org.alphadelta.app;
 
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
+import com.google.common.collect.Iterables;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.governance.GovernorJournal;
 import org.alphadelta.actor.peer.HeapShare;
 import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.actor.peer.PeerSettings;
+import org.alphadelta.actor.peer.SentrySettings;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
@@ -41,7 +45,8 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
 
   PeerSettings peers(int port, NodeTls tls, KnownEndpoints endpoints, NodeWiring wiring) {
     Map<ListenAddress, Optional<PublicKey>> named = new LinkedHashMap<>();
-    for (PeerAddress peer : config.p2p().peers()) {
+    List<PeerAddress> sentries = config.settings().get(ConfigKeys.P2P_SENTRIES);
+    for (PeerAddress peer : Iterables.concat(config.p2p().peers(), sentries)) {
       named.put(peer.address(), peer.nodeKey());
     }
     return new PeerSettings(
@@ -50,6 +55,11 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         new ListenAddress(config.p2p().host(), port),
         config.p2p().advertised(port),
         named,
+        new SentrySettings(
+            sentries.stream()
+                .flatMap(sentry -> sentry.nodeKey().stream())
+                .collect(Collectors.toSet()),
+            Set.copyOf(config.settings().get(ConfigKeys.P2P_PRIVATE_PEERS))),
         endpoints,
         heapShare(),
         HANDSHAKE,

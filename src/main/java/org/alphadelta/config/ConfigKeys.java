@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.genesis.HeapShortage;
@@ -86,6 +87,22 @@ public final class ConfigKeys {
           "Peers to dial at start-up, each as "
               + PeerAddress.EXPECTED
               + ". If a node key is given, the peer at that address must have that key.");
+  public static final Setting<List<PeerAddress>> P2P_SENTRIES =
+      Setting.of(
+          "adn.p2p.sentries",
+          "[]",
+          ValueFormat.sentries(),
+          "Sentries behind which this validator stands, each as <node key>@host:port. The node then "
+              + "advertises no address of its own, and connects only to these and to adn.p2p.peers.");
+
+  public static final Setting<List<PublicKey>> P2P_PRIVATE_PEERS =
+      Setting.of(
+          "adn.p2p.private-peers",
+          "[]",
+          ValueFormat.nodeKeys(),
+          "Node keys of the validator machines for which this node is a sentry. It relays their "
+              + "connections to the committee.");
+
   public static final Setting<Integer> P2P_MAX_PEERS =
       Setting.of(
           "adn.p2p.max-peers",
@@ -246,6 +263,8 @@ public final class ConfigKeys {
           P2P_ADVERTISED_HOST,
           P2P_ADVERTISED_PORT,
           P2P_PEERS,
+          P2P_SENTRIES,
+          P2P_PRIVATE_PEERS,
           P2P_MAX_PEERS,
           P2P_MEMORY,
           REST_HOST,

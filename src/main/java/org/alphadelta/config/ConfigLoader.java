@@ -142,6 +142,7 @@ public final class ConfigLoader {
     Settings settings = new Settings(entries);
     if (problems.isEmpty()) {
       portsDiffer(settings);
+      sentryIsPublic(NodeConfig.of(home, settings));
     }
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
@@ -268,6 +269,30 @@ public final class ConfigLoader {
           new ConfigProblem(setting.key(), shown, setting.format().expected(), found.origin()));
     }
     return value.map(v -> new Settings.Entry(setting.key(), v, shown, found.origin()));
+  }
+
+  /** The committee dials a sentry in place of its validator. */
+  private void sentryIsPublic(NodeConfig config) {
+    Settings settings = config.settings();
+    if (settings.get(ConfigKeys.P2P_PRIVATE_PEERS).isEmpty()) {
+      return;
+    }
+    String origin = settings.entry(ConfigKeys.P2P_PRIVATE_PEERS).origin();
+    if (!settings.get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
+      problems.add(
+          new ConfigProblem(
+              ConfigKeys.P2P_PRIVATE_PEERS.key(),
+              "private peers on a node that has sentries",
+              "this key only on the sentries",
+              origin));
+    } else if (config.p2p().dialableHost().isEmpty()) {
+      problems.add(
+          new ConfigProblem(
+              ConfigKeys.P2P_ADVERTISED_HOST.key(),
+              "nothing",
+              "the public host of this sentry, because it has private peers",
+              origin));
+    }
   }
 
   private void portsDiffer(Settings settings) {

@@ -17,6 +17,7 @@ import org.alphadelta.core.Digits;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.ipfs.IpfsUrl;
+import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -165,6 +166,23 @@ public record ValueFormat<T>(
 
   public static ValueFormat<List<PeerAddress>> peers() {
     return list(PeerAddress.EXPECTED, PeerAddress::parse);
+  }
+
+  /** Accepts as many peers as an {@link Endpoint} can name, each with its node key. */
+  public static ValueFormat<List<PeerAddress>> sentries() {
+    return new ValueFormat<>(
+        "a list of up to "
+            + Endpoint.MAX_SENTRIES
+            + " times <64 hex digits of the node key>@host:port",
+        raw ->
+            peers()
+                .read(raw)
+                .filter(all -> all.size() <= Endpoint.MAX_SENTRIES)
+                .filter(all -> all.stream().allMatch(peer -> peer.nodeKey().isPresent())));
+  }
+
+  public static ValueFormat<List<PublicKey>> nodeKeys() {
+    return list("node keys of 64 hex digits", text -> optionalKey().read(text).flatMap(key -> key));
   }
 
   /**

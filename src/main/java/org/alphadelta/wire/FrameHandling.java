@@ -129,7 +129,21 @@ enum FrameHandling {
       GENESIS, REST, answers(INHERITANCE_REQUEST, INHERITANCE_BYTES), checks(1), GENESIS_STORE),
   /** Rare, and priced so that a peer cannot keep the actor busy that classifies connections. */
   KEY_PROOF(CONTROL, URGENT, unasked(SMALL_BYTES), checks(50), CONNECTION),
-  RECOGNITION(CONTROL, URGENT, unasked(SMALL_BYTES), NOTHING, CONNECTION);
+  RECOGNITION(CONTROL, URGENT, unasked(SMALL_BYTES), NOTHING, CONNECTION),
+  /**
+   * Tunnels use connections of any chains, so that they work while a relay is on the other side of
+   * an upgrade.
+   */
+  ROUTES(CONTROL, PROPOSALS, unasked(Limits.UNASKED_BYTES), NOTHING, CONNECTION),
+  TUNNEL_OPEN(CONTROL, PROPOSALS, unasked(SMALL_BYTES), NOTHING, CONNECTION),
+  TUNNEL_DATA(
+      CONTROL,
+      PROPOSALS,
+      unasked(TunnelMessage.TunnelData.MAX_BYTES + SMALL_BYTES),
+      NOTHING,
+      CONNECTION),
+  TUNNEL_CREDIT(CONTROL, URGENT, unasked(SMALL_BYTES), NOTHING, CONNECTION),
+  TUNNEL_CLOSE(CONTROL, PROPOSALS, unasked(SMALL_BYTES), NOTHING, CONNECTION);
 
   /** A group of frame kinds that are accepted in the same connection phases. */
   enum Family {

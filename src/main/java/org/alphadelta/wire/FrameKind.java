@@ -34,6 +34,11 @@ import org.alphadelta.wire.StateMessage.OutlineRequest;
 import org.alphadelta.wire.StateMessage.OutlineResponse;
 import org.alphadelta.wire.StateMessage.SnapshotRequest;
 import org.alphadelta.wire.StateMessage.SnapshotResponse;
+import org.alphadelta.wire.TunnelMessage.Routes;
+import org.alphadelta.wire.TunnelMessage.TunnelClose;
+import org.alphadelta.wire.TunnelMessage.TunnelCredit;
+import org.alphadelta.wire.TunnelMessage.TunnelData;
+import org.alphadelta.wire.TunnelMessage.TunnelOpen;
 
 /**
  * The kinds of frame in the peer protocol. Each has a field number in the {@link Envelope}, a row
@@ -138,7 +143,12 @@ public enum FrameKind {
       40, FrameHandling.CHANGES_RESPONSE, ChangesResponse.CODEC, ChangesResponse.class),
   HEADERS_REQUEST(41, FrameHandling.HEADERS_REQUEST, HeadersRequest.CODEC, HeadersRequest.class),
   HEADERS_RESPONSE(
-      42, FrameHandling.HEADERS_RESPONSE, HeadersResponse.CODEC, HeadersResponse.class);
+      42, FrameHandling.HEADERS_RESPONSE, HeadersResponse.CODEC, HeadersResponse.class),
+  ROUTES(50, FrameHandling.ROUTES, Routes.CODEC, Routes.class),
+  TUNNEL_OPEN(51, FrameHandling.TUNNEL_OPEN, TunnelOpen.CODEC, TunnelOpen.class),
+  TUNNEL_DATA(52, FrameHandling.TUNNEL_DATA, TunnelData.CODEC, TunnelData.class),
+  TUNNEL_CREDIT(53, FrameHandling.TUNNEL_CREDIT, TunnelCredit.CODEC, TunnelCredit.class),
+  TUNNEL_CLOSE(54, FrameHandling.TUNNEL_CLOSE, TunnelClose.CODEC, TunnelClose.class);
 
   /**
    * The frame kinds by their protobuf field number. The map avoids a linear search for every

@@ -30,6 +30,7 @@ public sealed interface PeerMessage extends WireMessage
         PeerMessage.UpgradeScheduled,
         PeerMessage.KeyProof,
         PeerMessage.Recognition,
+        TunnelMessage,
         GenesisMessage {
   /** A message that concerns only Alpha or only Delta. {@link #chain} says which. */
   sealed interface OfChain extends PeerMessage {

@@ -16,7 +16,7 @@ public record SignedEndpoint(Endpoint endpoint, Signature signature) implements 
   public static final Codec<SignedEndpoint> CODEC =
       Codec.of(
           "signed endpoint",
-          Codec.SMALL_BYTES,
+          Endpoint.MAX_BYTES,
           Field.of(1, "endpoint", Endpoint.CODEC, SignedEndpoint::endpoint),
           Field.of(2, "signature", FieldType.SIGNATURE, SignedEndpoint::signature),
           SignedEndpoint::new);

@@ -22,6 +22,7 @@ import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.SentrySettings;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyPair;
@@ -76,6 +77,7 @@ public final class SocketJoiner implements AutoCloseable {
         new ListenAddress("127.0.0.1", 1),
         Optional.empty(),
         dialed,
+        SentrySettings.NONE,
         new KnownEndpoints(),
         new HeapShare(1L << 30, 40, peers.size() + 1),
         Duration.ofSeconds(30),

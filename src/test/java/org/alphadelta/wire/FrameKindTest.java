@@ -21,7 +21,7 @@ class FrameKindTest {
 
   @ParameterizedTest
   @CsvSource({
-    "CONNECTION, HELLO PROOF WELCOME REFUSAL PING PONG GOODBYE UPGRADE_SCHEDULED KEY_PROOF RECOGNITION",
+    "CONNECTION, HELLO PROOF WELCOME REFUSAL PING PONG GOODBYE UPGRADE_SCHEDULED KEY_PROOF RECOGNITION ROUTES TUNNEL_OPEN TUNNEL_DATA TUNNEL_CREDIT TUNNEL_CLOSE",
     "ADDRESSES, ENDPOINTS",
     "CONSENSUS, PROPOSAL VOTE POLKA VALUE_REQUEST VALUE_RESPONSE HEIGHT_QUERY HEIGHT_ANSWER",
     "BLOCK_FETCHER, CHAIN_STATUS BLOCKS_RESPONSE HEADERS_RESPONSE",
@@ -53,13 +53,18 @@ class FrameKindTest {
             FrameKind.PING,
             FrameKind.PONG,
             FrameKind.KEY_PROOF,
-            FrameKind.RECOGNITION);
+            FrameKind.RECOGNITION,
+            FrameKind.TUNNEL_CREDIT);
     assertThat(of(Lane.PROPOSALS))
         .containsExactly(
             FrameKind.PROPOSAL,
             FrameKind.VALUE_RESPONSE,
             FrameKind.HEIGHT_ANSWER,
-            FrameKind.CHAIN_STATUS);
+            FrameKind.CHAIN_STATUS,
+            FrameKind.ROUTES,
+            FrameKind.TUNNEL_OPEN,
+            FrameKind.TUNNEL_DATA,
+            FrameKind.TUNNEL_CLOSE);
   }
 
   @ParameterizedTest

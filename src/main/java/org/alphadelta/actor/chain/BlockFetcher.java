@@ -251,6 +251,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void received(PeerConnection connection, PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus status) {
       sync.claimed(connection, status.height());
+      // A standby machine opens no tunnels, but would reach these members once it signs.
+      connection.sentryOf().forEach(member -> heights.heard(head.chain(), member, status.height()));
       connection
           .keyIn(head.committee())
           .ifPresent(

@@ -112,9 +112,25 @@ public record Facts(
    * @param validators the validator keys that the connected peers have proven
    * @param configured the number of configured peers
    * @param foreign for each configured peer that refuses this node's network, what it runs instead
+   * @param detoured the validator keys whose connections depend on a third party
    */
   public record Peers(
-      int connected, Set<PublicKey> validators, int configured, List<String> foreign) {}
+      int connected,
+      Set<PublicKey> validators,
+      int configured,
+      List<String> foreign,
+      Set<PublicKey> detoured,
+      Sentries sentries) {}
+
+  /**
+   * The sentries of this node that do not work, by node key.
+   *
+   * @param absent those that are not connected
+   * @param unaware those that are connected, but offer this node no route
+   */
+  public record Sentries(List<PublicKey> absent, List<PublicKey> unaware) {
+    public static final Sentries FINE = new Sentries(List.of(), List.of());
+  }
 
   /**
    * The proposals and upgrades of the current chains.

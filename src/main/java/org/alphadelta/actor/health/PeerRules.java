@@ -7,8 +7,10 @@ import static org.alphadelta.core.condition.ConditionCode.OTHER_GOVERNORS;
 import static org.alphadelta.core.condition.ConditionCode.OTHER_NETWORK;
 import static org.alphadelta.core.condition.ConditionCode.TOO_FEW_PEERS;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.health.Facts.Chain;
 import org.alphadelta.core.PublicKey;
@@ -29,7 +31,13 @@ final class PeerRules {
             .filter(s -> facts.peers().connected() > 0 && s.have() < s.pins().needed())
             .filter(s -> joining(facts).isEmpty())
             .map(s -> search(facts, s));
-    return Stream.of(alone(facts), search, joining(facts), contested(facts), withoutQuorum(facts))
+    return Stream.of(
+            alone(facts),
+            search,
+            joining(facts),
+            contested(facts),
+            withoutQuorum(facts).or(() -> unlinked(facts)),
+            sentries(facts))
         .flatMap(Optional::stream);
   }
 
@@ -200,5 +208,61 @@ final class PeerRules {
             .with("connected", connected)
             .with("needed", needed)
             .naming(absent));
+  }
+
+  /** Only a member needs a connection to every other member. */
+  private static Optional<Condition> unlinked(Facts facts) {
+    List<PublicKey> others =
+        facts
+            .self()
+            .flatMap(
+                self -> awaited(facts).filter(committee -> committee.contains(self)).findFirst())
+            .stream()
+            .flatMap(committee -> committee.keys().stream())
+            .filter(key -> !facts.self().equals(Optional.of(key)))
+            .toList();
+    List<PublicKey> unreached =
+        others.stream().filter(key -> !facts.peers().validators().contains(key)).toList();
+    List<PublicKey> indirect = others.stream().filter(facts.peers().detoured()::contains).toList();
+    List<String> parts = new ArrayList<>();
+    if (!unreached.isEmpty()) {
+      parts.add("does not reach " + ConditionRules.addresses(facts, unreached));
+    }
+    if (!indirect.isEmpty()) {
+      parts.add(
+          "reaches "
+              + ConditionRules.addresses(facts, indirect)
+              + " only through other validators");
+    }
+    return parts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ofNode(
+                    facts,
+                    ConditionCode.LINKS_MISSING,
+                    "this validator " + String.join(", and ", parts))
+                .with("unreached", unreached.size())
+                .with("indirect", indirect.size())
+                .naming(Stream.concat(unreached.stream(), indirect.stream()).toList()));
+  }
+
+  private static Optional<Condition> sentries(Facts facts) {
+    Facts.Sentries own = facts.peers().sentries();
+    String sentence =
+        Stream.concat(
+                own.absent().stream().map(key -> "sentry " + key.brief() + " is not connected"),
+                own.unaware().stream()
+                    .map(
+                        key ->
+                            "sentry "
+                                + key.brief()
+                                + " relays nothing: it lacks this node's key in adn.p2p.private-peers, or knows no validator"))
+            .collect(Collectors.joining("; "));
+    return sentence.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ofNode(facts, ConditionCode.SENTRY_DOWN, sentence)
+                .with("absent", own.absent().size())
+                .with("not_relaying", own.unaware().size()));
   }
 }

@@ -1,9 +1,11 @@
 package org.alphadelta.actor.node;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.Freshness;
@@ -83,7 +85,27 @@ final class NodeFacts {
         (int) useful.stream().map(PeerConnection::nodeKey).distinct().count(),
         useful.stream().flatMap(peer -> peer.keys().stream()).collect(Collectors.toSet()),
         setup.peers().peers().size(),
-        connections.foreign());
+        connections.foreign(),
+        useful.stream()
+            .filter(PeerConnection::isDetour)
+            .flatMap(peer -> peer.keys().stream())
+            .collect(Collectors.toSet()),
+        sentries(connections.all()));
+  }
+
+  private Facts.Sentries sentries(List<PeerConnection> connections) {
+    List<PublicKey> absent = new ArrayList<>();
+    List<PublicKey> unaware = new ArrayList<>();
+    for (PublicKey sentry : new TreeSet<>(setup.peers().sentries().sentries())) {
+      List<PeerConnection> links =
+          connections.stream().filter(peer -> peer.nodeKey().equals(sentry)).toList();
+      if (links.isEmpty()) {
+        absent.add(sentry);
+      } else if (links.stream().allMatch(peer -> peer.routes().near().isEmpty())) {
+        unaware.add(sentry);
+      }
+    }
+    return new Facts.Sentries(absent, unaware);
   }
 
   Facts.Chain chain(ChainPair.Advanced chain, Optional<GenesisPairId> current) {

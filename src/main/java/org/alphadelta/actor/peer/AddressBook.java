@@ -150,11 +150,16 @@ final class AddressBook {
    * Otherwise the address would not be dialed while the earlier node is connected from elsewhere.
    */
   private void forgetEarlierNode(Endpoint endpoint) {
-    if (isPreferred(endpoint.validator())
-        && !settings.peers().containsKey(endpoint.address())
-        && !nodeAt.get(endpoint.address()).equals(Optional.of(endpoint.nodeKey()))) {
-      nodeAt.remove(endpoint.address());
-    }
+    endpoint
+        .nodes()
+        .forEach(
+            (address, node) -> {
+              if (isPreferred(endpoint.validator())
+                  && !settings.peers().containsKey(address)
+                  && !nodeAt.get(address).equals(Optional.of(node))) {
+                nodeAt.remove(address);
+              }
+            });
   }
 
   boolean isPreferred(PublicKey validator) {
@@ -268,10 +273,9 @@ final class AddressBook {
 
   private List<ListenAddress> dialable(List<SignedEndpoint> endpoints) {
     Set<ListenAddress> targets = new LinkedHashSet<>(settings.peers().keySet());
-    endpoints.stream()
-        .map(SignedEndpoint::endpoint)
-        .filter(endpoint -> !endpoint.nodeKey().equals(settings.nodeKey()))
-        .forEach(endpoint -> targets.add(endpoint.address()));
+    endpoints.stream().flatMap(signed -> signed.endpoint().nodes().entrySet().stream())
+        .filter(node -> !node.getValue().equals(settings.nodeKey()))
+        .forEach(node -> targets.add(node.getKey()));
     return List.copyOf(targets);
   }
 
@@ -321,6 +325,7 @@ final class AddressBook {
     List<PublicKey> memberKeys = keys.stream().filter(served::isMember).toList();
     PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.STRANGER;
     peer.standing().configured(other == PeerClass.PINNED);
+    classifySentry(peer);
     peer.standing()
         .become(
             new PeerClassification.Rank(
@@ -332,7 +337,31 @@ final class AddressBook {
    * if the operator listed the key, or listed only an address and this key answered there.
    */
   private boolean isConfigured(PublicKey node) {
-    return settings.peers().keySet().stream()
-        .anyMatch(peer -> nodeAt(peer).equals(Optional.of(node)));
+    return settings.sentries().privatePeers().contains(node)
+        || settings.peers().keySet().stream()
+            .anyMatch(peer -> nodeAt(peer).equals(Optional.of(node)));
+  }
+
+  /**
+   * Stores in a connection what the configuration and the members' endpoints say about sentries.
+   */
+  void classifySentry(PeerConnection peer) {
+    List<PublicKey> namedBy =
+        book.values().stream()
+            .map(known -> known.signed().endpoint())
+            .filter(
+                endpoint ->
+                    endpoint.sentries().stream()
+                        .anyMatch(sentry -> sentry.nodeKey().equals(peer.nodeKey())))
+            .map(Endpoint::validator)
+            .filter(served::isMember)
+            .distinct()
+            .toList();
+    peer.standing()
+        .become(
+            new PeerClassification.SentryRole(
+                settings.sentries().sentries().contains(peer.nodeKey()),
+                settings.sentries().privatePeers().contains(peer.nodeKey()),
+                namedBy));
   }
 }

@@ -98,7 +98,7 @@ record AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks)
         (network, some) ->
             PeerConnection.broadcast(
                 connections.stream().filter(c -> c.wanted().network() == network).toList(),
-                new GenesisMessage.Endpoints(some)));
+                GenesisMessage.Endpoints.fitting(some)));
   }
 
   /** Sends the known endpoints to a newly connected peer, with this validator's own first. */

@@ -1,6 +1,8 @@
 package org.alphadelta.actor.peer;
 
 import java.util.Optional;
+import org.alphadelta.actor.tunnel.Neighbor;
+import org.alphadelta.actor.tunnel.TunnelPlan;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.wire.Side;
@@ -74,6 +76,40 @@ sealed interface ConnectionOrigin {
     @Override
     public Wanted wanted(Pins pins) {
       return attempt.wanted();
+    }
+  }
+
+  /**
+   * A connection through a tunnel.
+   *
+   * @param opened present if this node has opened the tunnel
+   */
+  record Tunneled(Neighbor relay, Optional<TunnelPlan.Opened> opened) implements ConnectionOrigin {
+    @Override
+    public String address() {
+      return "tunnel via " + relay.nodeKey().brief();
+    }
+
+    @Override
+    public CostAccount account() {
+      return new CostAccount(Tunneled.class, relay.account());
+    }
+
+    @Override
+    public Side side() {
+      return opened.isPresent() ? Side.DIALER : Side.LISTENER;
+    }
+
+    @Override
+    public Wanted wanted(Pins pins) {
+      return opened.isPresent()
+          ? new Wanted.Pair(opened.get().target().pair())
+          : new Wanted.Unknown(pins.network(), pins.generation());
+    }
+
+    @Override
+    public Optional<PublicKey> expected() {
+      return Optional.empty();
     }
   }
 }

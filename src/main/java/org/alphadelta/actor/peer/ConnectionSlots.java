@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 
 /**
@@ -19,9 +18,10 @@ import org.alphadelta.wire.Scope;
  *
  * <ul>
  *   <li>If two nodes are connected twice, both nodes choose the same connection to keep. A new
- *       connection replaces a silent one.
- *   <li>Committee members and configured peers always get a slot, and may evict untrusted peers. If
- *       they need more than three quarters of the slots, the number of slots grows.
+ *       connection replaces a silent one, and a direct connection replaces a tunnel.
+ *   <li>Committee members, their sentries and configured peers always get a slot, and may evict
+ *       untrusted peers. If they need more than three quarters of the slots, the number of slots
+ *       grows.
  *   <li>Some slots are reserved for joiners, which are nodes that still need the genesis.
  *   <li>An IP range or subnet may use only a fraction of the slots.
  *   <li>When all slots are taken, the oldest untrusted connection is evicted after a grace period,
@@ -68,7 +68,7 @@ record ConnectionSlots(PublicKey self, int limit) {
    */
   record Slot(PeerConnection connection, Optional<AddressRange> range, long sinceMillis) {
     private boolean isUntrusted() {
-      return connection.peerClass() == PeerClass.STRANGER;
+      return owner().isEmpty();
     }
 
     /** Returns the key for which the connection may use a reserved slot, if any. */
@@ -76,7 +76,9 @@ record ConnectionSlots(PublicKey self, int limit) {
       return switch (connection.peerClass()) {
         case MEMBER -> connection.member();
         case PINNED -> Optional.of(connection.nodeKey());
-        case STRANGER -> Optional.empty();
+        case STRANGER ->
+            Optional.of(connection.nodeKey())
+                .filter(sentry -> !connection.standing().role().namedBy().isEmpty());
       };
     }
 
@@ -252,7 +254,10 @@ record ConnectionSlots(PublicKey self, int limit) {
    * of one node, do not evict each other in turn.
    */
   private boolean replaces(PeerConnection newer, PeerConnection older) {
-    return older.standing().silence().isSuspect() || (isPreferred(newer) && !isPreferred(older));
+    return older.standing().silence().isSuspect()
+        || (newer.isTunnel() == older.isTunnel()
+            ? isPreferred(newer) && !isPreferred(older)
+            : older.isTunnel());
   }
 
   private boolean isPreferred(PeerConnection connection) {

@@ -3,10 +3,12 @@ package org.alphadelta.actor.peer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.tunnel.TunnelPlan;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
@@ -16,7 +18,7 @@ import org.alphadelta.wire.Wanted;
  * Decides which addresses to dial. A node dials its configured peers and the committee members of
  * the chains that it runs. While a node is searching for a genesis, it also dials the validators
  * that the operator trusts and a few addresses learned through gossip. So does a node that knows
- * only members that have left.
+ * only members that have left. A node behind sentries dials only its configured peers.
  */
 final class DialPlan {
   /**
@@ -67,6 +69,21 @@ final class DialPlan {
         .sorted(Comparator.comparingInt(dialing::tries))
         .limit(MAX_AT_ONCE)
         .toList();
+  }
+
+  /**
+   * Returns the members that this node reaches through tunnels if it must. An observer needs none.
+   */
+  Set<TunnelPlan.Target> tunnelTargets(boolean isValidator) {
+    Set<TunnelPlan.Target> targets = new HashSet<>();
+    if (isValidator || settings.sentries().isPrivate()) {
+      served.forEachDialed(
+          (pair, members) ->
+              members.stream()
+                  .filter(member -> !book.isOwn(member))
+                  .forEach(member -> targets.add(new TunnelPlan.Target(pair, member))));
+    }
+    return targets;
   }
 
   private List<Dialing.Attempt> all(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
@@ -148,6 +165,8 @@ final class DialPlan {
       Collection<ConnectionSlots.Slot> connected,
       long nowMillis) {
     return addresses.stream()
+        .filter(
+            address -> !settings.sentries().isPrivate() || settings.peers().containsKey(address))
         .filter(address -> settings.advertised().filter(address::equals).isEmpty())
         .map(address -> new Dialing.Attempt(address, wanted))
         .filter(a -> dialing.isDue(a, nowMillis) && !isConnected(a, connected))
@@ -157,7 +176,7 @@ final class DialPlan {
   /**
    * Returns whether dialing is unnecessary, because the address belongs to this node itself or to a
    * node that is already connected for the requested chains or genesis. A connection that is
-   * probably dead does not count.
+   * probably dead does not count, and neither does a tunnel.
    */
   boolean isConnected(Dialing.Attempt attempt, Collection<ConnectionSlots.Slot> connected) {
     return book.nodeAt(attempt.address())
@@ -166,7 +185,7 @@ final class DialPlan {
                 node.equals(settings.nodeKey())
                     || connected.stream()
                         .map(ConnectionSlots.Slot::connection)
-                        .filter(c -> !c.isLost())
+                        .filter(c -> !c.isLost() && !c.isTunnel())
                         .anyMatch(
                             c -> c.nodeKey().equals(node) && c.wanted().equals(attempt.wanted())))
         .isPresent();

@@ -40,7 +40,7 @@ final class FrameWriter {
    * written to the socket.
    */
   boolean send(SharedFrame frame, Runnable then) {
-    boolean untrusted = other.peerClass() == PeerClass.STRANGER;
+    boolean untrusted = other.holder().peerClass() == PeerClass.STRANGER;
     if (queue.size() >= (untrusted ? MAX_UNTRUSTED_FRAMES : MAX_FRAMES)) {
       return false;
     }

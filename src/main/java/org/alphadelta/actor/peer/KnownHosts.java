@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.wire.PeerClass;
 
 /**
  * Tracks the hosts that get preferred treatment: their connections share no thread or handshake
@@ -53,16 +52,16 @@ final class KnownHosts {
   }
 
   /**
-   * If the peer is a committee member that connected from an unknown host, adds that host to the
-   * known hosts. Returns whether the host was added.
+   * If the peer is a committee member or a sentry that connected from an unknown host, adds that
+   * host to the known hosts. Returns whether the host was added.
    */
   boolean learn(PeerConnection peer, long nowMillis) {
     Optional<AddressRange> range = peer.standing().range().filter(from -> !isKnown(from));
-    if (peer.peerClass() != PeerClass.MEMBER || range.isEmpty()) {
+    Optional<PublicKey> account = peer.account();
+    if (account.isEmpty() || range.isEmpty()) {
       return false;
     }
-    Map<AddressRange, Long> hosts =
-        learned.computeIfAbsent(peer.member().orElseThrow(), key -> new HashMap<>());
+    Map<AddressRange, Long> hosts = learned.computeIfAbsent(account.get(), key -> new HashMap<>());
     return hosts.size() < MAX_PER_VALIDATOR && hosts.put(range.get(), nowMillis) == null;
   }
 }

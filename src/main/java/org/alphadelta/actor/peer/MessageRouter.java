@@ -77,7 +77,7 @@ final class MessageRouter {
   }
 
   void routeWaiting(PeerConnection from) {
-    while (!waiting.isEmpty() && hasRoom(waiting.getFirst().message())) {
+    while (!waiting.isEmpty() && hasRoom(from, waiting.getFirst().message())) {
       Arrived next = waiting.remove();
       Arrived ready = new Arrived(next.message(), next.bytes(), reserved);
       reserved = Optional.empty();
@@ -85,8 +85,9 @@ final class MessageRouter {
     }
   }
 
-  private boolean hasRoom(PeerMessage question) {
-    if (reserved.isEmpty() && to(question).stream().noneMatch(r -> gate.awaitsAnswer(r.actor()))) {
+  private boolean hasRoom(PeerConnection from, PeerMessage question) {
+    if (reserved.isEmpty()
+        && to(from, question).stream().noneMatch(r -> gate.awaitsAnswer(r.actor()))) {
       int answer = question.frameKind().answerBytes();
       reserved = Optional.of(memory.forAnswer(holder.get(), answer, memoryGranted));
     }
@@ -103,16 +104,15 @@ final class MessageRouter {
     reserved = Optional.empty();
   }
 
-  private List<Recipient<?>> to(PeerMessage message) {
-    if (message.frameKind().isFor(Destination.CONSENSUS)
-        && holder.get().peerClass() != PeerClass.MEMBER) {
+  private List<Recipient<?>> to(PeerConnection from, PeerMessage message) {
+    if (message.frameKind().isFor(Destination.CONSENSUS) && from.peerClass() != PeerClass.MEMBER) {
       return List.of();
     }
     return recipients.orElse(List.of()).stream().filter(r -> r.takes(message)).toList();
   }
 
   private void deliver(PeerConnection from, Arrived arrived) {
-    List<Recipient<?>> to = to(arrived.message());
+    List<Recipient<?>> to = to(from, arrived.message());
     if (to.isEmpty()) {
       arrived.lease().ifPresent(PeerMemory.Lease::release);
     }

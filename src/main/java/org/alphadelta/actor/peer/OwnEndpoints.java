@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.Endpoint;
@@ -22,18 +23,37 @@ final class OwnEndpoints {
    *
    * @param members the keys that are members. Peers may have dropped their endpoints before that.
    */
-  private record Occasion(Set<NetworkId> networks, List<Signer> keys, List<Signer> members) {}
+  private record Occasion(
+      Set<NetworkId> networks,
+      List<Signer> keys,
+      List<Signer> members,
+      List<Endpoint.Sentry> sentries) {}
 
   private final PeerSettings settings;
   private final ServedPairs served;
   private List<SignedEndpoint> signed = List.of();
-  private Occasion occasion = new Occasion(Set.of(), List.of(), List.of());
+  private Occasion occasion = new Occasion(Set.of(), List.of(), List.of(), List.of());
+  private final Map<PublicKey, Endpoint.Sentry> sentries = new TreeMap<>();
   private long dueMillis;
   private boolean asking;
 
   OwnEndpoints(PeerSettings settings, ServedPairs served) {
     this.settings = settings;
     this.served = served;
+  }
+
+  /**
+   * Notes the address that an own sentry advertises. The configured one may be in a private
+   * network.
+   */
+  void met(PeerConnection peer) {
+    if (peer.isOwnSentry()) {
+      peer.standing()
+          .advertised()
+          .ifPresent(
+              address ->
+                  sentries.put(peer.nodeKey(), new Endpoint.Sentry(peer.nodeKey(), address)));
+    }
   }
 
   /**
@@ -45,9 +65,10 @@ final class OwnEndpoints {
         new Occasion(
             served.networks(),
             keys,
-            keys.stream().filter(key -> served.isMember(key.publicKey())).toList());
+            keys.stream().filter(key -> served.isMember(key.publicKey())).toList(),
+            List.copyOf(sentries.values()));
     if (asking
-        || settings.advertised().isEmpty()
+        || (settings.advertised().isEmpty() && sentries.isEmpty())
         || (now.equals(occasion) && nowMillis < dueMillis)) {
       return List.of();
     }
@@ -61,8 +82,9 @@ final class OwnEndpoints {
                 network,
                 key.publicKey(),
                 settings.nodeKey(),
-                settings.advertised().get(),
-                settings.clock().millis());
+                settings.advertised(),
+                settings.clock().millis(),
+                now.sentries());
         tasks.add(() -> SignedEndpoint.sign(endpoint, key));
       }
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.tunnel.Tunnels;
 import org.alphadelta.core.Signer;
 import org.alphadelta.metrics.PeerMetrics;
 import org.alphadelta.wire.FrameKind;
@@ -21,6 +22,7 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeMessage;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Text;
+import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.WireMessage;
 
 /**
@@ -129,11 +131,20 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final RemotePeer other;
   private final ConnectionLog log;
   private final PeerMetrics traffic;
+  private final Tunnels tunnels;
+
+  /** Present on a tunnel that this node has opened. */
+  private final Optional<RoundTrip> roundTrip;
+
   private boolean closing;
   private boolean ended;
 
   /** The dependencies that all connections of a node share. */
-  record Shared(HandshakeFactory handshakes, PeerBudgets budgets, ActorRef<Peers.Command> peers) {}
+  record Shared(
+      HandshakeFactory handshakes,
+      PeerBudgets budgets,
+      Tunnels tunnels,
+      ActorRef<Peers.Command> peers) {}
 
   static Behavior<Command> create(Shared shared, PeerSocket.Connection connection) {
     return Behaviors.setup(
@@ -149,6 +160,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     this.timers = timers;
     this.settings = shared.handshakes().settings();
     this.peers = shared.peers();
+    this.tunnels = shared.tunnels();
+    this.roundTrip =
+        connection.origin() instanceof ConnectionOrigin.Tunneled tunnel
+            ? tunnel
+                .opened()
+                .map(own -> new RoundTrip(own.patience(), Silence.tickOf(settings.silence())))
+            : Optional.empty();
     this.traffic = shared.handshakes().environment().metrics().peers();
     ActorRef<Command> self = context.getSelf();
     this.other = new RemotePeer(connection.origin(), self);
@@ -280,11 +298,16 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       handshake.receive(message);
     }
 
-    /** Handles a control message. A pong needs no action, because any frame counts as activity. */
     @Override
     public void onControl(PeerMessage message) {
       if (message instanceof PeerMessage.Ping ping) {
         send(new PeerMessage.Pong(ping.nonce()));
+      } else if (message instanceof PeerMessage.Pong pong) {
+        roundTrip.ifPresent(trip -> trip.received(pong));
+      } else if (message instanceof TunnelMessage.Routes routes) {
+        other.connection().ifPresent(c -> c.standing().offers(routes));
+      } else if (message instanceof TunnelMessage ofTunnel) {
+        tunnels.receive(other.connection().orElseThrow(), ofTunnel);
       } else if (message instanceof PeerMessage.Goodbye goodbye) {
         log.goodbye(goodbye);
         departs(new Departure(Optional.of(goodbye.reason()), true));
@@ -389,7 +412,15 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
+  private void timeRoundTrip(RoundTrip trip) {
+    trip.tick().ifPresent(this::send);
+    if (trip.isOverdue()) {
+      close(GoodbyeReason.TOO_SLOW, "the tunnel delays messages");
+    }
+  }
+
   private void countSilence(PeerConnection connection) {
+    roundTrip.filter(trip -> !reader.isWaitedFor()).ifPresent(this::timeRoundTrip);
     Silence silence = connection.standing().silence();
     if (reader.isWaitedFor() && !closing) {
       silence.heard(); // this node is not reading, so the peer cannot be heard

@@ -2,9 +2,12 @@ package org.alphadelta.actor.peer;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.TunnelMessage;
 
 /**
  * The facts about a connected peer that can change: its validator keys, its trust level ({@link
@@ -21,10 +24,21 @@ public final class PeerClassification {
    */
   record Rank(PeerClass peerClass, List<PublicKey> keys, List<PublicKey> memberKeys) {}
 
+  /**
+   * The peer's part in a set-up with sentries.
+   *
+   * @param namedBy the members whose signed endpoints name the peer as their sentry
+   */
+  record SentryRole(boolean isOwnSentry, boolean isPrivatePeer, List<PublicKey> namedBy) {}
+
   private final Optional<AddressRange> range;
   private final Silence silence = new Silence();
   private volatile Rank rank;
   private volatile boolean configured;
+  private volatile SentryRole role = new SentryRole(false, false, List.of());
+  private volatile TunnelMessage.Routes routes = TunnelMessage.Routes.NONE;
+  private volatile Optional<Neighbor> relay = Optional.empty();
+  private volatile Optional<ListenAddress> advertised = Optional.empty();
   private volatile Optional<PeerMessage.Recognition.Verdict> recognition = Optional.empty();
   private volatile Optional<Long> activation = Optional.empty();
   private Departure departure = Departure.LOST;
@@ -63,6 +77,37 @@ public final class PeerClassification {
 
   void become(Rank next) {
     rank = next;
+  }
+
+  void become(SentryRole next) {
+    role = next;
+  }
+
+  SentryRole role() {
+    return role;
+  }
+
+  TunnelMessage.Routes routes() {
+    return routes;
+  }
+
+  void offers(TunnelMessage.Routes now) {
+    routes = now;
+  }
+
+  /** Returns the connection that carries this one, if it runs through a tunnel. */
+  Optional<Neighbor> relay() {
+    return relay;
+  }
+
+  /** Returns the address in the peer's hello, which is unproven. */
+  Optional<ListenAddress> advertised() {
+    return advertised;
+  }
+
+  void arrived(Optional<Neighbor> through, Optional<ListenAddress> address) {
+    relay = through;
+    advertised = address;
   }
 
   /** Returns whether the peer counts this node as a member, or empty if it has not said. */

@@ -2,9 +2,11 @@ package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -12,6 +14,7 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.Wanted;
 
 /**
@@ -25,7 +28,8 @@ public record PeerConnection(
     Scope scope,
     boolean inbound,
     String address,
-    PeerClassification standing) {
+    PeerClassification standing)
+    implements Neighbor {
 
   /** Hashes only the actor reference, which is unique per connection and fast to hash. */
   @Override
@@ -49,8 +53,47 @@ public record PeerConnection(
   }
 
   /** Returns the peer's keys that count as {@link Members}, with the one that Alpha names first. */
+  @Override
   public List<PublicKey> memberKeys() {
     return standing.rank().memberKeys();
+  }
+
+  /** A member could otherwise name any node, and throttle it by using up their common budget. */
+  @Override
+  public List<PublicKey> sentryOf() {
+    List<PublicKey> namedBy = standing.role().namedBy();
+    return namedBy.isEmpty()
+        ? namedBy
+        : namedBy.stream().filter(routes().guarded()::contains).toList();
+  }
+
+  @Override
+  public boolean isOwnSentry() {
+    return standing.role().isOwnSentry();
+  }
+
+  @Override
+  public boolean isPrivatePeer() {
+    return standing.role().isPrivatePeer();
+  }
+
+  @Override
+  public TunnelMessage.Routes routes() {
+    return standing.routes();
+  }
+
+  @Override
+  public boolean isTunnel() {
+    return standing.relay().isPresent();
+  }
+
+  /** Returns whether the connection depends on a relay that is no sentry of either end. */
+  public boolean isDetour() {
+    return standing
+        .relay()
+        .map(relay -> relay.isOwnSentry() ? relay.routes().near() : relay.sentryOf())
+        .filter(served -> Collections.disjoint(served, keys()))
+        .isPresent();
   }
 
   /** Returns the key under which the peer belongs to this committee, if any. */
@@ -86,7 +129,12 @@ public record PeerConnection(
    * peer that does not read therefore ties up the memory of only one response.
    */
   public <T> void send(PeerMessage message, ActorRef<T> to, T written) {
-    peer.tell(new Peer.Send(new SharedFrame(message), Optional.of(() -> to.tell(written))));
+    send(message, () -> to.tell(written));
+  }
+
+  @Override
+  public void send(PeerMessage message, Runnable written) {
+    peer.tell(new Peer.Send(new SharedFrame(message), Optional.of(written)));
   }
 
   /** Sends a message to several peers and encodes it only once. */
@@ -105,10 +153,12 @@ public record PeerConnection(
    * Returns whether this connection is probably dead. A connection for the genesis search never
    * counts as lost, because it may be idle.
    */
-  boolean isLost() {
+  @Override
+  public boolean isLost() {
     return pair().isPresent() && standing.silence().isLost();
   }
 
+  @Override
   public Optional<GenesisPairId> pair() {
     return wanted.pairId();
   }

@@ -3,12 +3,22 @@ package org.alphadelta.actor.peer;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import java.net.InetSocketAddress;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.tunnel.Neighbor;
+import org.alphadelta.actor.tunnel.TunnelChannel;
+import org.alphadelta.actor.tunnel.TunnelPlan;
+import org.alphadelta.actor.tunnel.Tunnels;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
@@ -29,6 +39,13 @@ final class PeerConnector {
   private final PeerBudgets budgets;
   private final Handshakes<PeerPort.Accepted, ActorRef<Peer.Command>> handshakes;
   private final Bans bans = new Bans();
+  private final Tunnels tunnels;
+
+  /**
+   * The accepted tunnels that are in their handshake, oldest first, by the account of their relay.
+   */
+  private final ListMultimap<CostAccount, ActorRef<Peer.Command>> tunnelHandshakes =
+      ArrayListMultimap.create();
 
   /** The number of live {@link Peer} actors, including those in a handshake or closing. */
   private int alive;
@@ -44,6 +61,11 @@ final class PeerConnector {
       NodeEnvironment environment,
       ServedPairs served,
       KnownHosts hosts) {
+    ActorRef<Peers.Command> peers = context.getSelf();
+    this.tunnels =
+        new Tunnels(
+            settings.ticks(),
+            (relay, channel) -> peers.tell(new Peers.TunnelAccepted(relay, channel)));
     this.context = context;
     this.settings = settings;
     this.environment = environment;
@@ -66,6 +88,7 @@ final class PeerConnector {
   /** Records that a peer's handshake has completed or its connection has closed. */
   void handshakeEnded(ActorRef<Peer.Command> peer) {
     handshakes.ended(peer);
+    tunnelHandshakes.values().remove(peer);
   }
 
   /** Records that a peer's actor has stopped. */
@@ -127,7 +150,44 @@ final class PeerConnector {
     handshakes.begun(peer, known, now());
   }
 
+  Tunnels tunnels() {
+    return tunnels;
+  }
+
+  /** Starts the connection on a tunnel that this node has opened. */
+  void dialTunnel(TunnelPlan.Opened tunnel) {
+    spawn(
+        new ConnectionOrigin.Tunneled(tunnel.relay(), Optional.of(tunnel)),
+        CompletableFuture.completedFuture(tunnel.channel()),
+        MEMBERS_DISPATCHER,
+        Optional.empty());
+  }
+
+  /**
+   * Accepts a tunnel. If too many are in their handshake, the relay with the most loses its oldest.
+   */
+  void acceptTunnel(Neighbor relay, TunnelChannel channel) {
+    ConnectionOrigin origin = new ConnectionOrigin.Tunneled(relay, Optional.empty());
+    tunnelHandshakes.put(
+        origin.account(),
+        spawn(
+            origin,
+            CompletableFuture.completedFuture(channel),
+            MEMBERS_DISPATCHER,
+            Optional.empty()));
+    if (tunnelHandshakes.size() > Handshakes.BURST_OF_KNOWN) {
+      Collections.max(
+              Multimaps.asMap(tunnelHandshakes).values(), Comparator.comparingInt(List::size))
+          .removeFirst()
+          .tell(
+              new Peer.Close(GoodbyeReason.SLOT_NEEDED, "too many tunnels are in their handshake"));
+    }
+  }
+
   void ban(ConnectionOrigin origin) {
+    if (origin instanceof ConnectionOrigin.Tunneled) {
+      return; // a relay cannot see what it carries
+    }
     bans.add(origin.account(), now());
 
     LogCode.PEER_BANNED.log(
@@ -151,7 +211,7 @@ final class PeerConnector {
 
   private ActorRef<Peer.Command> spawn(
       ConnectionOrigin origin,
-      CompletableFuture<SocketChannel> channel,
+      CompletableFuture<? extends ByteChannel> channel,
       String dispatcher,
       Optional<Dialing.Attempt> attempt) {
     ActorRef<Peer.Command> peer =
@@ -164,6 +224,7 @@ final class PeerConnector {
                         served.admission(),
                         environment.keys().map(served::shown).orElse(List.of())),
                     budgets,
+                    tunnels,
                     context.getSelf()),
                 new PeerSocket.Connection(origin, channel)),
             DispatcherSelector.fromConfig(dispatcher));

@@ -53,10 +53,11 @@ final class PeerHandshake {
   }
 
   /** Starts the handshake with the peer at {@code remote}, which has proven this key in TLS. */
-  void start(PublicKey key, SocketAddress remote) {
+  void start(PublicKey key, Optional<SocketAddress> remote) {
     if (origin instanceof ConnectionOrigin.Dialed dialed
         && key.equals(shared.handshakes().settings().nodeKey())) {
-      shared.peers().tell(new Peers.ReachedItself(dialed.attempt().address(), remote));
+      remote.ifPresent(
+          at -> shared.peers().tell(new Peers.ReachedItself(dialed.attempt().address(), at)));
       closeAfter.accept(Duration.ZERO);
       return;
     }

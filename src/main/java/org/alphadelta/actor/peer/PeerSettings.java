@@ -25,6 +25,7 @@ public record PeerSettings(
     ListenAddress listen,
     Optional<ListenAddress> advertised,
     Map<ListenAddress, Optional<PublicKey>> peers,
+    SentrySettings sentries,
     KnownEndpoints endpoints,
     HeapShare memory,
     Duration handshakeTimeout,
@@ -35,6 +36,7 @@ public record PeerSettings(
     PeerInterceptor interceptor) {
   public PeerSettings {
     peers = Map.copyOf(peers);
+    advertised = advertised.filter(address -> !sentries.isPrivate());
   }
 
   int maxPeers() {

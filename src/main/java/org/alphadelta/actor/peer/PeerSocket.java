@@ -5,6 +5,7 @@ import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
+import org.alphadelta.actor.tunnel.TunnelChannel;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.wire.Side;
@@ -25,8 +27,8 @@ import org.alphadelta.wire.Side;
  * must run on a {@link SocketLoop}.
  */
 final class PeerSocket {
-  /** A TCP connection that is open or still being dialed. */
-  record Connection(ConnectionOrigin origin, CompletableFuture<SocketChannel> channel) {
+  /** A tunnel, or a TCP connection that is open or still being dialed. */
+  record Connection(ConnectionOrigin origin, CompletableFuture<? extends ByteChannel> channel) {
     SSLEngine engine(NodeTls tls) {
       return origin.side() == Side.DIALER ? tls.clientEngine() : tls.serverEngine();
     }
@@ -55,9 +57,14 @@ final class PeerSocket {
 
   record Closed(String reason) implements Event {}
 
-  private record Open(TlsChannel tls, SelectionKey key) {}
+  /** Chooses the operations for which the channel wakes this socket. */
+  private interface Interest {
+    void set(boolean reading, boolean writing);
+  }
 
-  private final CompletableFuture<SocketChannel> channel;
+  private record Open(TlsChannel tls, Interest interest) {}
+
+  private final CompletableFuture<? extends ByteChannel> channel;
   private final SSLEngine engine;
   private final TlsRecords records;
   private final Runnable due;
@@ -71,7 +78,7 @@ final class PeerSocket {
   private ByteString ahead = ByteString.emptyByteString();
 
   private boolean asked = true;
-  private boolean readable;
+  private volatile boolean readable;
   private boolean writing;
   private boolean identified;
   private boolean closed;
@@ -98,9 +105,14 @@ final class PeerSocket {
     }
   }
 
-  /** Returns the IP address and port of the peer. Call it only after {@link Identified}. */
-  SocketAddress remote() {
-    return channel.join().socket().getRemoteSocketAddress();
+  /**
+   * Returns the peer's IP address and port, unless this is a tunnel. Call it only after {@link
+   * Identified}.
+   */
+  Optional<SocketAddress> remote() {
+    return channel.join() instanceof SocketChannel tcp
+        ? Optional.ofNullable(tcp.socket().getRemoteSocketAddress())
+        : Optional.empty();
   }
 
   /** Returns whether {@link #write} may be called now. */
@@ -149,15 +161,25 @@ final class PeerSocket {
     return events;
   }
 
-  private Open opened(SocketChannel connected) throws IOException {
-    connected.configureBlocking(false);
-    connected.setOption(StandardSocketOptions.TCP_NODELAY, true);
+  private Open opened(ByteChannel connected) throws IOException {
     Runnable ready =
         () -> {
           readable = true;
           wake();
         };
-    return new Open(new TlsChannel(connected, engine), SocketLoop.watch(connected, ready));
+    TlsChannel tls = new TlsChannel(connected, engine);
+    if (connected instanceof TunnelChannel tunnel) {
+      return new Open(tls, (reads, writes) -> tunnel.await(reads, writes, ready));
+    }
+    SocketChannel tcp = (SocketChannel) connected;
+    tcp.configureBlocking(false);
+    tcp.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    SelectionKey key = SocketLoop.watch(tcp, ready);
+    return new Open(
+        tls,
+        (reads, writes) ->
+            key.interestOps(
+                (reads ? SelectionKey.OP_READ : 0) | (writes ? SelectionKey.OP_WRITE : 0)));
   }
 
   private void advance(Open socket, List<Event> events) throws IOException {
@@ -187,8 +209,7 @@ final class PeerSocket {
     if (drained && ahead.isEmpty() && tls.hasHungUp()) {
       events.add(new Closed("closed by the peer"));
     }
-    int read = tls.canFill() ? SelectionKey.OP_READ : 0;
-    socket.key().interestOps(read | (tls.awaitsSocket() ? SelectionKey.OP_WRITE : 0));
+    socket.interest().set(tls.canFill(), tls.awaitsSocket());
   }
 
   /**

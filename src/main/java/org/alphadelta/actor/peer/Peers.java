@@ -20,6 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.tunnel.Neighbor;
+import org.alphadelta.actor.tunnel.Neighbors;
+import org.alphadelta.actor.tunnel.TunnelChannel;
+import org.alphadelta.actor.tunnel.TunnelPlan;
+import org.alphadelta.actor.tunnel.Tunnels;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
@@ -175,9 +180,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   record Incoming(PeerPort.Accepted connection) implements Command {}
 
+  record TunnelAccepted(Neighbor relay, TunnelChannel channel) implements Command {}
+
   private record DialDue() implements Command {}
 
   private record HandshakeDue() implements Command {}
+
+  /** Untrusted peers behind tunnels have no known address, and share the slots of one range. */
+  private static final Optional<AddressRange> TUNNEL_RANGE = AddressRange.ofLiteral("0.0.0.0");
 
   private static final Duration DIAL_EVERY = Duration.ofMillis(200);
 
@@ -193,6 +203,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final KnownHosts hosts;
   private final AddressGossip gossip;
   private final DialPlan plan;
+  private final Tunnels tunnels;
+  private final TunnelPlan tunnelPlan;
   private final PeerConnector connector;
   private final ConnectionSlots slots;
   private final Recipient<?> addresses;
@@ -229,6 +241,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.plan = new DialPlan(settings, environment, served, book, dialing);
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
     this.connector = new PeerConnector(context, settings, environment, served, hosts);
+    this.tunnels = connector.tunnels();
+    this.tunnelPlan = new TunnelPlan(tunnels);
     this.roster = new PeerRoster(settings.clock(), this::changed);
     this.stale = new StaleNodes(settings.nodeKey());
     this.unreachable =
@@ -284,8 +298,13 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           gossip.received(received, now(), checked -> self.tell(new AddressesChecked(checked)));
         }
       }
-      case AddressesChecked(AddressGossip.Checked checked) ->
-          gossip.checked(checked, connections(), now());
+      case AddressesChecked(AddressGossip.Checked checked) -> {
+        gossip.checked(checked, connections(), now());
+        if (checked.endpoints().valid().stream()
+            .anyMatch(one -> served.isMember(one.endpoint().validator()))) {
+          connections().forEach(book::classifySentry);
+        }
+      }
       case RefusedWith refused -> refusals.accept(refused.certificates());
       case MovedToLaterNetwork(ListenAddress address) -> book.handedOver(address);
       case DialFailed(ListenAddress address, String reason, Optional<String> foreign) -> {
@@ -300,6 +319,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       }
       case Ban(ConnectionOrigin origin) -> connector.ban(origin);
       case Incoming incoming -> connector.accept(incoming.connection());
+      case TunnelAccepted tunnel -> connector.acceptTunnel(tunnel.relay(), tunnel.channel());
       case HandshakeDue due ->
           connector.beginHandshakes(Math.max(settings.maxPeers(), connections.size()));
       case DialDue due -> maintainConnections();
@@ -320,6 +340,18 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .forEach(
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "trying other peers for the genesis"));
     plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
+    connections().stream()
+        .filter(peer -> peer.member().isEmpty())
+        .forEach(this::movesToMembersThread);
+    tunnels.update(neighbors());
+    tunnelPlan
+        .advance(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now())
+        .forEach(connector::dialTunnel);
+  }
+
+  private Neighbors neighbors() {
+    return new Neighbors(
+        connections(), shown.stream().map(Signer::publicKey).collect(Collectors.toSet()));
   }
 
   private void changed(PeerChange change) {
@@ -337,7 +369,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private boolean isReached(ListenAddress address) {
     Optional<PublicKey> node = book.nodeAt(address);
     return connections().stream()
-        .anyMatch(c -> !c.isLost() && node.equals(Optional.of(c.nodeKey())));
+        .anyMatch(c -> !c.isLost() && !c.isTunnel() && node.equals(Optional.of(c.nodeKey())));
   }
 
   private void serve(Serve serve) {
@@ -416,7 +448,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     return allocation.stays();
   }
 
-  /** Asks a member to reconnect if it shares the thread of untrusted peers. */
+  /** Asks a member or a sentry to reconnect if it shares the thread of untrusted peers. */
   private boolean movesToMembersThread(PeerConnection connection) {
     boolean moves = hosts.learn(connection, now());
     if (moves) {
@@ -435,7 +467,11 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private ConnectionSlots.Slot slot(PeerConnection connection) {
     return new ConnectionSlots.Slot(
-        connection, connection.standing().range().filter(r -> !hosts.isNamed(r)), now());
+        connection,
+        connection.isTunnel()
+            ? TUNNEL_RANGE
+            : connection.standing().range().filter(r -> !hosts.isNamed(r)),
+        now());
   }
 
   private void evict(ConnectionSlots.Allocation allocation) {
@@ -479,6 +515,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       return;
     }
     connections.put(connection.peer(), slot);
+    tunnels.update(neighbors());
+    gossip.own().met(connection);
     settings.interceptor().opened(connection);
     introduce(connection, served.recipients(connection));
     recognize(connection);
@@ -493,6 +531,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     connector.handshakeEnded(peer);
     ConnectionSlots.Slot slot = connections.remove(peer);
     if (slot != null) {
+      tunnels.update(neighbors());
       roster.closed(slot.connection());
       settings.interceptor().closed(slot.connection(), slot.connection().standing().departure());
       served

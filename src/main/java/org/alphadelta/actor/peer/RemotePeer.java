@@ -2,6 +2,7 @@ package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.HandshakeResult;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Phase;
@@ -51,19 +52,18 @@ final class RemotePeer {
 
   /**
    * Identifies the budget to which this connection's CPU and memory use is charged. An untrusted
-   * peer is charged by address, a configured peer by node key, and a committee member by validator
-   * key.
+   * peer is charged by address, a configured peer by node key, and a committee member and its
+   * sentries by validator key.
    */
   CostOwner holder() {
-    Optional<PeerClassification.Rank> rank = connection.map(peer -> peer.standing().rank());
-    PeerClass current = rank.map(PeerClassification.Rank::peerClass).orElse(PeerClass.STRANGER);
-    CostAccount account =
-        switch (current) {
-          case STRANGER -> origin.account();
-          case PINNED -> CostAccount.single(connection.orElseThrow().nodeKey());
-          case MEMBER -> CostAccount.single(rank.orElseThrow().memberKeys().getFirst());
-        };
-    return new CostOwner(current, account, peer);
+    Optional<PublicKey> account = connection.flatMap(PeerConnection::account);
+    if (account.isPresent()) {
+      return new CostOwner(PeerClass.MEMBER, CostAccount.single(account.get()), peer);
+    }
+    return peerClass() == PeerClass.STRANGER
+        ? new CostOwner(PeerClass.STRANGER, origin.account(), peer)
+        : new CostOwner(
+            PeerClass.PINNED, CostAccount.single(connection.orElseThrow().nodeKey()), peer);
   }
 
   /** Records the completed handshake and returns the established connection. */
@@ -83,6 +83,13 @@ final class RemotePeer {
                 origin instanceof ConnectionOrigin.Listened from
                     ? Optional.of(from.range())
                     : Optional.empty()));
+    proven
+        .standing()
+        .arrived(
+            origin instanceof ConnectionOrigin.Tunneled tunnel
+                ? Optional.of(tunnel.relay())
+                : Optional.empty(),
+            shaken.peer().listen());
     proven.standing().announces(shaken.peer().activation());
     connection = Optional.of(proven);
     return proven;

@@ -3,7 +3,7 @@ package org.alphadelta.actor.peer;
 import akka.util.ByteString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ByteChannel;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -50,7 +50,7 @@ final class TlsChannel {
    */
   static final int MAX_CONTROL_BYTES = 6 * 1024;
 
-  private final SocketChannel channel;
+  private final ByteChannel channel;
   private final SSLEngine engine;
 
   /**
@@ -66,7 +66,7 @@ final class TlsChannel {
   private boolean hungUp;
   private int controlBytes;
 
-  TlsChannel(SocketChannel channel, SSLEngine engine) throws SSLException {
+  TlsChannel(ByteChannel channel, SSLEngine engine) throws SSLException {
     this.channel = channel;
     this.engine = engine;
     this.in = ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).flip();

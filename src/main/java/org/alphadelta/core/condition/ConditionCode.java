@@ -138,6 +138,13 @@ public enum ConditionCode implements Labeled {
       "This machine's clock differs by more than 10 s from the clocks of most connected"
           + " validators, which are more than a third of the committee.",
       "Synchronize this machine's clock; 'timedatectl' shows its state."),
+  SENTRY_DOWN(
+      WARNING,
+      10,
+      3,
+      "firewall",
+      "A sentry of this node is not connected, or does not relay for it.",
+      "Start the sentry, and check that its adn.p2p.private-peers has this node's key."),
   TOO_FEW_PEERS(
       WARNING,
       5,
@@ -247,6 +254,13 @@ public enum ConditionCode implements Labeled {
       "open-proposal",
       "A proposal is open and can still pass, and this validator has not voted on it.",
       "Read it with 'adn proposal show ID', then vote with 'adn proposal vote'."),
+  LINKS_MISSING(
+      INFO,
+      15,
+      3,
+      "firewall",
+      "This validator reaches a quorum, but some members only through other validators, or not at all. A path through the sentries of either end counts as a link.",
+      "Ask those operators whether their nodes run, and advertise an address that you can dial."),
   CHANGE_PENDING(
       INFO,
       0,

@@ -44,7 +44,12 @@ class ConditionRulesTest {
     Facts observer = with(chain("signing", Optional.empty()), "self", Optional.empty());
     Facts sole = with(chain("committee", Actors.committee(1, 0)), "peers", NO_PEERS);
     assertThat(codes(HEALTHY)).isEmpty();
-    assertThat(codes(with(observer, "peers", new Facts.Peers(1, Set.of(), 1, List.of()))))
+    assertThat(
+            codes(
+                with(
+                    observer,
+                    "peers",
+                    new Facts.Peers(1, Set.of(), 1, List.of(), Set.of(), Facts.Sentries.FINE))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
     assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0, 0, Optional.empty())))))

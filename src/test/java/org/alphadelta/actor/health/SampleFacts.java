@@ -54,7 +54,7 @@ public final class SampleFacts {
           Optional.empty(),
           Facts.Joining.DONE,
           List.of(ALPHA),
-          new Facts.Peers(3, Set.of(v(2), v(3), v(4)), 3, List.of()),
+          new Facts.Peers(3, Set.of(v(2), v(3), v(4)), 3, List.of(), Set.of(), Facts.Sentries.FINE),
           new Facts.Upgrades(
               100,
               List.of(),
@@ -77,7 +77,8 @@ public final class SampleFacts {
   static final Facts.Proposal UNVOTED =
       new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
 
-  static final Facts.Peers NO_PEERS = new Facts.Peers(0, Set.of(), 3, List.of());
+  static final Facts.Peers NO_PEERS =
+      new Facts.Peers(0, Set.of(), 3, List.of(), Set.of(), Facts.Sentries.FINE);
 
   static final AwaitedAccounts AWAITED =
       new AwaitedAccounts(
@@ -155,6 +156,19 @@ public final class SampleFacts {
       case HEAP_LOW -> machine("heap", new Usage(91, 100));
       case FILE_DESCRIPTORS_LOW -> machine("descriptors", new Usage(91, 100));
       case CLOCK_WRONG -> chain("clockAheadMillis", -10_001L);
+      case SENTRY_DOWN ->
+          with(
+              HEALTHY,
+              "peers",
+              with(HEALTHY.peers(), "sentries", new Facts.Sentries(List.of(v(8)), List.of(v(9)))));
+      case LINKS_MISSING ->
+          with(
+              HEALTHY,
+              "peers",
+              with(
+                  with(HEALTHY.peers(), "validators", Set.of(v(2), v(3))),
+                  "detoured",
+                  Set.of(v(3))));
       case TOO_FEW_PEERS -> with(with(HEALTHY, "self", Optional.empty()), "peers", NO_PEERS);
       case NO_COMMITTEE_PEERS ->
           with(HEALTHY, "peers", with(HEALTHY.peers(), "validators", Set.of(v(2), v(9))));

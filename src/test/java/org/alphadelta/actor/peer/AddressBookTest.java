@@ -74,7 +74,7 @@ class AddressBookTest {
             SERVED);
 
     assertThat(next.ofMembers(Set.copyOf(MEMBERS.keys()), 1))
-        .containsExactly(other.endpoint().address());
+        .containsExactly(other.endpoint().address().orElseThrow());
   }
 
   private static KeyPair key(int number) {
@@ -120,7 +120,8 @@ class AddressBookTest {
     assertThat(learns(endpoint(Actors.pair(1), 7, 1), "honest", 0)).isTrue();
     assertThat(ports(book.gossiped(0))).contains(5_000, 5_009).hasSize(AddressBook.MAX_OTHERS);
     assertThat(ports(book.trusted(0))).containsExactly(7);
-    assertThat(book.shared(NetworkId.TESTNET, 0).getFirst().endpoint().address().port())
+    assertThat(
+            book.shared(NetworkId.TESTNET, 0).getFirst().endpoint().address().orElseThrow().port())
         .isEqualTo(7);
   }
 
@@ -241,9 +242,9 @@ class AddressBookTest {
   @Test
   void anAddressThatHasPassedToAnotherValidatorIsDialedAgain() {
     SignedEndpoint moved = endpoint(Actors.pair(1), 1, 1);
-    book.found(moved.endpoint().address(), key(77).publicKey());
+    book.found(moved.endpoint().address().orElseThrow(), key(77).publicKey());
     learns(moved, "a", 0);
-    assertThat(book.nodeAt(moved.endpoint().address())).isEmpty();
+    assertThat(book.nodeAt(moved.endpoint().address().orElseThrow())).isEmpty();
   }
 
   @Test

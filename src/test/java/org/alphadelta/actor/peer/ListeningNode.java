@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
@@ -56,7 +57,7 @@ final class ListeningNode implements AutoCloseable {
               .withFallback(ConfigFactory.defaultReferenceUnresolved())
               .resolve());
   final int port;
-  final KeyPair nodeKey = KeyPair.generate(new SecureRandom());
+  final KeyPair nodeKey;
   final ActorRef<Peers.Command> peers;
 
   /** Receives the messages for the ledger, consensus and the mempool. */
@@ -87,6 +88,23 @@ final class ListeningNode implements AutoCloseable {
       Patience patience,
       List<ListenAddress> named,
       PeerInterceptor interceptor) {
+    this(
+        environment,
+        patience,
+        named,
+        interceptor,
+        settings -> settings,
+        KeyPair.generate(new SecureRandom()));
+  }
+
+  ListeningNode(
+      NodeEnvironment environment,
+      Patience patience,
+      List<ListenAddress> named,
+      PeerInterceptor interceptor,
+      UnaryOperator<PeerSettings> adjust,
+      KeyPair nodeKey) {
+    this.nodeKey = nodeKey;
     this.port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
     PeerSettings settings =
         new PeerSettings(
@@ -96,6 +114,7 @@ final class ListeningNode implements AutoCloseable {
             Optional.empty(),
             named.stream()
                 .collect(Collectors.toMap(address -> address, address -> Optional.empty())),
+            SentrySettings.NONE,
             new KnownEndpoints(),
             SMALL_HEAP,
             patience.handshake(),
@@ -104,7 +123,7 @@ final class ListeningNode implements AutoCloseable {
             InstantSource.system(),
             MonotonicClock.system(),
             interceptor);
-    this.peers = kit.spawn(Peers.create(settings, environment));
+    this.peers = kit.spawn(Peers.create(adjust.apply(settings), environment));
     serve(chain.getRef());
     try {
       PeerPort.bind(kit.system(), settings, peers);
@@ -129,11 +148,15 @@ final class ListeningNode implements AutoCloseable {
   }
 
   void serve(ActorRef<PeerConnection.Event> to) {
+    serve(to, false);
+  }
+
+  void serve(ActorRef<PeerConnection.Event> to, boolean dials) {
     peers.tell(
         new Peers.Serve(
             PAIR.id(),
             Scope.FULL,
-            false,
+            dials,
             MEMBERS,
             List.of(
                 Recipient.of(Destination.BLOCK_SERVER, to, this::noteReader),

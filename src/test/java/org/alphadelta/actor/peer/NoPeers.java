@@ -21,6 +21,7 @@ public final class NoPeers {
         new ListenAddress("127.0.0.1", 1),
         Optional.empty(),
         Map.of(),
+        SentrySettings.NONE,
         new KnownEndpoints(),
         new HeapShare(1 << 30, 40, 10),
         Duration.ofSeconds(10),

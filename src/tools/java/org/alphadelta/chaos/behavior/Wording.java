@@ -20,6 +20,7 @@ final class Wording {
       case STATUS -> "a chain status";
       case BLOCKS -> "a block sync message";
       case GENESIS -> ofGenesis(transmission.message());
+      case TUNNEL -> "a frame of a tunnel";
       case CONNECTION -> "a connection message";
     };
   }

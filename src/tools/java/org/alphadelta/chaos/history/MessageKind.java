@@ -5,6 +5,7 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.TunnelMessage;
 
 /** The groups of peer messages that a scenario can select with {@code kind}. */
 public enum MessageKind implements Labeled {
@@ -26,6 +27,8 @@ public enum MessageKind implements Labeled {
    * snapshots.
    */
   GENESIS,
+  /** The encrypted traffic of two members that have no direct link, on its way through a relay. */
+  TUNNEL,
   /** Pings, goodbyes and announcements of addresses and upgrades. */
   CONNECTION;
 
@@ -42,6 +45,8 @@ public enum MessageKind implements Labeled {
       case PeerMessage.UpgradeScheduled m -> CONNECTION;
       case PeerMessage.KeyProof m -> CONNECTION;
       case PeerMessage.Recognition m -> CONNECTION;
+      case TunnelMessage.Routes m -> CONNECTION;
+      case TunnelMessage m -> TUNNEL;
       case GenesisMessage.Endpoints m -> CONNECTION;
       case GenesisMessage m -> GENESIS;
     };

@@ -1,0 +1,57 @@
+package org.alphadelta.actor.tunnel;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.TunnelMessage.Routes;
+
+/** An established connection, as far as tunnels need to know it. Any thread may call it. */
+public interface Neighbor {
+
+  PublicKey nodeKey();
+
+  boolean inbound();
+
+  Optional<GenesisPairId> pair();
+
+  /** Returns whether the connection itself runs through a tunnel. */
+  boolean isTunnel();
+
+  /** Returns whether the connection is probably dead. */
+  boolean isLost();
+
+  /** Returns the peer's proven keys that count as members. */
+  List<PublicKey> memberKeys();
+
+  /** Returns the members whose signed endpoints name the peer as a sentry, if the peer agrees. */
+  List<PublicKey> sentryOf();
+
+  /** Returns whether the operator has listed the peer in {@code adn.p2p.sentries}. */
+  boolean isOwnSentry();
+
+  /** Returns whether the operator has listed the peer in {@code adn.p2p.private-peers}. */
+  boolean isPrivatePeer();
+
+  /** Returns the routes that the peer announced last. */
+  Routes routes();
+
+  /** Sends a message. {@code written} runs later, once the socket has taken it. */
+  void send(PeerMessage message, Runnable written);
+
+  /**
+   * Returns the key under which the peer's work is counted: a member's key for the member and its
+   * sentries, and a node key for the operator's own machines. Empty if the peer may not use
+   * tunnels.
+   */
+  default Optional<PublicKey> account() {
+    List<PublicKey> own = memberKeys();
+    if (!own.isEmpty()) {
+      return Optional.of(own.getFirst());
+    }
+    return isOwnSentry() || isPrivatePeer()
+        ? Optional.of(nodeKey())
+        : sentryOf().stream().findFirst();
+  }
+}

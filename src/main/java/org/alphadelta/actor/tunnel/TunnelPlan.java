@@ -1,0 +1,224 @@
+package org.alphadelta.actor.tunnel;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.actor.tunnel.Neighbors.Distance;
+import org.alphadelta.actor.tunnel.Neighbors.Route;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.wire.TunnelMessage.Routes;
+
+/**
+ * Opens a tunnel to each member that has no connection to this node, and exchanges routes with the
+ * neighbors. Offers are unproven, so the relay with the fewest failures is tried next. An honest
+ * relay is thus reached after at most a few tries of each dishonest one. Not thread-safe.
+ */
+public final class TunnelPlan {
+
+  /** How long a direct dial or a sentry gets before a third party is asked to relay. */
+  static final long DETOUR_AFTER_MILLIS = 2_000;
+
+  /**
+   * The end with the larger key waits this much longer, so that usually only one end opens a
+   * tunnel.
+   */
+  static final long YIELD_MILLIS = 1_000;
+
+  /** The time for a round trip on a relay's first try. A handshake gets twice as much. */
+  static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  /** All failures are forgotten once the member has been connected for this long. */
+  static final long FORGIVE_MILLIS = 60_000;
+
+  private static final int MAX_DOUBLINGS = 3;
+  private static final long FIRST_BACKOFF_MILLIS = 250;
+  private static final long LONGEST_BACKOFF_MILLIS = 5_000;
+
+  /** A route is preferred to the next longer kind until it has failed this much more often. */
+  private static final int FAILURES_PER_DISTANCE = 2;
+
+  /** A member with which this node wants a connection for these chains. */
+  public record Target(GenesisPairId pair, PublicKey member) {}
+
+  /**
+   * A new tunnel, on which the caller must start a connection.
+   *
+   * @param patience the longest round trip that the connection may tolerate
+   */
+  public record Opened(Target target, Neighbor relay, TunnelChannel channel, Duration patience) {}
+
+  private final Tunnels tunnels;
+  private final Map<Target, Search> searches = new HashMap<>();
+  private final Map<Neighbor, Routes> announced = new HashMap<>();
+
+  public TunnelPlan(Tunnels tunnels) {
+    this.tunnels = tunnels;
+  }
+
+  /**
+   * Does what is due, and returns the tunnels that it has opened. Call it several times a second.
+   *
+   * @param targets the members that this node must reach itself
+   */
+  public List<Opened> advance(Neighbors neighbors, Set<Target> targets, long nowMillis) {
+    Set<Target> connected = new HashSet<>();
+    for (Neighbor peer : neighbors.all()) {
+      peer.pair()
+          .filter(pair -> !peer.isLost())
+          .ifPresent(
+              pair -> peer.memberKeys().forEach(key -> connected.add(new Target(pair, key))));
+    }
+    searches.keySet().retainAll(targets);
+    List<Opened> opened = new ArrayList<>();
+    for (Target target : targets) {
+      Search search = searches.computeIfAbsent(target, first -> new Search(first, nowMillis));
+      search.observe(connected.contains(target), nowMillis);
+      search.open(neighbors, nowMillis).ifPresent(opened::add);
+    }
+    announce(neighbors, wanted(neighbors, nowMillis));
+    return opened;
+  }
+
+  /** A sentry also asks around for the members that its validators lack. */
+  private Set<PublicKey> wanted(Neighbors neighbors, long nowMillis) {
+    Set<PublicKey> wanted = new HashSet<>();
+    neighbors.all().stream()
+        .filter(Neighbor::isPrivatePeer)
+        .forEach(peer -> wanted.addAll(peer.routes().wanted()));
+    searches.values().stream()
+        .filter(search -> search.isMissingFor(DETOUR_AFTER_MILLIS, nowMillis))
+        .forEach(search -> wanted.add(search.target.member()));
+    return wanted;
+  }
+
+  private void announce(Neighbors neighbors, Set<PublicKey> wanted) {
+    announced.keySet().removeIf(peer -> !neighbors.all().contains(peer));
+    if (wanted.isEmpty()
+        && announced.isEmpty()
+        && neighbors.all().stream()
+            .allMatch(peer -> !peer.isPrivatePeer() && peer.routes().wanted().isEmpty())) {
+      return;
+    }
+    Function<Neighbor, Routes> announcements = neighbors.announcements(wanted);
+    for (Neighbor peer : neighbors.all()) {
+      Routes routes = announcements.apply(peer);
+      if (!routes.equals(announced.getOrDefault(peer, Routes.NONE))) {
+        announced.put(peer, routes);
+        peer.send(routes, () -> {});
+      }
+    }
+    announced.values().removeIf(Routes.NONE::equals);
+  }
+
+  /** The attempts to reach one target. */
+  private final class Search {
+    private final Target target;
+    private final BoundedMap<PublicKey, Integer> tries = new BoundedMap<>(Routes.MAX_KEYS);
+    private Optional<TunnelChannel> channel = Optional.empty();
+    private boolean connected;
+    private long sinceMillis;
+    private long deadlineMillis;
+    private long notBeforeMillis;
+    private int attempts;
+
+    Search(Target target, long nowMillis) {
+      this.target = target;
+      this.sinceMillis = nowMillis;
+      this.notBeforeMillis = nowMillis;
+    }
+
+    boolean isMissingFor(long millis, long nowMillis) {
+      return !connected && nowMillis - sinceMillis >= millis;
+    }
+
+    void observe(boolean isConnected, long nowMillis) {
+      if (isConnected != connected) {
+        connected = isConnected;
+        sinceMillis = nowMillis;
+        attempts = 0;
+      }
+      if (connected && nowMillis - sinceMillis >= FORGIVE_MILLIS) {
+        tries.clear();
+      }
+      if (!connected && nowMillis >= deadlineMillis) {
+        channel.ifPresent(TunnelChannel::close); // the relay stalls, or has led to another node
+      }
+      channel = channel.filter(TunnelChannel::isOpen);
+    }
+
+    Optional<Opened> open(Neighbors neighbors, long nowMillis) {
+      if (connected || channel.isPresent() || nowMillis < notBeforeMillis) {
+        return Optional.empty();
+      }
+      long yielding =
+          neighbors.own().stream().anyMatch(own -> own.compareTo(target.member()) > 0)
+              ? YIELD_MILLIS
+              : 0;
+      List<Route> routes =
+          neighbors.routes(target.member()).stream()
+              .filter(
+                  route ->
+                      isMissingFor(
+                          yielding
+                              + (route.distance() == Distance.SENTRY ? 0 : DETOUR_AFTER_MILLIS),
+                          nowMillis))
+              .toList();
+      return routes.stream()
+          .map(this::penalty)
+          .min(Comparator.naturalOrder())
+          .map(
+              least ->
+                  Tunnels.any(routes.stream().filter(route -> penalty(route) == least).toList()))
+          .map(route -> open(route, nowMillis));
+    }
+
+    private Opened open(Route route, long nowMillis) {
+      int failures = failures(route);
+      tries.put(blamed(route), failures + 1);
+      Duration patience =
+          PATIENCE.multipliedBy(1L << Math.min(failures / FAILURES_PER_DISTANCE, MAX_DOUBLINGS));
+      deadlineMillis = nowMillis + 2 * patience.toMillis();
+      notBeforeMillis =
+          nowMillis
+              + Math.min(
+                  LONGEST_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << Math.min(attempts++, Byte.SIZE));
+      TunnelChannel next =
+          tunnels.open(route.relay(), target.member(), failures > FAILURES_PER_DISTANCE);
+      channel = Optional.of(next);
+      return new Opened(target, route.relay(), next, patience);
+    }
+
+    private int penalty(Route route) {
+      int detours =
+          switch (route.distance()) {
+            case SENTRY -> 0;
+            case NEAR -> 1;
+            case FAR -> 2;
+          };
+      return failures(route) + FAILURES_PER_DISTANCE * detours;
+    }
+
+    /** A member that is not connected now was lost by every relay that has been tried. */
+    private int failures(Route route) {
+      return tries.get(blamed(route)).orElse(0);
+    }
+
+    /** A third party is known by its validator key, because it can make any number of node keys. */
+    private static PublicKey blamed(Route route) {
+      return route
+          .relay()
+          .account()
+          .filter(any -> route.distance() != Distance.SENTRY)
+          .orElse(route.relay().nodeKey());
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package org.alphadelta.actor.tunnel;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.wire.TunnelMessage;
+import org.alphadelta.wire.TunnelMessage.Cause;
+import org.alphadelta.wire.TunnelMessage.Routes;
+import org.alphadelta.wire.TunnelMessage.TunnelClose;
+import org.alphadelta.wire.TunnelMessage.TunnelCredit;
+import org.alphadelta.wire.TunnelMessage.TunnelData;
+import org.alphadelta.wire.TunnelMessage.TunnelOpen;
+
+/**
+ * Opens, accepts and relays the tunnels of a node. Thread-safe. The connections call it on their
+ * own threads, so relaying a vote needs no thread switch.
+ */
+public final class Tunnels {
+
+  /** The weight of received data that all tunnels together may hold. */
+  static final int MAX_BACKLOG_BYTES = 32 << 20;
+
+  private final MonotonicClock clock;
+  private final BiConsumer<Neighbor, TunnelChannel> accepted;
+  private final Map<Neighbor, Carrier> carriers = new HashMap<>();
+  private final TunnelQuota quota = new TunnelQuota();
+  private Neighbors neighbors = Neighbors.NONE;
+  private long backlogBytes;
+
+  /**
+   * Creates the tunnels of a node.
+   *
+   * @param accepted takes each tunnel that ends here, with its last relay; it must not block
+   */
+  public Tunnels(MonotonicClock clock, BiConsumer<Neighbor, TunnelChannel> accepted) {
+    this.clock = clock;
+    this.accepted = accepted;
+  }
+
+  /**
+   * Sets the current connections, and ends the tunnels of those that have closed or lost their
+   * trust.
+   */
+  public synchronized void update(Neighbors now) {
+    neighbors = now;
+    quota.forgetPaid(clock.millis());
+    for (Neighbor neighbor : List.copyOf(carriers.keySet())) {
+      if (!now.all().contains(neighbor)) {
+        carrier(neighbor).legs().forEach(leg -> leg.closed(Cause.ENDED));
+        carriers.remove(neighbor);
+      } else if (neighbor.account().isEmpty()) {
+        carrier(neighbor).legs().forEach(leg -> leg.end(Cause.UNTRUSTED));
+      }
+    }
+  }
+
+  /** Opens a tunnel through a neighbor. Nothing but the handshake shows who is at its other end. */
+  synchronized TunnelChannel open(Neighbor relay, PublicKey target, boolean anyRoute) {
+    TunnelChannel channel = new TunnelChannel(this);
+    Half.join(carrier(relay).open(target, target, anyRoute), channel, () -> {});
+    return channel;
+  }
+
+  /**
+   * Handles a neighbor's message. One for an unknown id is dropped, because it may have crossed a
+   * close.
+   */
+  public synchronized void receive(Neighbor from, TunnelMessage message) {
+    switch (message) {
+      case TunnelOpen open ->
+          admit(from, open)
+              .ifPresent(cause -> from.send(new TunnelClose(open.id(), cause), () -> {}));
+      case TunnelData data -> {
+        leg(from, data.id()).ifPresent(leg -> leg.received(data.content()));
+        shedBacklog();
+      }
+      case TunnelCredit credit ->
+          leg(from, credit.id()).ifPresent(leg -> leg.credited(credit.bytes()));
+      case TunnelClose close -> leg(from, close.id()).ifPresent(leg -> leg.closed(close.cause()));
+      case Routes routes -> {} // the connection keeps them
+    }
+  }
+
+  /** Accepts or relays a tunnel, or returns why not. */
+  private Optional<Cause> admit(Neighbor from, TunnelOpen open) {
+    Optional<PublicKey> account = from.account();
+    if (account.isEmpty()) {
+      return Optional.of(Cause.UNTRUSTED);
+    }
+    if (!carrier(from).isFree(open.id())) {
+      leg(from, open.id()).ifPresent(leg -> leg.closed(Cause.VIOLATION));
+      return Optional.of(Cause.VIOLATION);
+    }
+    boolean endsHere = neighbors.own().contains(open.target());
+    List<Neighbor> onward = neighbors.onward(from, open.target(), open.anyRoute());
+    if (!endsHere && onward.isEmpty()) {
+      return Optional.of(Cause.NO_ROUTE);
+    }
+    TunnelQuota.Key key = new TunnelQuota.Key(account.get(), open.target());
+    if (!quota.take(key, endsHere ? TunnelQuota.ACCEPTED : TunnelQuota.RELAYED, clock.millis())) {
+      return Optional.of(Cause.OVER_QUOTA);
+    }
+    Half next =
+        endsHere
+            ? new TunnelChannel(this)
+            : carrier(any(onward)).open(key.account(), key.target(), false);
+    Half.join(carrier(from).add(open.id(), key.account()), next, () -> quota.release(key));
+    if (next instanceof TunnelChannel channel) {
+      accepted.accept(from, channel);
+    }
+    return Optional.empty();
+  }
+
+  /** Chooses at random, so that no relay can arrange to be chosen every time. */
+  static <T> T any(List<T> choices) {
+    return choices.get(ThreadLocalRandom.current().nextInt(choices.size()));
+  }
+
+  void countBacklog(int weight) {
+    backlogBytes += weight;
+  }
+
+  /** Ends the fullest tunnels of the opener whose tunnels hold the most, until the rest fits. */
+  private void shedBacklog() {
+    while (backlogBytes > MAX_BACKLOG_BYTES) {
+      Map<PublicKey, List<Carrier.Leg>> byOpener =
+          carriers.values().stream()
+              .flatMap(carrier -> carrier.legs().stream())
+              .collect(Collectors.groupingBy(Carrier.Leg::opener));
+      List<Carrier.Leg> heaviest =
+          Collections.max(
+              byOpener.values(),
+              Comparator.comparingInt(legs -> legs.stream().mapToInt(Half::queuedWeight).sum()));
+      Collections.max(heaviest, Comparator.comparingInt(Half::queuedWeight)).end(Cause.BACKLOG);
+    }
+  }
+
+  private Optional<Carrier.Leg> leg(Neighbor neighbor, long id) {
+    return Optional.ofNullable(carriers.get(neighbor)).flatMap(carrier -> carrier.leg(id));
+  }
+
+  private Carrier carrier(Neighbor neighbor) {
+    return carriers.computeIfAbsent(neighbor, first -> new Carrier(this, first));
+  }
+}

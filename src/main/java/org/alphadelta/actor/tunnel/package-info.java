@@ -1,0 +1,13 @@
+/**
+ * Tunnels between committee members that have no direct connection. A tunnel is a byte stream
+ * through sentries or other members. Its two ends run TLS and the handshake over it, as over TCP,
+ * so a relay can delay or cut it but can neither read nor forge a message.
+ *
+ * <p>{@link org.alphadelta.actor.tunnel.TunnelPlan} decides which tunnels to open, {@link
+ * org.alphadelta.actor.tunnel.Neighbors} knows the routes, and {@link
+ * org.alphadelta.actor.tunnel.Tunnels} moves the bytes. See {@code docs/sentries.md}.
+ */
+@NullMarked
+package org.alphadelta.actor.tunnel;
+
+import org.jspecify.annotations.NullMarked;

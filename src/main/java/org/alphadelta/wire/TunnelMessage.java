@@ -1,0 +1,146 @@
+package org.alphadelta.wire;
+
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
+
+/**
+ * The messages with which two neighbors find routes and carry tunnels. A tunnel's {@code id} is
+ * valid on one connection. The side that dialed the connection opens odd ids, and the other side
+ * even ones.
+ */
+public sealed interface TunnelMessage extends PeerMessage {
+
+  /**
+   * The bytes that a sender may have in flight on one tunnel, counted by {@link TunnelData#weight}.
+   */
+  int WINDOW_BYTES = 128 * 1024;
+
+  /**
+   * Says which members the sender looks for, and to which it can relay. It replaces the sender's
+   * previous message of this kind. All lists hold validator keys, and nothing in them is proven.
+   *
+   * @param guarded the validators for which the sender is a sentry, and which are connected to it
+   * @param wanted the members to which the sender has no connection
+   * @param near the members that the sender reaches over one link, or through their sentries
+   * @param far the members that the sender reaches over further relays
+   */
+  record Routes(
+      List<PublicKey> guarded, List<PublicKey> wanted, List<PublicKey> near, List<PublicKey> far)
+      implements TunnelMessage {
+    /** Leaves room for the keys that are members only during a change or an upgrade. */
+    public static final int MAX_KEYS = 2 * Committee.MAX_MEMBERS;
+
+    /** What a peer is assumed to have said until its first message. */
+    public static final Routes NONE = new Routes(List.of(), List.of(), List.of(), List.of());
+
+    public static final Codec<Routes> CODEC =
+        Codec.of(
+            "routes",
+            Limits.UNASKED_BYTES,
+            Field.list(1, "guarded", MAX_KEYS, FieldType.PUBLIC_KEY, Routes::guarded),
+            Field.list(2, "wanted", MAX_KEYS, FieldType.PUBLIC_KEY, Routes::wanted),
+            Field.list(3, "near", MAX_KEYS, FieldType.PUBLIC_KEY, Routes::near),
+            Field.list(4, "far", MAX_KEYS, FieldType.PUBLIC_KEY, Routes::far),
+            Routes::new);
+
+    public Routes {
+      guarded = Bounds.limited(guarded, MAX_KEYS);
+      wanted = Bounds.limited(wanted, MAX_KEYS);
+      near = Bounds.limited(near, MAX_KEYS);
+      far = Bounds.limited(far, MAX_KEYS);
+    }
+  }
+
+  /**
+   * Opens a tunnel to the holder of a validator key. Data may follow at once.
+   *
+   * @param anyRoute asks the sender's own sentry to try detours too, because earlier tunnels failed
+   */
+  record TunnelOpen(long id, PublicKey target, boolean anyRoute) implements TunnelMessage {
+    public static final Codec<TunnelOpen> CODEC =
+        Codec.of(
+            "tunnel open",
+            Codec.SMALL_BYTES,
+            Field.of(1, "id", FieldType.UINT64, TunnelOpen::id),
+            Field.of(2, "target", FieldType.PUBLIC_KEY, TunnelOpen::target),
+            Field.of(3, "any_route", FieldType.BOOL, TunnelOpen::anyRoute),
+            TunnelOpen::new);
+  }
+
+  /** Carries the next bytes of a tunnel. */
+  record TunnelData(long id, Bytes content) implements TunnelMessage {
+    /** Enough for one TLS record. */
+    public static final int MAX_BYTES = 17 * 1024;
+
+    private static final int FRAME_WEIGHT = 256;
+
+    public static final Codec<TunnelData> CODEC =
+        Codec.of(
+            "tunnel data",
+            MAX_BYTES + Codec.SMALL_BYTES,
+            Field.of(1, "id", FieldType.UINT64, TunnelData::id),
+            Field.of(2, "content", FieldType.BYTES, TunnelData::content),
+            TunnelData::new);
+
+    public TunnelData {
+      Bounds.require(content.length() <= MAX_BYTES, "the size of tunnel data", content.length());
+    }
+
+    /**
+     * Returns the bytes of the window that a frame takes. A fixed part bounds the number of frames.
+     */
+    public static int weight(Bytes content) {
+      return content.length() + FRAME_WEIGHT;
+    }
+  }
+
+  /** Gives back a part of the window, because the sender has passed on data of this weight. */
+  record TunnelCredit(long id, int bytes) implements TunnelMessage {
+    public static final Codec<TunnelCredit> CODEC =
+        Codec.of(
+            "tunnel credit",
+            Codec.SMALL_BYTES,
+            Field.of(1, "id", FieldType.UINT64, TunnelCredit::id),
+            Field.of(2, "bytes", FieldType.UINT32, TunnelCredit::bytes),
+            TunnelCredit::new);
+
+    public TunnelCredit {
+      Bounds.require(bytes >= 0, "a credit", bytes);
+    }
+  }
+
+  /** Refuses or ends a tunnel. It gets no response. */
+  record TunnelClose(long id, Cause cause) implements TunnelMessage {
+    public static final Codec<TunnelClose> CODEC =
+        Codec.of(
+            "tunnel close",
+            Codec.SMALL_BYTES,
+            Field.of(1, "id", FieldType.UINT64, TunnelClose::id),
+            Field.of(2, "cause", Cause.TYPE, TunnelClose::cause),
+            TunnelClose::new);
+  }
+
+  /** Why a tunnel ends. */
+  enum Cause implements Numbered, Labeled {
+    /** One of its ends, or a connection that carried it, has closed. */
+    ENDED,
+    /** The opener is neither a member nor a member's sentry. */
+    UNTRUSTED,
+    NO_ROUTE,
+    /** The opener has too many tunnels, or opens them too fast. */
+    OVER_QUOTA,
+    /** A neighbor has broken the rules for ids or for the window. */
+    VIOLATION,
+    /** A relay holds too much data that the next hops do not take. */
+    BACKLOG;
+
+    static final FieldType<Cause> TYPE = Numbered.type("cause", Cause.class);
+  }
+}

@@ -1,0 +1,81 @@
+package org.alphadelta;
+
+import static org.alphadelta.RemovedDefence.edit;
+import static org.alphadelta.RemovedDefence.row;
+
+import java.util.List;
+
+/** The defences of tunnels and sentries. See {@link RemovedDefence}. */
+final class TunnelDefences {
+  private static final String RULES = "actor.tunnel.TunnelsTest";
+  private static final String SOCKETS = "actor.peer.IndirectPeersTest";
+
+  static final List<RemovedDefence> ROWS =
+      List.of(
+          row(
+              "TUNNEL_TRUST",
+              RULES,
+              edit(
+                  "actor.tunnel.Tunnels",
+                  "Optional<PublicKey> account = from.account();",
+                  "Optional<PublicKey> account = Optional.of(from.nodeKey());")),
+          row(
+              "TUNNEL_REMOVED_MEMBER",
+              RULES,
+              edit("actor.tunnel.Tunnels", "neighbor.account().isEmpty()", "false")),
+          row(
+              "TUNNEL_ID",
+              RULES,
+              edit("actor.tunnel.Tunnels", "!carrier(from).isFree(open.id())", "false")),
+          row(
+              "TUNNEL_BACKLOG",
+              RULES,
+              edit("actor.tunnel.Tunnels", "backlogBytes > MAX_BACKLOG_BYTES", "backlogBytes < 0")),
+          row(
+              "TUNNEL_ONE_RELAY",
+              RULES,
+              edit("actor.tunnel.Neighbors", "|| !from.isPrivatePeer()", "")),
+          row(
+              "TUNNEL_COUNT",
+              RULES,
+              edit("actor.tunnel.TunnelQuota", "open.count(key) >= limit.open()", "false")),
+          row(
+              "TUNNEL_PACE",
+              RULES,
+              edit("actor.tunnel.TunnelQuota", "paidUntilMillis.put(key, until);", "")),
+          row(
+              "TUNNEL_WINDOW",
+              RULES,
+              edit("actor.tunnel.Carrier", "queuedWeight() + uncredited + weight >", "weight >")),
+          row("TUNNEL_CREDIT", RULES, edit("actor.tunnel.Carrier", "bytes > inFlight", "false")),
+          row(
+              "TUNNEL_FAIRNESS",
+              RULES,
+              edit("actor.tunnel.Carrier", "unwritten < MAX_UNWRITTEN_BYTES &&", "")),
+          row(
+              "TUNNEL_NEXT_RELAY",
+              RULES,
+              edit("actor.tunnel.TunnelPlan", "route.distance() != Distance.SENTRY", "false")),
+          row(
+              "TUNNEL_DEADLINE",
+              RULES,
+              edit("actor.tunnel.TunnelPlan", "nowMillis >= deadlineMillis", "false")),
+          row(
+              "TUNNEL_SENTRY_CONSENT",
+              SOCKETS,
+              edit("actor.peer.PeerConnection", ".filter(routes().guarded()::contains)", "")),
+          row(
+              "TUNNEL_SENTRY_NO_CONSENSUS",
+              SOCKETS,
+              edit("actor.peer.MessageRouter", "from.peerClass()", "holder.get().peerClass()")),
+          row(
+              "TUNNEL_PRIVATE_ADDRESS",
+              SOCKETS,
+              edit("actor.peer.PeerSettings", "!sentries.isPrivate()", "true")),
+          row(
+              "TUNNEL_PRIVATE_DIALS",
+              SOCKETS,
+              edit("actor.peer.DialPlan", "!settings.sentries().isPrivate()", "true")));
+
+  private TunnelDefences() {}
+}

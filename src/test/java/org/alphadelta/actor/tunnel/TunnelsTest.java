@@ -1,0 +1,197 @@
+package org.alphadelta.actor.tunnel;
+
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.wire.TunnelMessage;
+import org.alphadelta.wire.TunnelMessage.Cause;
+import org.alphadelta.wire.TunnelMessage.Routes;
+import org.alphadelta.wire.TunnelMessage.TunnelClose;
+import org.alphadelta.wire.TunnelMessage.TunnelCredit;
+import org.alphadelta.wire.TunnelMessage.TunnelData;
+import org.alphadelta.wire.TunnelMessage.TunnelOpen;
+import org.junit.jupiter.api.Test;
+
+/** Tests validator 1 as a relay and as an opener, among neighbors that lie. */
+class TunnelsTest {
+
+  private static final Bytes FULL = Bytes.of(new byte[TunnelData.MAX_BYTES]);
+  private static final int FRAMES_PER_WINDOW = TunnelMessage.WINDOW_BYTES / TunnelData.weight(FULL);
+
+  private final FakeNeighbor liar = new FakeNeighbor(2);
+  private final FakeNeighbor honest = new FakeNeighbor(3);
+  private final FakeNeighbor target = new FakeNeighbor(4);
+  private final List<FakeNeighbor> all = new ArrayList<>(List.of(liar, honest, target));
+  private final Neighbors neighbors = new Neighbors(all, Set.of(v(1)));
+  private long nowMillis;
+  private final Tunnels tunnels = new Tunnels(() -> nowMillis * 1_000_000, (relay, channel) -> {});
+  private final TunnelPlan plan = new TunnelPlan(tunnels);
+
+  TunnelsTest() {
+    tunnels.update(neighbors);
+  }
+
+  private void opens(FakeNeighbor from, long id, int validator) {
+    tunnels.receive(from, new TunnelOpen(id, v(validator), false));
+  }
+
+  private void sends(FakeNeighbor from, long id, int frames) {
+    for (int i = 0; i < frames; i++) {
+      tunnels.receive(from, new TunnelData(id, FULL));
+    }
+  }
+
+  private static List<Cause> causes(FakeNeighbor of) {
+    return of.got(TunnelClose.class).stream().map(TunnelClose::cause).toList();
+  }
+
+  private List<TunnelPlan.Opened> advance(int validator) {
+    nowMillis += 200;
+    return plan.advance(
+        neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(validator))), nowMillis);
+  }
+
+  private TunnelPlan.Opened nextTunnel(int validator) {
+    return Stream.generate(() -> advance(validator))
+        .limit(500)
+        .flatMap(List::stream)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void sendsNothingWhileEveryMemberHasADirectLink() {
+    for (int i = 0; i < 100; i++) {
+      assertThat(advance(4)).isEmpty();
+    }
+    assertThat(all).allMatch(peer -> peer.sent.isEmpty());
+  }
+
+  @Test
+  void anUntrustedPeerGetsNoTunnelLearnsNoRouteAndIsNoRelay() {
+    liar.memberKeys = List.of();
+    liar.routes = new Routes(List.of(v(5)), List.of(v(4)), List.of(v(5)), List.of());
+    opens(liar, 1, 4);
+    for (int i = 0; i < 100; i++) {
+      assertThat(advance(5)).isEmpty();
+    }
+    assertThat(liar.sent).containsExactly(new TunnelClose(1, Cause.UNTRUSTED));
+  }
+
+  @Test
+  void theTunnelsOfARemovedMemberEnd() {
+    opens(liar, 1, 4);
+    liar.memberKeys = List.of();
+    tunnels.update(neighbors);
+    assertThat(causes(target)).containsExactly(Cause.UNTRUSTED);
+  }
+
+  @Test
+  void onlyAPrivatePeerIsRelayedToAFurtherRelay() {
+    target.offering(5);
+    honest.isPrivatePeer = true;
+    opens(liar, 1, 5);
+    opens(honest, 1, 5);
+    assertThat(causes(liar)).containsExactly(Cause.NO_ROUTE);
+    assertThat(target.got(TunnelOpen.class)).hasSize(1);
+  }
+
+  @Test
+  void aNeighborCannotTakeTheIdOfAnotherTunnel() {
+    opens(liar, 2, 4);
+    opens(liar, 1, 4);
+    opens(liar, 1, 3);
+    assertThat(causes(liar)).containsExactly(Cause.VIOLATION, Cause.VIOLATION);
+  }
+
+  @Test
+  void aSentrySharesTheQuotaOfItsValidatorAndOthersKeepTheirs() {
+    FakeNeighbor sentry = new FakeNeighbor(9);
+    sentry.memberKeys = List.of();
+    sentry.sentryOf = liar.memberKeys;
+    for (int i = 0; i < TunnelQuota.RELAYED.open(); i++) {
+      opens(liar, 2L * i + 1, 4);
+    }
+    nowMillis += 3_600_000;
+    opens(sentry, 1, 4);
+    opens(honest, 1, 4);
+    assertThat(causes(sentry)).containsExactly(Cause.OVER_QUOTA);
+    assertThat(causes(honest)).isEmpty();
+  }
+
+  @Test
+  void closingTunnelsDoesNotLiftThePace() {
+    for (int i = 0; i <= TunnelQuota.RELAYED.open(); i++) {
+      opens(liar, 1, 4);
+      tunnels.receive(liar, new TunnelClose(1, Cause.ENDED));
+    }
+    assertThat(causes(liar)).containsExactly(Cause.OVER_QUOTA);
+  }
+
+  @Test
+  void dataBeyondTheWindowEndsTheTunnel() {
+    opens(liar, 1, 4);
+    sends(liar, 1, FRAMES_PER_WINDOW);
+    assertThat(causes(liar)).isEmpty();
+    sends(liar, 1, FRAMES_PER_WINDOW);
+    assertThat(causes(liar)).containsExactly(Cause.VIOLATION);
+  }
+
+  @Test
+  void creditForUnsentDataEndsTheTunnel() {
+    opens(liar, 1, 4);
+    tunnels.receive(liar, new TunnelCredit(1, Integer.MAX_VALUE));
+    assertThat(causes(liar)).containsExactly(Cause.VIOLATION);
+  }
+
+  @Test
+  void aVoteDoesNotWaitForTheWholeBacklogOfAnotherTunnel() {
+    Bytes vote = Bytes.utf8("vote");
+    opens(liar, 1, 4);
+    opens(honest, 1, 4);
+    sends(liar, 1, FRAMES_PER_WINDOW);
+    tunnels.receive(honest, new TunnelData(1, vote));
+    target.readsAll();
+    assertThat(target.got(TunnelData.class).subList(0, 4))
+        .extracting(TunnelData::content)
+        .contains(vote);
+  }
+
+  @Test
+  void aFullRelayDropsTheTunnelsOfTheHeaviestOpener() {
+    opens(honest, 1, 1);
+    sends(honest, 1, FRAMES_PER_WINDOW);
+    for (int i = 0; i < Tunnels.MAX_BACKLOG_BYTES / (4 * FULL.length()); i++) {
+      nowMillis += 100;
+      opens(liar, 2L * i + 1, 1);
+      sends(liar, 2L * i + 1, 4);
+    }
+    assertThat(causes(liar)).containsOnly(Cause.BACKLOG);
+    assertThat(causes(honest)).isEmpty();
+  }
+
+  @Test
+  void aRelayThatOffersAShortRouteAndStallsIsLeftWhateverItsNodeKey() {
+    liar.offering(5);
+    honest.routes = new Routes(List.of(), List.of(), List.of(), List.of(v(5)));
+    List<Neighbor> tried = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      liar.nodeKey = v(10 + i);
+      tried.add(nextTunnel(5).relay());
+    }
+    assertThat(tried).startsWith(liar, liar).contains(honest);
+    assertThat(causes(liar)).contains(Cause.ENDED);
+  }
+
+  @Test
+  void theOnlyRelayGetsMoreTimeAfterEachFewFailures() {
+    honest.offering(5);
+    assertThat(Stream.generate(() -> nextTunnel(5).patience().toSeconds()).limit(5))
+        .containsExactly(3L, 3L, 6L, 6L, 12L);
+  }
+}
