@@ -24,6 +24,10 @@ final class TunnelDefences {
               RULES,
               edit("actor.tunnel.Tunnels", "neighbor.account().isEmpty()", "false")),
           row(
+              "TUNNEL_DIVERTED",
+              RULES,
+              edit("actor.tunnel.TunnelPlan", "known.contains(nodeKey)", "false")),
+          row(
               "TUNNEL_ID",
               RULES,
               edit("actor.tunnel.Tunnels", "!carrier(from).isFree(open.id())", "false")),

@@ -196,7 +196,7 @@ final class SnapshotSearch {
                     offer ->
                         lenientFormat(
                             "the state of the snapshot at Alpha height %s, which %s offers",
-                            offer.height(), offer.from().address())))
+                            offer.height(), "node " + offer.from().nodeKey().brief())))
         .orElse("a peer's offer of a snapshot");
   }
 

@@ -273,7 +273,8 @@ final class AddressBook {
 
   private List<ListenAddress> dialable(List<SignedEndpoint> endpoints) {
     Set<ListenAddress> targets = new LinkedHashSet<>(settings.peers().keySet());
-    endpoints.stream().flatMap(signed -> signed.endpoint().nodes().entrySet().stream())
+    endpoints.stream()
+        .flatMap(signed -> signed.endpoint().nodes().entrySet().stream())
         .filter(node -> !node.getValue().equals(settings.nodeKey()))
         .forEach(node -> targets.add(node.getKey()));
     return List.copyOf(targets);

@@ -98,7 +98,9 @@ final class PeerConnector {
 
   void accept(PeerPort.Accepted connection) {
     AddressRange range = AddressRange.of(connection.from().getAddress());
-    if (hosts.isKnown(range) && handshakes.admitsKnown(range, now())) {
+    if (!settings.sentries().accepts(connection.from().getAddress())) {
+      PeerPort.close(connection.channel());
+    } else if (hosts.isKnown(range) && handshakes.admitsKnown(range, now())) {
       begin(connection, true);
     } else {
       handshakes.offer(range, connection).ifPresent(late -> PeerPort.close(late.channel()));

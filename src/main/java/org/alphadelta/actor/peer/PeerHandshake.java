@@ -2,6 +2,7 @@ package org.alphadelta.actor.peer;
 
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.Labeled;
@@ -61,6 +62,10 @@ final class PeerHandshake {
       closeAfter.accept(Duration.ZERO);
       return;
     }
+    if (isDiverted(key, List.of())) {
+      closeAfter.accept(Duration.ZERO);
+      return;
+    }
     Optional<PublicKey> expected = origin.expected();
     if (expected.isPresent() && !expected.get().equals(key)) {
       failure = Optional.of("it has node key " + key + ", expected " + expected.get());
@@ -99,12 +104,20 @@ final class PeerHandshake {
     step.send().forEach(this::send);
     switch (step) {
       case HandshakeStep.Continue next -> {}
+      case HandshakeStep.Established done
+          when isDiverted(done.result().nodeKey(), done.result().validatorKeys()) ->
+          closeAfter.accept(Duration.ZERO);
       case HandshakeStep.Established established -> {
         shared.peers().tell(new Peers.Established(other.proven(established.result())));
         prover.established();
       }
       case HandshakeStep.Failed failed -> refused(failed.rejection());
     }
+  }
+
+  private boolean isDiverted(PublicKey nodeKey, List<PublicKey> validatorKeys) {
+    return origin instanceof ConnectionOrigin.Tunneled tunnel
+        && tunnel.opened().filter(own -> own.isDiverted(nodeKey, validatorKeys)).isPresent();
   }
 
   private void send(HandshakeMessage message) {

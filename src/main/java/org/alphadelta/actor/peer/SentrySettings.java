@@ -1,5 +1,7 @@
 package org.alphadelta.actor.peer;
 
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.util.Set;
 import org.alphadelta.core.PublicKey;
 
@@ -21,5 +23,15 @@ public record SentrySettings(Set<PublicKey> sentries, Set<PublicKey> privatePeer
   /** Returns whether only the configured peers may learn this node's address. */
   boolean isPrivate() {
     return !sentries.isEmpty();
+  }
+
+  /**
+   * Returns whether this host may connect. TLS would tell a port scanner which validator it has
+   * found.
+   */
+  boolean accepts(InetAddress host) {
+    boolean isUniqueLocal =
+        host instanceof Inet6Address && (host.getAddress()[0] & 0xfe) == 0xfc; // RFC 4193
+    return !isPrivate() || host.isLoopbackAddress() || host.isSiteLocalAddress() || isUniqueLocal;
   }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.tunnel.Neighbors.Distance;
 import org.alphadelta.actor.tunnel.Neighbors.Route;
@@ -33,13 +34,19 @@ public final class TunnelPlan {
    */
   static final long YIELD_MILLIS = 1_000;
 
-  /** The time for a round trip on a relay's first try. A handshake gets twice as much. */
-  static final Duration PATIENCE = Duration.ofSeconds(3);
+  /** The time for a round trip on a sentry's first try. */
+  private static final Duration SENTRY_PATIENCE = Duration.ofSeconds(3);
+
+  /** A third party gets less, because it may use all of that time to make proposals late. */
+  private static final Duration DETOUR_PATIENCE = Duration.ofSeconds(1);
+
+  /** The time for a handshake, besides two round trips. */
+  private static final long HANDSHAKE_MILLIS = 3_000;
 
   /** All failures are forgotten once the member has been connected for this long. */
   static final long FORGIVE_MILLIS = 60_000;
 
-  private static final int MAX_DOUBLINGS = 3;
+  private static final int MAX_DOUBLINGS = 4;
   private static final long FIRST_BACKOFF_MILLIS = 250;
   private static final long LONGEST_BACKOFF_MILLIS = 5_000;
 
@@ -53,8 +60,26 @@ public final class TunnelPlan {
    * A new tunnel, on which the caller must start a connection.
    *
    * @param patience the longest round trip that the connection may tolerate
+   * @param known the node keys that already have a connection for these chains
    */
-  public record Opened(Target target, Neighbor relay, TunnelChannel channel, Duration patience) {}
+  public record Opened(
+      Target target,
+      Neighbor relay,
+      TunnelChannel channel,
+      Duration patience,
+      Set<PublicKey> known) {
+
+    /**
+     * Returns whether the relay has led the tunnel to another node. It could then take over that
+     * node's connection without ever being blamed for it.
+     *
+     * @param validatorKeys those proven so far; a remote signer's may follow the handshake
+     */
+    public boolean isDiverted(PublicKey nodeKey, List<PublicKey> validatorKeys) {
+      return known.contains(nodeKey)
+          || (!validatorKeys.isEmpty() && !validatorKeys.contains(target.member()));
+    }
+  }
 
   private final Tunnels tunnels;
   private final Map<Target, Search> searches = new HashMap<>();
@@ -178,15 +203,16 @@ public final class TunnelPlan {
           .map(
               least ->
                   Tunnels.any(routes.stream().filter(route -> penalty(route) == least).toList()))
-          .map(route -> open(route, nowMillis));
+          .map(route -> open(route, neighbors, nowMillis));
     }
 
-    private Opened open(Route route, long nowMillis) {
+    private Opened open(Route route, Neighbors neighbors, long nowMillis) {
       int failures = failures(route);
       tries.put(blamed(route), failures + 1);
       Duration patience =
-          PATIENCE.multipliedBy(1L << Math.min(failures / FAILURES_PER_DISTANCE, MAX_DOUBLINGS));
-      deadlineMillis = nowMillis + 2 * patience.toMillis();
+          (route.distance() == Distance.SENTRY ? SENTRY_PATIENCE : DETOUR_PATIENCE)
+              .multipliedBy(1L << Math.min(failures / FAILURES_PER_DISTANCE, MAX_DOUBLINGS));
+      deadlineMillis = nowMillis + HANDSHAKE_MILLIS + 2 * patience.toMillis();
       notBeforeMillis =
           nowMillis
               + Math.min(
@@ -194,7 +220,12 @@ public final class TunnelPlan {
       TunnelChannel next =
           tunnels.open(route.relay(), target.member(), failures > FAILURES_PER_DISTANCE);
       channel = Optional.of(next);
-      return new Opened(target, route.relay(), next, patience);
+      Set<PublicKey> known =
+          neighbors.all().stream()
+              .filter(peer -> !peer.isLost() && peer.pair().equals(Optional.of(target.pair())))
+              .map(Neighbor::nodeKey)
+              .collect(Collectors.toSet());
+      return new Opened(target, route.relay(), next, patience, known);
     }
 
     private int penalty(Route route) {

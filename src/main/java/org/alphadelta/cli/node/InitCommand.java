@@ -98,6 +98,13 @@ public final class InitCommand extends ContextCommand {
   private List<String> peers = new ArrayList<>();
 
   @Option(
+      names = "--sentry",
+      paramLabel = "PEER",
+      description =
+          "Sentry behind which this validator stands, as <node key>@host:port. Can be repeated.")
+  private List<String> sentries = new ArrayList<>();
+
+  @Option(
       names = "--p2p-host",
       paramLabel = "HOST",
       description = "Address on which to listen for peers (adn.p2p.host).")
@@ -264,9 +271,10 @@ public final class InitCommand extends ContextCommand {
                 ConfigKeys.PASSPHRASE_FILE.key(),
                 quoted(f.toAbsolutePath().normalize().toString())));
     if (!peers.isEmpty()) {
-      chosen.put(
-          ConfigKeys.P2P_PEERS.key(),
-          peers.stream().map(InitCommand::quoted).collect(Collectors.joining(", ", "[", "]")));
+      chosen.put(ConfigKeys.P2P_PEERS.key(), listed(peers));
+    }
+    if (!sentries.isEmpty()) {
+      chosen.put(ConfigKeys.P2P_SENTRIES.key(), listed(sentries));
     }
     p2pHost.ifPresent(v -> chosen.put(ConfigKeys.P2P_HOST.key(), quoted(v)));
     p2pPort.ifPresent(v -> chosen.put(ConfigKeys.P2P_PORT.key(), quoted(v)));
@@ -361,5 +369,9 @@ public final class InitCommand extends ContextCommand {
 
   private static String quoted(String value) {
     return ConfigUtil.quoteString(value);
+  }
+
+  private static String listed(List<String> values) {
+    return values.stream().map(InitCommand::quoted).collect(Collectors.joining(", ", "[", "]"));
   }
 }

@@ -4,6 +4,7 @@ import static org.alphadelta.Records.with;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Connects validators through relays and sentries, over real sockets. */
 @Tag("slow")
@@ -245,5 +248,18 @@ class IndirectPeersTest {
     assertThat(trip.isOverdue()).isTrue();
     trip.received(new PeerMessage.Pong(ping.nonce()));
     assertThat(trip.isOverdue()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.11, true",
+    "fd00::1, true",
+    "127.0.0.1, true",
+    "203.0.113.9, false",
+    "2001:db8::1, false"
+  })
+  void aPrivateValidatorAcceptsOnlyPrivateHosts(String host, boolean accepted) {
+    assertThat(new SentrySettings(nodeKeys(5), Set.of()).accepts(InetAddresses.forString(host)))
+        .isEqualTo(accepted);
   }
 }

@@ -192,6 +192,15 @@ class TunnelsTest {
   void theOnlyRelayGetsMoreTimeAfterEachFewFailures() {
     honest.offering(5);
     assertThat(Stream.generate(() -> nextTunnel(5).patience().toSeconds()).limit(5))
-        .containsExactly(3L, 3L, 6L, 6L, 12L);
+        .containsExactly(1L, 1L, 2L, 2L, 4L);
+  }
+
+  @Test
+  void aTunnelMayEndOnlyAtItsTarget() {
+    liar.offering(5);
+    TunnelPlan.Opened tunnel = nextTunnel(5);
+    assertThat(tunnel.isDiverted(honest.nodeKey, List.of())).isTrue();
+    assertThat(tunnel.isDiverted(v(16), List.of(v(6)))).isTrue();
+    assertThat(tunnel.isDiverted(v(15), List.of(v(5)))).isFalse();
   }
 }
