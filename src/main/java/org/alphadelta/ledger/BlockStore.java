@@ -47,7 +47,7 @@ public interface BlockStore {
   /** Returns the block at a height from 1 to {@link #height}. */
   Optional<CertifiedBlock> block(long height);
 
-  /** Returns the block at a height as its stored canonical bytes, without decoding it. */
+  /** Returns the block at a height as its canonical bytes, without decoding its transactions. */
   Optional<Bytes> encoded(long height);
 
   /**

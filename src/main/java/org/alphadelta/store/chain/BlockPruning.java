@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.Ballot;
@@ -24,6 +23,7 @@ final class BlockPruning {
   private static final int AT_ONCE = 2;
 
   private final Function<byte[], Optional<byte[]>> database;
+  private final BlockRecords blocks;
   private final long kept;
 
   /**
@@ -31,7 +31,9 @@ final class BlockPruning {
    *
    * @param database reads the value of a key
    */
-  BlockPruning(Function<byte[], Optional<byte[]>> database, Retention retention) {
+  BlockPruning(
+      Function<byte[], Optional<byte[]>> database, BlockRecords blocks, Retention retention) {
+    this.blocks = blocks;
     this.database = database;
     // Keep two snapshot intervals, because a joining node may still be syncing from the previous
     // snapshot.
@@ -58,12 +60,12 @@ final class BlockPruning {
     long height = pruned;
     long bytes = 0;
     while (height < until && bytes < maxBytes) {
-      height++;
+      long at = ++height;
       byte[] key = BlockKeys.block(height);
       Optional<byte[]> stored = database.apply(key);
       bytes += stored.map(block -> block.length).orElse(0);
       stored
-          .map(block -> CertifiedBlock.CODEC.decode(Bytes.of(block)).orThrow().block())
+          .map(block -> CertifiedBlock.CODEC.decode(blocks.unpack(at, block)).orThrow().block())
           .filter(block -> !isProof(block))
           .ifPresent(
               block -> {

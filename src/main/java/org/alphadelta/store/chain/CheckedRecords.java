@@ -141,7 +141,7 @@ final class CheckedRecords implements AutoCloseable {
     return ByteBuffer.allocate(CHECKSUM).putInt((int) crc.getValue()).array();
   }
 
-  private static StoreDamage damage(Path directory, byte[] key, String what) {
+  static StoreDamage damage(Path directory, byte[] key, String what) {
     return new StoreDamage(
         directory, 0, BlockKeys.describe(key) + " " + what + "; see docs/damage.md");
   }

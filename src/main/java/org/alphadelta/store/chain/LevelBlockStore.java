@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -46,6 +47,7 @@ import org.pcollections.TreePSet;
 public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final CheckedRecords database;
   private final LevelState state;
+  private final BlockRecords blocks;
   private final BlockPruning pruning;
   private volatile long height;
 
@@ -55,7 +57,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private LevelBlockStore(CheckedRecords database, Retention retention) {
     this.database = database;
     this.state = new LevelState(database::get, database::damaged, retention);
-    this.pruning = new BlockPruning(database::get, retention);
+    this.blocks = new BlockRecords(database::get, database::damaged);
+    this.pruning = new BlockPruning(database::get, blocks, retention);
     this.height = get(BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
   }
 
@@ -153,11 +156,20 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       Genesis genesis, List<StateTree> loaded, StateSnapshot after, List<CommitteeChange> changes) {
     Header header = after.header();
     List<StateNode> first = GenesisGenerator.roots(genesis.parameters());
+    Committee signers =
+        Stream.concat(
+                Stream.of(genesis.parameters().committee()),
+                Stream.concat(
+                    changes.stream().map(CommitteeChange::next),
+                    after.split().map(SplitProof::stayers).stream()))
+            .filter(committee -> committee.hash().equals(header.committee()))
+            .findFirst()
+            .orElseThrow(() -> new IllegalStateException("the snapshot's committee is unknown"));
     database.commit(
         batch -> {
           batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
           putCommittee(batch, genesis.parameters().committee());
-          putBlock(batch, after.block());
+          putBlock(batch, after.block(), signers.keys());
           putChanges(batch, changes);
           after.split().ifPresent(split -> putSplit(batch, split));
           state.begin(batch, first, header.height(), loaded);
@@ -192,10 +204,13 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       return after.in(state.trees(height));
     }
     requireNext(header, next);
+    List<PublicKey> members = blocks.members(header);
     database.commit(
         batch -> {
-          putBlock(batch, block);
-          putCommittee(batch, next);
+          putBlock(batch, block, members);
+          if (header.endsEpoch()) {
+            putCommittee(batch, next);
+          }
           SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
           CommitteeChange.of(block, next).ifPresent(change -> putChanges(batch, List.of(change)));
           state.put(batch, header.height(), after);
@@ -216,17 +231,17 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<CertifiedBlock> block(long at) {
-    return stored(at, BlockKeys.block(at)).map(value -> decoded(value, CertifiedBlock.CODEC));
+    return encoded(at).map(value -> decoded(value, CertifiedBlock.CODEC));
   }
 
   @Override
   public Optional<Bytes> encoded(long at) {
-    return stored(at, BlockKeys.block(at)).map(Bytes::of);
+    return stored(at, BlockKeys.block(at)).map(record -> blocks.unpack(at, record));
   }
 
   @Override
   public Optional<Header> header(long at) {
-    return stored(at, BlockKeys.header(at)).map(value -> decoded(value, Header.CODEC));
+    return stored(at, BlockKeys.header(at)).map(value -> decoded(Bytes.of(value), Header.CODEC));
   }
 
   /** Reads the block or header of a height. Both must exist unless the height has been pruned. */
@@ -418,9 +433,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     }
   }
 
-  private static void putBlock(WriteBatch batch, CertifiedBlock block) {
+  private static void putBlock(WriteBatch batch, CertifiedBlock block, List<PublicKey> members) {
     Header header = block.block().header();
-    batch.put(BlockKeys.block(header.height()), block.canonical().toArray());
+    batch.put(BlockKeys.block(header.height()), BlockRecords.pack(block, members));
     batch.put(BlockKeys.header(header.height()), header.canonical().toArray());
     batch.put(BlockKeys.heightOf(header.hash()), BlockKeys.number(header.height()));
     for (int i = 0; i < block.block().transactions().size(); i++) {
@@ -451,12 +466,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   private <T> Optional<T> read(byte[] key, Codec<T> codec) {
-    return get(key).map(value -> decoded(value, codec));
+    return get(key).map(value -> decoded(Bytes.of(value), codec));
   }
 
-  private <T> T decoded(byte[] value, Codec<T> codec) {
+  private <T> T decoded(Bytes value, Codec<T> codec) {
     try {
-      return codec.decode(Bytes.of(value)).orThrow();
+      return codec.decode(value).orThrow();
     } catch (IllegalArgumentException e) {
       throw new StoreDamage(database.directory(), 0, String.valueOf(e.getMessage()));
     }

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -43,14 +45,24 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
     return newest(directory, BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
   }
 
-  /** Reads the blocks at these heights. Missing and unreadable blocks are omitted. */
+  /**
+   * Reads the blocks at these heights. Missing blocks and those with unreadable transactions are
+   * omitted.
+   */
   public static StoredBlocks read(Path directory, Set<Long> heights) {
-    List<byte[]> keys = heights.stream().map(BlockKeys::block).toList();
+    List<byte[]> keys =
+        heights.stream()
+            .flatMap(at -> Stream.of(BlockKeys.block(at), BlockKeys.header(at)))
+            .toList();
     SortedMap<Long, CertifiedBlock> blocks = new TreeMap<>();
     Map<Bytes, byte[]> values = values(directory, keys);
-    for (long height : heights) {
+    BlockRecords records =
+        new BlockRecords(
+            key -> Optional.ofNullable(values.get(Bytes.of(key))).or(() -> newest(directory, key)),
+            (key, what) -> CheckedRecords.damage(directory, key, what));
+    for (long height : new TreeSet<>(heights)) { // in order, so that each committee is read once
       Optional.ofNullable(values.get(Bytes.of(BlockKeys.block(height))))
-          .flatMap(value -> CertifiedBlock.CODEC.decode(Bytes.of(value)).toOptional())
+          .flatMap(value -> CertifiedBlock.CODEC.decode(records.unpack(height, value)).toOptional())
           .ifPresent(block -> blocks.put(height, block));
     }
     return new StoredBlocks(blocks);

@@ -41,7 +41,8 @@ class BacklogPruningTest {
     fill();
     long before = bytesOnDisk();
     try (CheckedRecords records = open()) {
-      BlockPruning pruning = new BlockPruning(records::get, TEN);
+      BlockPruning pruning =
+          new BlockPruning(records::get, new BlockRecords(records::get, records::damaged), TEN);
       BacklogPruning interrupted =
           new BacklogPruning(
               records,
@@ -57,7 +58,10 @@ class BacklogPruningTest {
 
     try (CheckedRecords records = open()) {
       BacklogPruning backlog =
-          new BacklogPruning(records, new BlockPruning(records::get, TEN), () -> HEIGHT);
+          new BacklogPruning(
+              records,
+              new BlockPruning(records::get, new BlockRecords(records::get, records::damaged), TEN),
+              () -> HEIGHT);
       assertThat(backlog.isDue()).isTrue();
       backlog.run();
 

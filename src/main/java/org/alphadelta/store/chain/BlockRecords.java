@@ -1,0 +1,163 @@
+package org.alphadelta.store.chain;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.CanonicalWriter;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.store.disk.StoreDamage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between a {@link CertifiedBlock} and its record in the store. The record omits the
+ * header and the signers' keys, because headers and committees have records that are never pruned.
+ *
+ * <pre>
+ * 1 byte         the format, 1
+ * 4 bytes        the round, big endian
+ * 1 byte         the length of the bitmap
+ * bitmap         bit i, lowest first, is set if member i of the header's committee has signed
+ * 64 bytes each  the signatures, in committee order
+ * the rest       the transactions, as in the canonical bytes of the block
+ * </pre>
+ *
+ * <p>Any thread may read. Source: docs/adr/0138-less-disk-and-memory.md.
+ */
+final class BlockRecords {
+  private static final byte FORMAT = 1;
+
+  /** The first of a certified block's canonical bytes, which earlier builds stored whole. */
+  private static final byte WHOLE = 0x0a;
+
+  private final Function<byte[], Optional<byte[]>> database;
+  private final BiFunction<byte[], String, StoreDamage> damaged;
+  private volatile @Nullable Members lastUsed;
+
+  private record Members(Hash committee, List<PublicKey> keys) {}
+
+  /**
+   * Creates the converter for one chain's store.
+   *
+   * @param database reads the value of a key
+   * @param damaged reports what is wrong with the record of a key
+   */
+  BlockRecords(
+      Function<byte[], Optional<byte[]>> database,
+      BiFunction<byte[], String, StoreDamage> damaged) {
+    this.database = database;
+    this.damaged = damaged;
+  }
+
+  /**
+   * Returns the record of a block.
+   *
+   * @param members the keys of the committee that the header names, in committee order
+   * @throws IllegalStateException if the certificate is for another block or names a non-member
+   */
+  static byte[] pack(CertifiedBlock certified, List<PublicKey> members) {
+    Block block = certified.block();
+    CommitCertificate certificate = certified.certificate();
+    checkState(
+        certificate.height() == block.height() && certificate.value().equals(block.hash()),
+        "block %s has the certificate of another block",
+        block.height());
+    BitSet signers = new BitSet();
+    for (VoteSignature vote : certificate.signatures()) {
+      int index = Collections.binarySearch(members, vote.validator());
+      checkState(index >= 0, "a signer of block %s is not in its committee", block.height());
+      signers.set(index);
+    }
+    byte[] bitmap = signers.toByteArray();
+    CanonicalWriter body = new CanonicalWriter();
+    block.transactions().forEach(transaction -> body.message(2, transaction));
+    Bytes transactions = body.toBytes();
+    int start = 2 + Integer.BYTES + bitmap.length + signers.cardinality() * Signature.LENGTH;
+    byte[] record = new byte[start + transactions.length()];
+    ByteBuffer out = ByteBuffer.wrap(record);
+    out.put(FORMAT).putInt(certificate.round()).put((byte) bitmap.length).put(bitmap);
+    certificate.signatures().forEach(vote -> out.put(vote.signature().bytes().toArray()));
+    transactions.copyTo(record, start);
+    return record;
+  }
+
+  /**
+   * Returns the canonical bytes of the certified block in a record. It decodes no transaction.
+   *
+   * @throws StoreDamage if the header or the committee is missing, or does not fit the record
+   */
+  Bytes unpack(long height, byte[] record) {
+    try {
+      ByteBuffer in = ByteBuffer.wrap(record);
+      byte format = in.get();
+      if (format == WHOLE) {
+        return Bytes.of(record);
+      }
+      if (format != FORMAT) {
+        throw damaged.apply(BlockKeys.block(height), "has the unknown format " + format);
+      }
+      Bytes header = required(BlockKeys.header(height));
+      CommitCertificate certificate = certificate(Header.CODEC.decode(header).orThrow(), in);
+      Bytes block =
+          Bytes.join(
+              List.of(
+                  new CanonicalWriter().element(1, header).toBytes(),
+                  Bytes.between(record, in.position(), record.length)));
+      return new CanonicalWriter().element(1, block).message(2, certificate).toBytes();
+    } catch (BufferUnderflowException | IllegalArgumentException e) {
+      throw damaged.apply(BlockKeys.block(height), "does not fit its header and committee");
+    }
+  }
+
+  private CommitCertificate certificate(Header header, ByteBuffer in) {
+    int round = in.getInt();
+    BitSet signers = BitSet.valueOf(next(in, Byte.toUnsignedInt(in.get())));
+    List<PublicKey> members = members(header);
+    if (signers.length() > members.size()) {
+      throw damaged.apply(BlockKeys.block(header.height()), "names a signer beyond its committee");
+    }
+    List<VoteSignature> signatures = new ArrayList<>();
+    for (int i = signers.nextSetBit(0); i >= 0; i = signers.nextSetBit(i + 1)) {
+      signatures.add(new VoteSignature(members.get(i), Signature.of(next(in, Signature.LENGTH))));
+    }
+    return new CommitCertificate(header.height(), round, header.hash(), signatures);
+  }
+
+  /** Returns the keys of the stored committee that signs the block with this header. */
+  List<PublicKey> members(Header header) {
+    Hash hash = header.committee();
+    Members members = lastUsed;
+    if (members == null || !members.committee().equals(hash)) {
+      Committee committee = Committee.CODEC.decode(required(BlockKeys.committee(hash))).orThrow();
+      members = new Members(hash, committee.keys());
+      lastUsed = members;
+    }
+    return members.keys();
+  }
+
+  private Bytes required(byte[] key) {
+    return Bytes.of(database.apply(key).orElseThrow(() -> damaged.apply(key, "is missing")));
+  }
+
+  private static byte[] next(ByteBuffer in, int length) {
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
+  }
+}
