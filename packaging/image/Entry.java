@@ -48,12 +48,16 @@ final class Entry {
     add(command, "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow");
     add(command, "-XX:+ExitOnOutOfMemoryError");
     if (!chosen.matches("(?s).*-XX:\\+Use\\w+GC\\b.*")) {
-      add(command, node ? "-XX:+UseSerialGC -XX:MaxNewSize=56m" : "-XX:+UseSerialGC");
+      add(command, "-XX:+UseSerialGC");
+      if (node) {
+        add(command, "-Xmn80m -XX:MarkSweepDeadRatio=0");
+        add(command, "-XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90 -XX:MaxTenuringThreshold=3");
+      }
     }
     if (node) {
       add(command, "-XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 -Xmx512m");
       add(command, "-XX:Tier4InvocationThreshold=1500 -XX:Tier4MinInvocationThreshold=200");
-      add(command, "-XX:Tier4CompileThreshold=5000");
+      add(command, "-XX:Tier4CompileThreshold=5000 -XX:TrimNativeHeapInterval=10000");
       if (!chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
         command.addAll(classData(build));
       }

@@ -182,6 +182,18 @@ final class StateDefences {
               "store.chain.InheritedStoresTest#pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse",
               edit("store.chain.BlockPruning", "header.inherited().isPresent()", "false")),
           row(
+              "STORED_CERTIFICATE_FITS",
+              "store.chain.BlockRecordsTest#refusesACertificateThatItCouldNotRestore",
+              edit("store.chain.BlockRecords", "certificate.value().equals(block.hash())", "true")),
+          row(
+              "STORED_SIGNERS_IN_COMMITTEE",
+              "store.chain.BlockRecordsTest#aRecordThatDoesNotFitIsDamage",
+              edit("store.chain.BlockRecords", "signers.length() > members.size()", "false")),
+          row(
+              "EARLY_COLLECTION_RESTS",
+              "app.EarlyCollectionTest#aFloodOfGarbageCannotKeepTheNodePaused",
+              edit("app.EarlyCollection", "begin >= restUntilMillis", "true")),
+          row(
               "STAGED_COPY_VERIFIED",
               "store.chain.StagingStoreTest#damageIsFoundEvenInASubtreeThatNeedsNoChange",
               edit(

@@ -4,13 +4,14 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.MonotonicClock;
 
 /**
  * Halts the process when it spends nearly all its time on garbage collection. A nearly full heap
  * can run for a long time without a failed allocation, so {@code -XX:+ExitOnOutOfMemoryError} is
- * not enough.
+ * not enough. Its thread also polls {@link EarlyCollection}.
  */
 final class HeapWatchdog implements AutoCloseable {
   /**
@@ -59,8 +60,10 @@ final class HeapWatchdog implements AutoCloseable {
 
   private void watch() {
     try {
+      Optional<EarlyCollection> early = EarlyCollection.ofThisProcess(clock);
       int samples = 0;
       while (samples < SAMPLES) {
+        early.ifPresent(EarlyCollection::poll);
         long begin = clock.millis();
         long collected = collectingMillis();
         Thread.sleep(POLL_INTERVAL);

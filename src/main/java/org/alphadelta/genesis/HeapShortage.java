@@ -35,6 +35,9 @@ public record HeapShortage(long genesis, long found, long needed) {
    */
   private static final long RESERVE = 20;
 
+  /** The smallest margin in bytes: one survivor space, as the launcher sizes it. */
+  private static final long MIN_RESERVE = 16 * MIB;
+
   /**
    * Checks whether {@code heap} bytes suffice for Alpha and Delta genesis files that total {@code
    * genesis} bytes. Returns empty if they do.
@@ -53,7 +56,12 @@ public record HeapShortage(long genesis, long found, long needed) {
         found / MIB,
         megabytes(needed),
         megabytes(genesis),
-        megabytes(needed + needed / RESERVE));
+        xmxMib(needed));
+  }
+
+  /** Returns the value of {@code -Xmx} in MiB that gives a node this many usable bytes. */
+  public static long xmxMib(long usableBytes) {
+    return megabytes(usableBytes + Math.max(MIN_RESERVE, usableBytes / RESERVE));
   }
 
   private static long megabytes(long bytes) {

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.peer;
 
 import java.util.Optional;
+import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.wire.Limits;
 
 /**
@@ -46,7 +47,7 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
         "the Java heap is too small: found "
             + heapBytes / MIB
             + " MiB, expected at least "
-            + (least / MIB + 1)
+            + HeapShortage.xmxMib(least)
             + " MiB (-Xmx) for "
             + maxPeers
             + " peers (adn.p2p.max-peers) to fit into "

@@ -24,7 +24,8 @@ class HeapShareTest {
   void errorNamesASufficientHeapSize() {
     String problem = new HeapShare(100L << 20, 40, 64).problem().orElseThrow();
     int least = Integer.parseInt(problem.replaceAll(".*at least (\\d+) MiB.*", "$1"));
-    assertThat(new HeapShare((long) least << 20, 40, 64).problem()).isEmpty();
-    assertThat(new HeapShare((least - 2L) << 20, 40, 64).problem()).isPresent();
+    long usable = least - 16; // one survivor space is always empty
+    assertThat(new HeapShare(usable << 20, 40, 64).problem()).isEmpty();
+    assertThat(new HeapShare((usable - 2) << 20, 40, 64).problem()).isPresent();
   }
 }
