@@ -156,6 +156,14 @@ groups:
           next_step: "Run 'adn signer status', and check this machine's load, clock and peers."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
 
+      - alert: AdnBlocksPruned
+        expr: adn_condition{code="blocks-pruned"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} needs blocks that its peers have pruned."
+          next_step: "Add a node that keeps all blocks to adn.p2p.peers, or restart from a snapshot as the runbook says."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/node-behind.md"
+
       - alert: AdnChainStalled
         expr: adn_condition{code="chain-stalled"} == 1
         for: 15s

@@ -65,6 +65,7 @@ class LabelsTest {
             "upgrade-stalled",
             "not-signing",
             "new-quorum-missing",
+            "blocks-pruned",
             "chain-stalled",
             "evidence-found",
             "disk-low",

@@ -13,6 +13,14 @@ final class OperationDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "PRUNING_CLAIM_NEEDS_TRUST",
+              "actor.genesis.BlockSupplyTest#onlyAConfiguredPeerOrAThirdOfTheCommitteeIsBelieved",
+              edit("actor.genesis.BlockSupply", "|= isConfigured", "|= true")),
+          row(
+              "PRUNING_HIDES_NO_STALL",
+              "actor.health.ConditionRulesTest#aMinorityCannotDisguiseAStallAsPruning",
+              edit("ledger.sync.BlockSync", "2 * pruned > peers", "pruned > 0")),
+          row(
               "SAVED_ADDRESS_IS_VERIFIED",
               "actor.peer.SavedEndpointsTest#forgedEndpointInTheFileIsNotDialed",
               edit("actor.peer.SavedEndpoints", "signed.verify(node.verifier())", "true")),

@@ -40,6 +40,12 @@ public final class OpenStores {
     return read(range.chain(), store -> Optional.of(range.read(store::header))).orElse(List.of());
   }
 
+  /** Returns the height from which this node has every block of a chain, or 0 if it has none. */
+  public long blocksFrom(ChainId chain) {
+    return read(chain, store -> Optional.of(store.height() == 0 ? 0 : store.pruned() + 1))
+        .orElse(0L);
+  }
+
   /**
    * Reads from a chain's store, or returns empty if it is not open. Readers do not wait for each
    * other.

@@ -201,7 +201,7 @@ public final class ConfigKeys {
           "Number of recent blocks that each chain keeps. 0 keeps all. Headers and the "
               + "blocks that prove an upgrade are never pruned. Peers cannot sync pruned "
               + "blocks from this node. A joining node that prunes starts from a peer's "
-              + "snapshot.");
+              + "snapshot. So does one whose peers have pruned the first blocks.");
   public static final Setting<Integer> SNAPSHOT_HEIGHTS =
       Setting.of(
           "adn.state.snapshot-heights",

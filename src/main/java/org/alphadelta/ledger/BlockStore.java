@@ -44,6 +44,11 @@ public interface BlockStore {
   /** Returns the height of the latest block, or 0 if only the genesis is stored. */
   long height();
 
+  /** Returns the height above which the store has every block. */
+  default long pruned() {
+    return 0;
+  }
+
   /** Returns the block at a height from 1 to {@link #height}. */
   Optional<CertifiedBlock> block(long height);
 

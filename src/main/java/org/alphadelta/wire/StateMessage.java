@@ -122,18 +122,24 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** Carries an encoded {@link ChangePage}. */
-  record ChangesResponse(ChainId chain, Bytes content) implements StateMessage {
+  /**
+   * Carries an encoded {@link ChangePage}.
+   *
+   * @param blocksFrom the height from which the sender has every block, or 0 if it has none
+   */
+  record ChangesResponse(ChainId chain, Bytes content, long blocksFrom) implements StateMessage {
     public static final Codec<ChangesResponse> CODEC =
         Codec.of(
             "changes response",
             Limits.CHANGES_BYTES,
             Field.of(1, "chain", ChainId.CODEC, ChangesResponse::chain),
             Field.of(2, "content", FieldType.BYTES, ChangesResponse::content),
+            Field.of(3, "blocks_from", FieldType.UINT64, ChangesResponse::blocksFrom),
             ChangesResponse::new);
 
     public ChangesResponse {
       Bounds.require(content.length() <= ChangePage.MAX_BYTES, "a page's size", content.length());
+      Bounds.require(blocksFrom >= 0, "a height", blocksFrom);
     }
   }
 

@@ -93,7 +93,7 @@ public final class GenesisPeer implements AutoCloseable {
                 ask.pair().alpha(), ask.chain(), ask.index(), content.slice(from, to)));
       }
       if (message instanceof StateMessage.ChangesRequest ask) {
-        return Optional.of(new StateMessage.ChangesResponse(ask.chain(), Bytes.EMPTY));
+        return Optional.of(new StateMessage.ChangesResponse(ask.chain(), Bytes.EMPTY, 0));
       }
       return message instanceof GenesisMessage.AttestationsRequest
           ? Optional.of(new GenesisMessage.Attestations(attestations))

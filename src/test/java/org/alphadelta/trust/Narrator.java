@@ -83,7 +83,8 @@ final class Narrator {
               bytes(
                   story
                       .find(ask.chain())
-                      .map(chain -> ChangePage.of(chain.changes(), chain.split(), ask.page()))));
+                      .map(chain -> ChangePage.of(chain.changes(), chain.split(), ask.page()))),
+              0);
       case StateMessage.HeadersRequest(HeaderRange range) ->
           new StateMessage.HeadersResponse(range, headers(range));
       case StateMessage.InheritanceRequest ask ->

@@ -172,7 +172,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         ask();
         long behind = sync.lag(head);
         lag.set(behind);
-        heights.lags(head.chain(), behind);
+        heights.lags(head.chain(), behind, sync.gap(head));
       }
     }
     return this;

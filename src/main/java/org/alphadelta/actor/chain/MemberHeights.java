@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.ledger.sync.BlockSync;
 
 /**
  * Tracks this node's height on each chain, and the heights that other validators have announced
@@ -55,6 +56,7 @@ public final class MemberHeights {
     private long stored;
 
     private long lag;
+    private BlockSync.Gap gap = BlockSync.Gap.NONE;
     private Position voted = Position.NONE;
 
     private final Map<PublicKey, Announced> announced = new HashMap<>();
@@ -166,8 +168,19 @@ public final class MemberHeights {
   }
 
   /** Records by how many blocks this node is behind its trusted peers. */
-  synchronized void lags(ChainId id, long blocks) {
-    Optional.ofNullable(chains.get(id)).ifPresent(chain -> chain.lag = blocks);
+  synchronized void lags(ChainId id, long blocks, BlockSync.Gap gap) {
+    Optional.ofNullable(chains.get(id))
+        .ifPresent(
+            chain -> {
+              chain.lag = blocks;
+              chain.gap = gap;
+            });
+  }
+
+  /** Returns how many peers have pruned this node's next block. */
+  public synchronized BlockSync.Gap gap(ChainId id) {
+    ChainHeights chain = chains.get(id);
+    return chain == null ? BlockSync.Gap.NONE : chain.gap;
   }
 
   /** Returns by how many blocks this node is behind its trusted peers; 0 if it has none. */

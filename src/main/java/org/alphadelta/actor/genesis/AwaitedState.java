@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileTree;
 
 /**
  * Delays the start from an accepted genesis until the initial chain state has been downloaded. If
- * the operator has enabled snapshots and a peer offers one, the initial state is that snapshot.
+ * this node or its peers prune blocks and a peer offers a snapshot, that is the initial state.
  * Otherwise it is the set of accounts that the genesis references by root hash.
  */
 final class AwaitedState {
@@ -21,6 +23,11 @@ final class AwaitedState {
   private final SnapshotFiles files;
   private final ActorRef<StateFetcher.Fetched> replyTo;
   private final GenesisFetcher.Joiner joiner;
+  private Optional<GenesisPairId> polled = Optional.empty();
+
+  /** The Alpha genesis hash of the pair whose first blocks the peers have pruned. */
+  private Optional<Hash> pruned = Optional.empty();
+
   private Optional<GenesisPairId> searched = Optional.empty();
   private Optional<GenesisFetcher.Verified> genesis = Optional.empty();
 
@@ -39,10 +46,20 @@ final class AwaitedState {
   void forget() {
     genesis = Optional.empty();
     searched = Optional.empty();
+    polled = Optional.empty();
+    pruned = Optional.empty();
+  }
+
+  /** Notes the result of a poll or download. */
+  void fetched(StateFetcher.Fetched result) {
+    if (result.pruned()) {
+      pruned = Optional.of(result.root());
+    }
   }
 
   /** Returns the poll that must precede the acceptance of a genesis from peers. */
   StateFetcher.Command poll(GenesisPair pair) {
+    polled = Optional.of(pair.id());
     return new StateFetcher.Search(joiner.poll(pair), false, replyTo);
   }
 
@@ -63,7 +80,16 @@ final class AwaitedState {
     if (begun) {
       return List.of();
     }
-    if (joiner.snapshots() && searched.filter(pair.id()::equals).isEmpty()) {
+    if (needsPoll(pair)) {
+      return List.of(poll(pair));
+    }
+    boolean fallsBack = !joiner.snapshots() && pruned.equals(Optional.of(pair.id().alpha()));
+    if ((joiner.snapshots() || fallsBack) && searched.filter(pair.id()::equals).isEmpty()) {
+      if (fallsBack) {
+        LogCode.GENESIS_BLOCKS_PRUNED.log(
+            "the peers have pruned the first blocks of {}, so this node looks for a snapshot. To get every block, join with a peer that keeps all blocks in adn.p2p.peers.",
+            pair.id());
+      }
       searched = Optional.of(pair.id());
       return List.of(new StateFetcher.Search(joiner.poll(pair), true, replyTo));
     }
@@ -76,5 +102,16 @@ final class AwaitedState {
         .filter(accounts -> !files.trees().has(accounts))
         .<StateFetcher.Command>map(accounts -> new StateFetcher.Fetch(accounts, replyTo))
         .toList();
+  }
+
+  /**
+   * Returns whether the peers must still be asked for their blocks, because the genesis came from a
+   * file. A founder does not wait for that, because the first block may need its vote.
+   */
+  private boolean needsPoll(GenesisPair pair) {
+    return !joiner.snapshots()
+        && joiner.configured() > 0
+        && polled.filter(pair.id()::equals).isEmpty()
+        && !joiner.rule().isIn(pair.committee());
   }
 }

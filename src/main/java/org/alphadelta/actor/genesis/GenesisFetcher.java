@@ -175,7 +175,7 @@ public final class GenesisFetcher
    *
    * @param rule decides which of the network's successive genesis pairs to join (each upgrade
    *     creates a new one)
-   * @param snapshots whether to start from a peer's state snapshot if one is available
+   * @param snapshots whether to start from a peer's state snapshot even if peers have all blocks
    * @param configured the number of peers that the operator has configured
    */
   public record Joiner(

@@ -157,7 +157,9 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
               .map(
                   chain ->
                       new StateMessage.ChangesResponse(
-                          chain, orEmpty(() -> snapshots.changes().encoded(chain, ask.page()))));
+                          chain,
+                          orEmpty(() -> snapshots.changes().encoded(chain, ask.page())),
+                          stores.blocksFrom(chain)));
       case StateMessage.HeadersRequest ask ->
           Stream.of(ask.range())
               .map(range -> new StateMessage.HeadersResponse(range, stores.headers(range)));

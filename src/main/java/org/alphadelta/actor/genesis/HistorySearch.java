@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -17,6 +18,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.StateMessage;
 
@@ -47,6 +49,9 @@ final class HistorySearch {
   /** The poll of a joining node. */
   private Optional<PollClock> poll = Optional.empty();
 
+  /** The peers' claims about the blocks of the polled pair. */
+  private final Map<ChainId, BlockSupply> supplies = new LinkedHashMap<>();
+
   private long ticks;
 
   HistorySearch(NodeEnvironment environment) {
@@ -57,6 +62,7 @@ final class HistorySearch {
   void begin(Poll next, Collection<PeerConnection> peers) {
     if (poll.filter(present -> present.pair().id().equals(next.pair().id())).isEmpty()) {
       poll = Optional.of(new PollClock(next, PollClock.MIN_TICKS));
+      supplies.clear();
       update(peers);
       peers.forEach(this::opened);
     }
@@ -141,7 +147,33 @@ final class HistorySearch {
     int before = search.longest().changes().size();
     Optional<Rejection> wrong = search.take(from, page.content());
     clocks().forEach(clock -> clock.answered(from, search.longest().changes().size() > before));
+    poll.map(PollClock::pair)
+        .filter(
+            pair -> wrong.isEmpty() && pair.id().chain(page.chain().kind()).equals(page.chain()))
+        .ifPresent(pair -> noteSupply(from, page, pair.committee()));
     return wrong;
+  }
+
+  private void noteSupply(
+      PeerConnection from, StateMessage.ChangesResponse page, Committee founders) {
+    List<CommitteeChange> changes = proofs(page.chain()).changes();
+    supplies
+        .computeIfAbsent(page.chain(), chain -> new BlockSupply())
+        .claimed(from, page.blocksFrom(), changes.isEmpty() ? founders : changes.getLast().next());
+  }
+
+  /** Returns whether the claims about either chain of the polled pair pass this test. */
+  boolean anySupply(Predicate<BlockSupply> test) {
+    return supplies.values().stream().anyMatch(test);
+  }
+
+  /** Returns whether a configured peer that has not answered yet may have the pruned blocks. */
+  boolean awaitsArchive() {
+    return anySupply(
+        supply ->
+            supply.isPruned()
+                && poll.filter(clock -> clock.awaitsArchive(supply.configuredAnswers()))
+                    .isPresent());
   }
 
   /** Returns the proofs for a chain of the polled pair. */

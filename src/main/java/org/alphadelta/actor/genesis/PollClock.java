@@ -24,6 +24,9 @@ final class PollClock {
   /** How long a poll waits for peers whose pages add nothing to the trusted history. */
   static final int REPEAT_TICKS = 600;
 
+  /** How long a node that keeps all blocks waits for a configured peer that may have them. */
+  static final int ARCHIVE_TICKS = 150;
+
   private final HistorySearch.Poll poll;
   private final int minTicks;
 
@@ -41,6 +44,12 @@ final class PollClock {
 
   GenesisPair pair() {
     return poll.pair();
+  }
+
+  /** Returns whether to wait for more than this number of configured peers before a snapshot. */
+  boolean awaitsArchive(int answered) {
+    // Only the poll of a node that prunes needs a peer, and that node takes a snapshot anyway.
+    return !poll.needsPeer() && answered < poll.configured() && ticks < ARCHIVE_TICKS;
   }
 
   boolean isOver() {

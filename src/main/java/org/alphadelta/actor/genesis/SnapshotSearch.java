@@ -197,7 +197,10 @@ final class SnapshotSearch {
                         lenientFormat(
                             "the state of the snapshot at Alpha height %s, which %s offers",
                             offer.height(), "node " + offer.from().nodeKey().brief())))
-        .orElse("a peer's offer of a snapshot");
+        .orElse(
+            history.anySupply(BlockSupply::isGone)
+                ? "a snapshot, because its peers have pruned the first blocks; add a peer that keeps all blocks, or that sets adn.state.snapshot-heights above 0"
+                : "a peer's offer of a snapshot");
   }
 
   private static boolean isBetter(Offer one, Offer other) {

@@ -27,6 +27,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -54,7 +55,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   /**
    * Polls peers for the history of a chain pair, and then fetches a snapshot if {@code snapshot} is
    * true. It replaces any earlier search. The reply is {@link Fetched}, even if no snapshot was
-   * found.
+   * found, unless no peer has the first blocks.
    */
   record Search(HistorySearch.Poll poll, boolean snapshot, ActorRef<Fetched> replyTo)
       implements Command {}
@@ -115,8 +116,13 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
    * @param root the accounts' root hash or, for a snapshot, the Alpha genesis hash
    * @param unusable the reason if the accounts match their root hash but are not valid for a
    *     genesis
+   * @param pruned whether a {@link Search} has found that the peers lack the first blocks
    */
-  record Fetched(Hash root, Optional<Rejection> unusable) implements LocalMessage {}
+  record Fetched(Hash root, Optional<Rejection> unusable, boolean pruned) implements LocalMessage {
+    Fetched(Hash root, Optional<Rejection> unusable) {
+      this(root, unusable, false);
+    }
+  }
 
   private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
 
@@ -381,17 +387,29 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     downloads.values().forEach(download -> download.tick(sources(download)));
     if (history.tick(connections)
         && joining.isPresent()
-        && snapshot.map(one -> one.tick(connections)).orElse(true)) {
-      joining
-          .get()
-          .replyTo()
-          .tell(new Fetched(joining.get().poll().pair().id().alpha(), Optional.empty()));
-      joining = Optional.empty();
-      snapshot = Optional.empty();
+        && snapshot.map(one -> one.tick(connections)).orElse(!history.awaitsArchive())) {
+      searched(joining.get());
     }
     if (!timers.isTimerActive(new RetryDue())) {
       inheritances.tick(connections);
     }
+  }
+
+  /** Ends a search, or repeats it if the node has neither a snapshot nor a source of blocks. */
+  private void searched(Search search) {
+    GenesisPairId pair = search.poll().pair().id();
+    if (search.snapshot()
+        && history.anySupply(BlockSupply::isGone)
+        && snapshots.begin(pair).isEmpty()) {
+      search(search);
+      return;
+    }
+    search
+        .replyTo()
+        .tell(
+            new Fetched(pair.alpha(), Optional.empty(), history.anySupply(BlockSupply::isPruned)));
+    joining = Optional.empty();
+    snapshot = Optional.empty();
   }
 
   private void updateTimer() {

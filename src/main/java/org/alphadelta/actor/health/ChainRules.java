@@ -17,6 +17,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
 
 /** The conditions of consensus: stalls, a node that lags or does not sign, and evidence. */
 final class ChainRules {
@@ -38,10 +39,19 @@ final class ChainRules {
     if (!now.stalled()) {
       return Optional.empty();
     }
+    if (chain.gap().isConfirmed()) {
+      return Optional.of(pruned(facts, chain));
+    }
+    if (waitsForPrunedChain(facts, chain)) {
+      return Optional.empty();
+    }
     String sentence =
         lenientFormat(
             "%s is stalled at height %s: no block for %s; %s",
-            chain.name(), chain.height(), Durations.text(now.idleMillis()), cause(facts, chain));
+            chain.name(),
+            chain.height(),
+            Durations.text(now.idleMillis()),
+            cause(facts, chain) + (chain.gap().pruned() > 0 ? "; " + gap(chain) : ""));
     Stream<PublicKey> missing = now.missing().stream().map(Liveness.Missing::validator);
     return Optional.of(
         Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
@@ -52,6 +62,28 @@ final class ChainRules {
             .with("needed", Quorum.agreementNeeded(now.committee()))
             .with("committee", now.committee())
             .naming(Stream.concat(missing, now.notVoting().stream()).toList()));
+  }
+
+  private static Condition pruned(Facts facts, Chain chain) {
+    String sentence =
+        lenientFormat(
+            "this node is stuck at height %s of %s: %s", chain.height(), chain.name(), gap(chain));
+    return Condition.of(ConditionCode.BLOCKS_PRUNED, chain.name(), facts.nowMillis(), sentence)
+        .with("height", chain.height())
+        .with("pruned_peers", chain.gap().pruned());
+  }
+
+  private static String gap(Chain chain) {
+    return lenientFormat(
+        "%s of %s peers say that they are ahead but no longer have block %s",
+        chain.gap().pruned(), chain.gap().peers(), chain.height() + 1);
+  }
+
+  /** Delta cannot advance without Alpha's blocks, even if the peers have all of its own. */
+  private static boolean waitsForPrunedChain(Facts facts, Chain chain) {
+    return chain.catchUp().blocks() > 0
+        && facts.chains().stream()
+            .anyMatch(other -> other.current() == chain.current() && other.gap().isConfirmed());
   }
 
   private static String cause(Facts facts, Chain chain) {

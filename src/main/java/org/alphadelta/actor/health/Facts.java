@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.ledger.sync.BlockSync;
 
 /**
  * Everything that the conditions depend on, at one moment.
@@ -71,6 +72,7 @@ public record Facts(
    * @param committee the committee of the next height
    * @param signing present if this process holds the key of a member of that committee
    * @param clockAheadMillis this machine's clock minus the clocks that the members announce
+   * @param gap the peers that have pruned the next block
    */
   public record Chain(
       String name,
@@ -82,7 +84,8 @@ public record Facts(
       Freshness freshness,
       Optional<Signing> signing,
       long clockAheadMillis,
-      CatchUp catchUp) {}
+      CatchUp catchUp,
+      BlockSync.Gap gap) {}
 
   /**
    * How far this node is behind on a chain, and how fast it advances.

@@ -122,7 +122,8 @@ final class NodeFacts {
             .filter(self -> chain.liveness().committee() > 0)
             .map(self -> signing(chain, self)),
         chain.clockAheadMillis(),
-        catchUp(chain.view().head()));
+        catchUp(chain.view().head()),
+        setup.chains().heights().gap(chain.view().head().chain()));
   }
 
   private long heightAtSigner(ChainPair.Advanced chain) {

@@ -93,6 +93,13 @@ public enum ConditionCode implements Labeled {
       "add-a-validator",
       "A validator change is scheduled, and the validators that this node sees would be no quorum of the new committee.",
       "Start or connect the validators that are not seen. The chains stall until enough of them run."),
+  BLOCKS_PRUNED(
+      CRITICAL,
+      0,
+      2,
+      "node-behind",
+      "The node cannot catch up, because its peers have pruned the next block that it needs.",
+      "Add a node that keeps all blocks to adn.p2p.peers, or restart from a snapshot as the runbook says."),
   CHAIN_STALLED(
       CRITICAL,
       0,

@@ -65,6 +65,16 @@ public final class BlockSync<P> {
    */
   public record Ask<P>(P peer, long from, int count) {}
 
+  /** Of {@code peers} peers, {@code pruned} are ahead but do not have this node's next block. */
+  public record Gap(int pruned, int peers) {
+    public static final Gap NONE = new Gap(0, 0);
+
+    /** Returns whether most peers say so. A minority must not disguise a stalled chain. */
+    public boolean isConfirmed() {
+      return 2 * pruned > peers;
+    }
+  }
+
   /**
    * What block sync knows about one peer: its claimed height, its failures and its pending request.
    *
@@ -102,6 +112,10 @@ public final class BlockSync<P> {
   private final Predicate<PublicKey> own;
   private final Predicate<P> untrusted;
   private final Map<P, PeerState> states = new LinkedHashMap<>();
+
+  /** The height that each peer has last said it does not have. */
+  private final Map<P, Long> lacks = new LinkedHashMap<>();
+
   private final Deque<Offer<P>> offers = new ArrayDeque<>();
   private Optional<Asked<P>> asked = Optional.empty();
   private long turns;
@@ -127,6 +141,7 @@ public final class BlockSync<P> {
 
   public void left(P peer) {
     states.remove(peer);
+    lacks.remove(peer);
     asked = asked.filter(a -> !a.peer().equals(peer));
   }
 
@@ -153,6 +168,18 @@ public final class BlockSync<P> {
     return claims.length == 0 || finished(head)
         ? 0
         : Math.max(0, claims[(claims.length - 1) / 2] - head.height());
+  }
+
+  /** Counts the peers that lack the next block. Untrusted peers count only if there is no other. */
+  public Gap gap(ChainHead head) {
+    if (!lacks.containsValue(head.nextHeight()) || !offers.isEmpty()) {
+      return Gap.NONE;
+    }
+    List<P> trusted = peers().stream().filter(untrusted.negate()).toList();
+    List<P> counted = trusted.isEmpty() ? peers() : trusted;
+    long pruned =
+        counted.stream().filter(peer -> lacks.getOrDefault(peer, 0L) == head.nextHeight()).count();
+    return new Gap((int) pruned, counted.size());
   }
 
   /**
@@ -249,6 +276,7 @@ public final class BlockSync<P> {
     states.computeIfPresent(peer, (p, s) -> s.answered());
     asked = asked.filter(a -> !a.peer().equals(peer));
     if (from >= head.nextHeight() && following(blocks, from).isEmpty()) {
+      lacks.put(peer, from);
       states.computeIfPresent(peer, (p, s) -> s.claiming(0));
       failed(peer, nowMillis);
       return List.of();

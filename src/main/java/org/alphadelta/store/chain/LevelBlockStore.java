@@ -225,6 +225,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
+  public long pruned() {
+    return pruning.pruned();
+  }
+
+  @Override
   public long height() {
     return height;
   }

@@ -99,6 +99,7 @@ class DishonestStatePeerTest {
     final PeerConnection connection;
     final List<StateMessage> asked = new ArrayList<>();
     Bytes offer = Bytes.EMPTY;
+    long blocksFrom;
     List<CommitteeChange> changes = List.of();
     List<CommitteeChange> deltaChanges = List.of();
     UnaryOperator<StateMessage> lie = UnaryOperator.identity();
@@ -107,7 +108,11 @@ class DishonestStatePeerTest {
     String reason = "";
 
     Server(String name) {
-      connection = FakePeer.connection(inbox.getRef(), name, PeerClass.STRANGER);
+      this(name, PeerClass.STRANGER);
+    }
+
+    Server(String name, PeerClass peerClass) {
+      connection = FakePeer.connection(inbox.getRef(), name, peerClass);
       servers.add(this);
       tell(new StateFetcher.Opened(connection));
     }
@@ -170,7 +175,7 @@ class DishonestStatePeerTest {
           List<CommitteeChange> all =
               ask.chain().kind() == ChainKind.ALPHA ? changes : deltaChanges;
           var page = ChangePage.of(all, Optional.empty(), ask.page());
-          yield new ChangesResponse(ask.chain(), page.canonical());
+          yield new ChangesResponse(ask.chain(), page.canonical(), blocksFrom);
         }
         case StateMessage.HeadersRequest ask ->
             new StateMessage.HeadersResponse(
@@ -312,6 +317,19 @@ class DishonestStatePeerTest {
   private void assertBeginsWith(PairSnapshot snapshot) {
     assertThat(result()).isEmpty();
     assertThat(files().begin(PAIR.id())).hasValue(snapshot);
+  }
+
+  @Test
+  void amongPrunedPeersTheSearchGoesOnUntilOneOffersASnapshot() {
+    Server pruned = new Server("pruned", PeerClass.PINNED);
+    pruned.blocksFrom = 2;
+    search();
+    runUntil(() -> pruned.asked.stream().filter(SnapshotRequest.class::isInstance).count() > 1);
+    assertThat(awaited.orElseThrow()).contains("pruned");
+
+    PairSnapshot late = nextSnapshot();
+    pruned.offering(late);
+    assertBeginsWith(late);
   }
 
   @Test

@@ -26,6 +26,7 @@ import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.ledger.sync.BlockSync;
 import org.junit.jupiter.api.Test;
 
 class ConditionRulesTest {
@@ -95,6 +96,14 @@ class ConditionRulesTest {
         found(SampleFacts.stalled(Collections.nCopies(99, v(4)), List.of())).getFirst();
     assertThat(stall.sentence()).hasSizeLessThan(1_000);
     assertThat(stall.validators()).hasSize(99);
+  }
+
+  @Test
+  void aMinorityCannotDisguiseAStallAsPruning() {
+    Facts.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
+    assertThat(codes(with(stalled, "gap", new BlockSync.Gap(1, 2)))).containsExactly(CHAIN_STALLED);
+    assertThat(codes(with(stalled, "gap", new BlockSync.Gap(2, 3))))
+        .containsExactly(ConditionCode.BLOCKS_PRUNED);
   }
 
   @Test

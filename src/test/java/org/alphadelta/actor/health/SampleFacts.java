@@ -28,6 +28,7 @@ import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.sync.BlockSync;
 
 /** The facts of validator 1 of four: healthy, or with the cause of one condition. */
 public final class SampleFacts {
@@ -44,7 +45,8 @@ public final class SampleFacts {
           Freshness.of(Freshness.State.CURRENT),
           Optional.of(new Facts.Signing(100, 0, 0, Optional.empty())),
           0,
-          new Facts.CatchUp(0, Optional.empty(), Optional.empty()));
+          new Facts.CatchUp(0, Optional.empty(), Optional.empty()),
+          BlockSync.Gap.NONE);
 
   public static final Facts HEALTHY =
       new Facts(
@@ -150,6 +152,15 @@ public final class SampleFacts {
       case UPGRADE_STALLED -> upgrades("pending", Optional.of(Facts.Pending.CERTIFICATE));
       case NOT_SIGNING ->
           chain("signing", Optional.of(new Facts.Signing(80, 0, 0, Optional.empty())));
+      case BLOCKS_PRUNED ->
+          with(
+              HEALTHY,
+              "chains",
+              List.of(
+                  with(
+                      stalled(List.of(), List.of()).chains().getFirst(),
+                      "gap",
+                      new BlockSync.Gap(3, 3))));
       case CHAIN_STALLED -> stalled(List.of(v(3), v(4)), List.of());
       case EVIDENCE_FOUND -> with(HEALTHY, "offenders", List.of(v(2)));
       case DISK_LOW -> disk(999);

@@ -86,7 +86,7 @@ class RetiredKeysTest {
     host.says(
         JOINER,
         new StateMessage.ChangesResponse(
-            ALPHA, new ChangePage(changes, Optional.empty()).canonical()));
+            ALPHA, new ChangePage(changes, Optional.empty()).canonical(), 0));
     Bytes page = host.takeSent(StateMessage.ChangesResponse.class).getFirst().content();
     return founders
         .follow(ChangePage.CODEC.decode(page).orThrow().changes())

@@ -49,6 +49,26 @@ class BlockSyncTest {
   }
 
   @Test
+  void findsTheOneArchiveAmongPrunedPeers() {
+    BlockSync<String> picky = new BlockSync<>(key -> false, "archive"::equals, 0);
+    for (String peer : List.of("a", "b", "archive")) {
+      picky.joined(peer);
+      picky.claimed(peer, FAR);
+    }
+    for (String pruned : List.of("a", "b")) {
+      assertThat(picky.due(genesis, START).map(BlockSync.Ask::peer)).contains(pruned);
+      picky.answered(pruned, List.of(), genesis, START);
+      picky.claimed(pruned, FAR);
+    }
+    assertThat(picky.gap(genesis)).isEqualTo(new BlockSync.Gap(2, 2));
+
+    assertThat(picky.due(genesis, START).map(BlockSync.Ask::peer)).contains("archive");
+    chains.alphaTo(1);
+    picky.answered("archive", chains.alphaBlocks, genesis, START);
+    assertThat(picky.gap(genesis)).isEqualTo(BlockSync.Gap.NONE);
+  }
+
+  @Test
   void waitsForConsensusWhenOneBlockBehind() {
     joined("a", 1);
     assertThat(due(genesis, BlockSync.PATIENCE_MILLIS - 1)).isEmpty();

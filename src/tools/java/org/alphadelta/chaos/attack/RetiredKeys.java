@@ -81,14 +81,16 @@ final class RetiredKeys extends Attack {
   }
 
   private void forge(Message message, Context context, ChainName chain, GenesisPair pair) {
-    if (message.content() instanceof StateMessage.ChangesResponse(ChainId id, Bytes content)
+    if (message.content()
+            instanceof StateMessage.ChangesResponse(ChainId id, Bytes content, long from)
         && id.equals(pair.id().chain(chain.kind()))) {
       ChangePage.CODEC
           .decode(content)
           .toOptional()
           .flatMap(page -> fork(context, chain, page.changes()))
           .ifPresent(
-              page -> message.replace(new StateMessage.ChangesResponse(id, page.canonical())));
+              page ->
+                  message.replace(new StateMessage.ChangesResponse(id, page.canonical(), from)));
     } else if (message.content() instanceof GenesisMessage.Certificates
         && chain.kind() == ChainKind.ALPHA) {
       quorum(context, chain, 1)
