@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
@@ -14,9 +13,9 @@ import org.iq80.leveldb.WriteBatch;
 
 /**
  * Deletes old blocks from a chain's store, in the same LevelDB batch that writes a new block. All
- * headers are kept. Blocks that are needed to prove an upgrade are also kept: every block with a
- * Yes vote on a proposal, every block after which the committee changes, and the block that names
- * the inherited accounts.
+ * headers are kept. Blocks that are needed to prove an upgrade or to verify the journal are also
+ * kept: every block with a vote on a proposal, every block after which the committee changes, and
+ * the block that names the inherited accounts.
  */
 final class BlockPruning {
   /** The maximum number of blocks deleted together with writing a new block. */
@@ -95,9 +94,6 @@ final class BlockPruning {
     return !header.nextCommittee().equals(header.committee())
         || header.inherited().isPresent()
         || block.transactions().stream()
-            .anyMatch(
-                signed ->
-                    signed.transaction().payload() instanceof Payload.CastVote vote
-                        && vote.ballot() == Ballot.YES);
+            .anyMatch(signed -> signed.transaction().payload() instanceof Payload.CastVote);
   }
 }

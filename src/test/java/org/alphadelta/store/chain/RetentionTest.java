@@ -19,12 +19,14 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.TransactionLocation;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,24 @@ class RetentionTest {
               .orElseThrow();
       assertThat(UpgradeCertificates.verify(certificate, Pairs.pins(SOURCE), TestChains.VERIFIER))
           .isInstanceOf(UpgradeVerdict.Verified.class);
+    }
+  }
+
+  @Test
+  void keepsTheBlockOfANoVoteSoThatTheJournalCanBeVerified() {
+    TestChains refused = Pairs.chains(SOURCE);
+    refused.alphaBlock(
+        chains.alphaBlocks.stream()
+            .flatMap(one -> one.block().transactions().stream())
+            .findFirst()
+            .orElseThrow());
+    refused.alphaBlock(
+        TestChains.sign(refused.alpha, Actors.pair(2), new Payload.CastVote(proposal, Ballot.NO)));
+    long voted = refused.alpha.height();
+    refused.alphaTo(voted + 10);
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
+      refused.storeAlpha(store);
+      assertThat(kept(store)).contains(voted).doesNotContain(voted - 1, voted + 1);
     }
   }
 
