@@ -88,6 +88,9 @@ final class Explanation {
     }
     addIfAny("These validators keep their keys in a token: ", deployment.tokens());
     addIfAny("These nodes prune their blocks: ", deployment.pruned());
+    deployment
+        .sentries()
+        .forEach((validator, own) -> addIfAny(validator + " stands behind these sentries: ", own));
     int number = 0;
     for (Operation operation : scenario.life()) {
       String description = operation.kind().entry().description();

@@ -91,14 +91,15 @@ final class Homes {
   }
 
   /**
-   * Returns the names of all nodes of a scenario: members, their machines, outsiders, twins and
-   * joiners.
+   * Returns the names of all nodes of a scenario: members, their machines, sentries, outsiders,
+   * twins and joiners.
    */
   static List<String> names(Scenario scenario) {
     return Stream.of(
             scenario.validators().stream()
                 .flatMap(
                     node -> scenario.deployment().machinesOf(node, scenario.network()).stream()),
+            scenario.deployment().allSentries().stream(),
             scenario.byzantine().stream(),
             scenario.rules().stream()
                 .filter(rule -> rule.does().equals(Adversary.TWIN))
@@ -146,9 +147,13 @@ final class Homes {
 
   /** Returns whether a node starts with the run. */
   boolean isFirst(String name) {
-    return part(name) != Roster.Part.JOINER
+    return hasGenesis(name)
         && scenario.nodeOf(name).equals(name)
         && (!scenario.isLife() || part(name) != Roster.Part.NEWCOMER || isEarly(name));
+  }
+
+  private boolean hasGenesis(String name) {
+    return part(name) != Roster.Part.JOINER || scenario.deployment().allSentries().contains(name);
   }
 
   private boolean isEarly(String name) {
@@ -249,6 +254,9 @@ final class Homes {
 
   /** Everybody dials the members. Only a joiner also dials outsiders, and nobody dials a joiner. */
   private boolean dials(String from, String to) {
+    if (Stream.of(from, to).anyMatch(scenario.deployment().sentries()::containsKey)) {
+      return false;
+    }
     List<String> given = arrival(from).map(one -> one.arguments().list("peers")).orElse(List.of());
     if (!given.isEmpty()) {
       return given.contains(to);
@@ -312,7 +320,7 @@ final class Homes {
 
   private void install(NodeHome node) {
     pin(node, pins(PairName.SOURCE));
-    if (node.node().part() != Roster.Part.JOINER) {
+    if (hasGenesis(node.name())) {
       terminal.on(node.build()).setup().importGenesis(genesis.folder(PairName.SOURCE), node.path());
     }
   }

@@ -96,6 +96,7 @@ final class Life {
                           || operation.newcomers().contains(node))
               .toList());
     }
+    new Sentries(run).inspect().forEach(crew::record);
     narrator.after(operation, scene);
   }
 
@@ -149,7 +150,10 @@ final class Life {
       case LOSE_SIGNER -> maintenance(node).loseSigner();
       case MOVE -> maintenance(node).move();
       case FAIL_OVER -> new FailOver(run, crew, node).perform(operation);
-      case STOP -> crew.machines(node).reversed().forEach(crew::stop);
+      case STOP ->
+          crew.machines(node)
+              .reversed()
+              .forEach(operation.arguments().flag("kill") ? crew::kill : crew::stop);
       case START -> {
         if (operation.arguments().flag("without-parameters")) {
           run.terminal().shell("rm -rf %s", run.homes().node(node).layout().parameters());

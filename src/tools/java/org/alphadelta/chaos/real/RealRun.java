@@ -67,6 +67,7 @@ public final class RealRun {
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     refusals.addAll(ofDeployment(scenario));
+    Sentries.refusal(scenario).ifPresent(refusals::add);
     GenesisFiles.refusal(scenario).ifPresent(refusals::add);
     if (scenario.changes().stream().anyMatch(change -> change.kind() == Change.Kind.ROTATE)) {
       refusals.add(
@@ -218,6 +219,7 @@ public final class RealRun {
       RunContext run =
           new RunContext(scenario, homes, loop, history, options.progress(), processes);
       run.subscribe(homes::follow);
+      new Sentries(run).configure();
       try (Services services = new Services(run)) {
         services.deploy();
         try (Launcher launcher = new Launcher(run, options.jars());

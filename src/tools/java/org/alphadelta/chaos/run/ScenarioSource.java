@@ -46,6 +46,7 @@ public record ScenarioSource(String name, String text) {
           "crash-during-an-upgrade",
           "liar-during-an-upgrade",
           "retired-quorum",
+          "sentries",
           "mission",
           "changing-validators",
           "whole-life");

@@ -20,6 +20,7 @@ import org.alphadelta.core.chain.NetworkId;
  * @param settings {@code KEY=VALUE} for the configuration of every node
  * @param parameters chain parameters of the first genesis, by their option of {@code adn genesis
  *     create}
+ * @param sentries for each private validator, the observers behind which it stands
  */
 public record Deployment(
     NetworkId startsAs,
@@ -29,11 +30,20 @@ public record Deployment(
     int machines,
     int archives,
     List<String> settings,
-    SortedMap<String, Long> parameters) {
+    SortedMap<String, Long> parameters,
+    SortedMap<String, List<String>> sentries) {
 
   public static final Deployment DEFAULT =
       new Deployment(
-          NetworkId.DEVNET, true, List.of(), List.of(), 2, 1, List.of(), new TreeMap<>());
+          NetworkId.DEVNET,
+          true,
+          List.of(),
+          List.of(),
+          2,
+          1,
+          List.of(),
+          new TreeMap<>(),
+          new TreeMap<>());
 
   static final List<String> PARAMETERS = List.of("voting-period", "notice", "freeze", "horizon");
 
@@ -42,11 +52,13 @@ public record Deployment(
     pruned = List.copyOf(pruned);
     settings = List.copyOf(settings);
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    sentries = Collections.unmodifiableSortedMap(new TreeMap<>(sentries));
   }
 
   public Deployment with(
       NetworkId first, boolean relayed, List<String> held, List<String> pruning) {
-    return new Deployment(first, relayed, held, pruning, machines, archives, settings, parameters);
+    return new Deployment(
+        first, relayed, held, pruning, machines, archives, settings, parameters, sentries);
   }
 
   /** Returns the machines of a node: itself, and for a clustered v1 also v1b, v1c and so on. */
@@ -54,5 +66,9 @@ public record Deployment(
     return IntStream.range(0, network.clustered().contains(node) ? machines : 1)
         .mapToObj(i -> i == 0 ? node : node + (char) ('a' + i))
         .toList();
+  }
+
+  public List<String> allSentries() {
+    return sentries.values().stream().flatMap(List::stream).toList();
   }
 }

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.wire.Endpoint;
 
 /** Reads the parts of a scenario that introduce nodes and chains. */
 final class NetworkReader {
@@ -26,6 +27,7 @@ final class NetworkReader {
           "relays",
           "tokens",
           "pruned",
+          "sentries",
           "machines",
           "archives",
           "settings",
@@ -103,7 +105,8 @@ final class NetworkReader {
             field.get("machines").count(2, Limits.MACHINES).orElse(standard.machines()),
             field.get("archives").count(0, Limits.VALIDATORS).orElse(standard.archives()),
             texts(field.get("settings")),
-            parameters);
+            parameters,
+            sentries(field.get("sentries"), network));
     deployment.settings().stream()
         .filter(setting -> !setting.contains("="))
         .forEach(
@@ -115,6 +118,19 @@ final class NetworkReader {
           .forEach(machine -> add(machine, field.get("clustered")));
     }
     return deployment;
+  }
+
+  private SortedMap<String, List<String>> sentries(Field block, Scenario.Network network) {
+    SortedMap<String, List<String>> sentries = new TreeMap<>();
+    for (String validator : block.block(network.members()).keys()) {
+      Field list = block.get(validator);
+      if (list.elements().isEmpty() || list.elements().size() > Endpoint.MAX_SENTRIES) {
+        list.refuse("Name 1 to " + Endpoint.MAX_SENTRIES + " sentries, as in [s1, s2].");
+      }
+      sentries.put(
+          validator, list.elements().stream().flatMap(one -> newNode(one).stream()).toList());
+    }
+    return sentries;
   }
 
   private static List<String> texts(Field list) {

@@ -80,7 +80,10 @@ public record Operation(Kind kind, Arguments arguments) {
         Parameter.optional("fault", Type.WORD, "What goes wrong. The default is kill.")
             .oneOf(Stream.of(ClusterFault.values()).map(ClusterFault::label).toList()),
         Parameter.optional("pause", Type.DURATION, "The least time that the fault 'pause' lasts.")),
-    STOP("Stops all machines of a node in good order.", node()),
+    STOP(
+        "Stops all machines of a node in good order.",
+        node(),
+        Parameter.optional("kill", Type.FLAG, "Kills them instead.")),
     START(
         "Starts a stopped node, which must catch up.",
         node(),

@@ -126,6 +126,8 @@ public final class ScenarioWriter {
     Deployment standard = Deployment.DEFAULT;
     Keys parameters = new Keys();
     given.parameters().forEach(parameters::add);
+    Keys sentries = new Keys();
+    given.sentries().forEach((validator, own) -> sentries.add(word(validator), words(own)));
     return network
         .unless(standard.startsAs(), "starts-as", given.startsAs(), Labeled::label)
         .unless(standard.relays(), "relays", given.relays())
@@ -134,6 +136,7 @@ public final class ScenarioWriter {
         .unless(standard.machines(), "machines", given.machines())
         .unless(standard.archives(), "archives", given.archives())
         .unlessEmpty("settings", given.settings(), ScenarioWriter::words)
+        .block("sentries", sentries)
         .block("parameters", parameters);
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.scenario;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import java.util.LinkedHashMap;
@@ -51,8 +52,9 @@ public record Stage(
         deployment.startsAs(),
         founders,
         deployment,
-        Maps.toMap(founders.members(), any -> PairName.SOURCE),
-        Set.of(),
+        Maps.toMap(
+            Iterables.concat(founders.members(), deployment.allSentries()), any -> PairName.SOURCE),
+        Set.copyOf(deployment.allSentries()),
         Set.of(),
         Set.of(),
         Set.of(),
