@@ -2,6 +2,7 @@ package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.tunnel.Neighbor;
@@ -325,6 +327,11 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case DialDue due -> maintainConnections();
     }
     return this;
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    return ChildFailures.escalate(signal);
   }
 
   private void maintainConnections() {

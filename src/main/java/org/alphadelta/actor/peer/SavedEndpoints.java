@@ -25,7 +25,7 @@ import org.alphadelta.wire.SignedEndpoint;
  * finds them after a restart, even if its configured peers are gone.
  *
  * <p>Only a newer signature of such a validator causes a write. The file is a cache: the node goes
- * on if it cannot be read or written.
+ * on if it cannot be read or written. Only a failed sync stops the node, as it does for any file.
  */
 final class SavedEndpoints {
   /** The maximum number of saved endpoints. Those of former members make room first. */
@@ -77,6 +77,7 @@ final class SavedEndpoints {
                 }),
             "saved-endpoints",
             DispatcherSelector.fromConfig("adn-disk-dispatcher"));
+    parent.watch(child);
     return task -> child.tell(new Write(task));
   }
 
@@ -143,6 +144,9 @@ final class SavedEndpoints {
     try {
       file.replace(values);
     } catch (DiskFailure failure) {
+      if (failure.isOfSync()) {
+        throw failure;
+      }
       LogCode.PEER_ADDRESS_FILE.log(
           "cannot save the validators' addresses: {}", failure.getMessage());
     }

@@ -129,8 +129,8 @@ final class FaultInjector {
     return actors
         .filter(name -> !name.endsWith(".JournaledBehavior"))
         .findFirst()
-        // When the mempool writes depends on the clients, so such a point cannot be repeated.
-        .filter(name -> !name.endsWith(".Mempool"))
+        // When these write depends on clients and peers, so such a point cannot be repeated.
+        .filter(name -> !name.endsWith(".Mempool") && !name.endsWith(".SavedEndpoints"))
         .filter(name -> !name.startsWith(PACKAGE + "actor.chain.") || CREATING.contains(operation))
         .map(name -> name.substring(name.lastIndexOf('.') + 1));
   }
