@@ -68,19 +68,19 @@ final class AwaitedState {
    * can start. If there are any, remembers {@code accepted} so that {@link #genesis} returns it.
    */
   List<StateFetcher.Command> missing(GenesisFetcher.Verified accepted) {
-    List<StateFetcher.Command> missing = missing(accepted.pair());
+    List<StateFetcher.Command> missing = missing(accepted.pair(), accepted.source());
     genesis = missing.isEmpty() ? Optional.empty() : Optional.of(accepted);
     return missing;
   }
 
-  private List<StateFetcher.Command> missing(GenesisPair pair) {
+  private List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
     boolean begun =
         new FileTree(environment.disk(), environment.home().blocks(pair.id(), ChainKind.ALPHA))
             .isUsed();
     if (begun) {
       return List.of();
     }
-    if (needsPoll(pair)) {
+    if (needsPoll(pair, source)) {
       return List.of(poll(pair));
     }
     boolean fallsBack = !joiner.snapshots() && pruned.equals(Optional.of(pair.id().alpha()));
@@ -106,12 +106,16 @@ final class AwaitedState {
 
   /**
    * Returns whether the peers must still be asked for their blocks, because the genesis came from a
-   * file. A founder does not wait for that, because the first block may need its vote.
+   * file. A founder does not wait for that, and neither does a validator that has imported its
+   * genesis. Both usually start with the chain, which may need their votes.
    */
-  private boolean needsPoll(GenesisPair pair) {
+  private boolean needsPoll(GenesisPair pair, GenesisSource source) {
+    boolean startsWithChain =
+        joiner.rule().isIn(pair.committee())
+            || (source == GenesisSource.IMPORT && joiner.rule().validator().isPresent());
     return !joiner.snapshots()
         && joiner.configured() > 0
         && polled.filter(pair.id()::equals).isEmpty()
-        && !joiner.rule().isIn(pair.committee());
+        && !startsWithChain;
   }
 }
