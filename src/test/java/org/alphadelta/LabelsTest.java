@@ -140,7 +140,7 @@ class LabelsTest {
     assertThat(numbers(Correlation.Subject.values()))
         .isEqualTo("PROPOSAL=1 UPGRADE=2 JOIN=3 CHANGE=4");
     assertThat(numbers(TimeoutKind.values()))
-        .isEqualTo("PROPOSE=1 PREVOTE=2 PRECOMMIT=3 REPAIR=4 PAUSE=5");
+        .isEqualTo("PROPOSE=1 PREVOTE=2 PRECOMMIT=3 REPAIR=4 PAUSE=5 FETCH=6");
     assertThat(numbers(ProposalStatus.values()))
         .isEqualTo("OPEN=1 WITHDRAWN=2 REJECTED=3 LAPSED=4 APPROVED=5");
     assertThat(numbers(Ballot.values())).isEqualTo("YES=1 NO=2 ABSTAIN=3");

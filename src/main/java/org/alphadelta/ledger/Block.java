@@ -1,6 +1,7 @@
 package org.alphadelta.ledger;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
@@ -88,12 +89,21 @@ public final class Block implements Canonical {
    * transactions that its header commits to.
    */
   public static boolean isNamed(Hash value, Bytes body) {
+    return named(value, body).isPresent();
+  }
+
+  /** Decodes {@code body} if {@link #isNamed} holds for it. */
+  public static Optional<Block> named(Hash value, Bytes body) {
     return CODEC
         .decode(body)
         .toOptional()
         .filter(block -> block.hash().equals(value))
-        .filter(block -> block.transactionRoot().equals(block.header().transactionRoot()))
-        .isPresent();
+        .filter(Block::matchesHeader);
+  }
+
+  /** Returns whether the transactions are those that the header commits to. */
+  public boolean matchesHeader() {
+    return transactionRoot().equals(header.transactionRoot());
   }
 
   @Override

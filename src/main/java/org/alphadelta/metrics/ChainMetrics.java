@@ -5,6 +5,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.Unit;
+import java.util.Locale;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -22,6 +23,18 @@ public final class ChainMetrics {
   /** The counts of the heights at which one validator has voted and has not voted. */
   record Signatures(CounterDataPoint made, CounterDataPoint missed) {}
 
+  /** How the rebuilding of a compact block has ended. */
+  public enum Rebuild {
+    MEMPOOL,
+    FETCHED,
+    FAILED;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private final Counter rebuilds;
   private final Histogram interval;
   private final Histogram rounds;
   private final Histogram roundTime;
@@ -71,6 +84,12 @@ public final class ChainMetrics {
             "Number of heights at which a committee member signed no vote, as seen by this validator",
             "chain",
             "validator");
+    rebuilds =
+        create.counter(
+            "adn_compact_blocks_total",
+            "Number of compact blocks that were rebuilt from the mempool, needed fetched transactions, or failed",
+            "chain",
+            "result");
     lag =
         create.gauge(
             "adn_sync_lag_blocks",
@@ -82,6 +101,9 @@ public final class ChainMetrics {
       roundTime.initLabelValues(kind.label());
       transactions.initLabelValues(kind.label());
       lag.initLabelValues(kind.label());
+      for (Rebuild result : Rebuild.values()) {
+        rebuilds.initLabelValues(kind.label(), result.label());
+      }
     }
   }
 
@@ -89,6 +111,10 @@ public final class ChainMetrics {
   public void executed(ChainKind kind, int round, int transactionCount) {
     rounds.labelValues(kind.label()).observe(round + 1.0);
     transactions.labelValues(kind.label()).inc(transactionCount);
+  }
+
+  public void rebuilt(ChainKind kind, Rebuild result) {
+    rebuilds.labelValues(kind.label(), result.label()).inc();
   }
 
   public void blockInterval(ChainKind kind, long millis) {

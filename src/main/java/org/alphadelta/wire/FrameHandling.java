@@ -46,6 +46,7 @@ import static org.alphadelta.wire.Limits.UPGRADE_CERTIFICATES_BYTES;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.alphadelta.ledger.pool.CompactBlock;
 
 /**
  * The rules for each kind of frame, as a table with one constant per kind. The arguments are, in
@@ -62,6 +63,9 @@ enum FrameHandling {
   POLKA(AGREEMENT, URGENT, unasked(CERTIFICATE_BYTES), logged(1), CONSENSUS),
   VALUE_REQUEST(AGREEMENT, URGENT, unasked(SMALL_BYTES), logged(1), CONSENSUS),
   VALUE_RESPONSE(AGREEMENT, PROPOSALS, ofMembers(PROPOSAL_MESSAGE_BYTES), logged(1), CONSENSUS),
+  COMPACT_BODY(AGREEMENT, PROPOSALS, ofMembers(CompactBlock.MAX_BYTES), logged(1), CONSENSUS),
+  MISSING_REQUEST(AGREEMENT, URGENT, unasked(Limits.MISSING_REQUEST_BYTES), logged(1), CONSENSUS),
+  MISSING_RESPONSE(AGREEMENT, PROPOSALS, ofMembers(PROPOSAL_MESSAGE_BYTES), logged(1), CONSENSUS),
   HEIGHT_QUERY(AGREEMENT, URGENT, unasked(SMALL_BYTES), logged(1), CONSENSUS),
   HEIGHT_ANSWER(AGREEMENT, PROPOSALS, ofMembers(HEIGHT_ANSWER_BYTES), logged(1), CONSENSUS),
   TRANSACTIONS(AGREEMENT, REST, unasked(GOSSIP_BYTES), checks(1), MEMPOOL),

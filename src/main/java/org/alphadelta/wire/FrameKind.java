@@ -10,6 +10,9 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.wire.CompactMessage.CompactBody;
+import org.alphadelta.wire.CompactMessage.MissingRequest;
+import org.alphadelta.wire.CompactMessage.MissingResponse;
 import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
 import org.alphadelta.wire.GenesisMessage.Certificates;
@@ -144,6 +147,10 @@ public enum FrameKind {
   HEADERS_REQUEST(41, FrameHandling.HEADERS_REQUEST, HeadersRequest.CODEC, HeadersRequest.class),
   HEADERS_RESPONSE(
       42, FrameHandling.HEADERS_RESPONSE, HeadersResponse.CODEC, HeadersResponse.class),
+  COMPACT_BODY(43, FrameHandling.COMPACT_BODY, CompactBody.CODEC, CompactBody.class),
+  MISSING_REQUEST(44, FrameHandling.MISSING_REQUEST, MissingRequest.CODEC, MissingRequest.class),
+  MISSING_RESPONSE(
+      45, FrameHandling.MISSING_RESPONSE, MissingResponse.CODEC, MissingResponse.class),
   ROUTES(50, FrameHandling.ROUTES, Routes.CODEC, Routes.class),
   TUNNEL_OPEN(51, FrameHandling.TUNNEL_OPEN, TunnelOpen.CODEC, TunnelOpen.class),
   TUNNEL_DATA(52, FrameHandling.TUNNEL_DATA, TunnelData.CODEC, TunnelData.class),

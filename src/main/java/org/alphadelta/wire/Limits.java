@@ -80,6 +80,9 @@ public final class Limits {
   /** The maximum encoded size of a consensus proposal with its block body and polka certificate. */
   public static final int PROPOSAL_MESSAGE_BYTES = ConsensusMessage.MAX_PROPOSAL_BYTES;
 
+  /** A request for missing transactions has one bit for each transaction of a block. */
+  public static final int MISSING_REQUEST_BYTES = BlockLimits.MAX_TRANSACTIONS / Byte.SIZE + KIB;
+
   public static final int GENESIS_CHUNK_BYTES = Manifest.CHUNK_BYTES + KIB;
 
   /**

@@ -33,7 +33,8 @@ public sealed interface PeerMessage extends WireMessage
         TunnelMessage,
         GenesisMessage {
   /** A message that concerns only Alpha or only Delta. {@link #chain} says which. */
-  sealed interface OfChain extends PeerMessage {
+  sealed interface OfChain extends PeerMessage
+      permits ConsensusFrame, ChainStatus, BlocksRequest, BlocksResponse, CompactMessage {
     ChainKind chain();
   }
 

@@ -24,6 +24,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.pool.CompactBlock;
 
 /**
  * Generates seeded sample values of any record, enum or sealed type by reflection, so that new
@@ -90,6 +91,9 @@ public final class Samples {
       return new Signature(bytes(Signature.LENGTH));
     } else if (raw == ChainParameters.class) {
       return parameters();
+    } else if (raw == CompactBlock.class) {
+      return CompactBlock.of(
+          of(Block.class), bytes(CompactBlock.SALT_BYTES), signed -> random.nextBoolean());
     } else if (raw == Manifest.class) {
       return manifest();
     } else if (raw == Transaction.class) {

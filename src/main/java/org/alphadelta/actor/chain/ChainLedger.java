@@ -61,7 +61,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    * Validated}. A Delta block refers to an Alpha block, so its reply is delayed until this node has
    * executed that Alpha block.
    */
-  record Validate(BlockExecutor.Candidate candidate, ActorRef<Answer> replyTo) implements Command {}
+  record Validate(
+      BlockExecutor.Candidate candidate, Optional<Block> decoded, ActorRef<Answer> replyTo)
+      implements Command {}
 
   /** Builds the next block from candidate transactions. The reply is {@link Built}. */
   record Build(long height, int round, List<SignedTransaction> candidates, ActorRef<Answer> replyTo)
@@ -73,7 +75,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** The result of validating a block. {@code refusal} is empty if the block is valid. */
   record Validated(long height, Hash id, Optional<Rejection> refusal) implements Answer {}
 
-  record Built(long height, int round, Hash id, Bytes body) implements Answer {}
+  record Built(long height, int round, Block block, Bytes body) implements Answer {}
 
   /** Consensus has decided this block. */
   record Decided(Bytes body, CommitCertificate certificate) implements Command {}
@@ -215,7 +217,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     switch (command) {
       case Validate judge -> {
         consensus = Optional.of(judge.replyTo());
-        check(new ProposedBlock(judge.candidate()));
+        check(new ProposedBlock(judge.candidate(), judge.decoded()));
       }
       case CheckDue(ProposedBlock block) -> check(block);
       case Build build -> build(build);
@@ -280,10 +282,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
               .replyTo()
               .tell(
                   new Built(
-                      build.height(),
-                      build.round(),
-                      built.block().hash(),
-                      built.block().canonical()));
+                      build.height(), build.round(), built.block(), built.block().canonical()));
       case BuiltBlock.BeforeGate gate ->
           LogCode.CHAIN_WAITING.log(
               "{} waits for alpha height {}", head.chain(), gate.alphaHeight());

@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import com.google.common.collect.Streams;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,14 +28,21 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.pool.CompactBlock;
+import org.alphadelta.ledger.pool.PartialBlock;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.ChainMetrics;
 import org.alphadelta.metrics.RoundTimer;
 import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.signer.ChainChannel;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -106,6 +112,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private record Gathered(Mempool.Gathered gathered) implements Command {}
 
+  private record Matched(Mempool.Matched matched) implements Command {}
+
   private record Answered(ChainLedger.Answer answer) implements Command {}
 
   /** Notifications from consensus to its {@link ChainPair}. */
@@ -134,11 +142,15 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       ActorRef<Mempool.Command> mempool,
       MemberHeights heights) {}
 
+  /** The state for compact proposals. The engine must check bodies with {@code held}. */
+  record Bodies(HeldBlocks held, CompactSender sender, ChainMetrics metrics) {}
+
   /** The collaborators of the actor. {@code signatures} and {@code rounds} record metrics. */
   record Setup(
       Engine engine,
       Optional<ChainChannel> signer,
       Blocks blocks,
+      Bodies bodies,
       SignatureTally signatures,
       RoundTimer rounds) {}
 
@@ -156,6 +168,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private final Engine engine;
   private final Optional<ChainChannel> signer;
   private final Blocks blocks;
+  private final Bodies bodies;
+  private final BlockRebuilder rebuilder = new BlockRebuilder(new Rebuilding());
   private final SignatureTally signatures;
   private final RoundTimer rounds;
   private final ActorRef<Notification> pair;
@@ -169,6 +183,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private final ActorRef<Mempool.Gathered> gathered;
   private final ActorRef<ChainLedger.Answer> answers;
+  private final ActorRef<Mempool.Matched> matched;
   private long working;
 
   /** The committee of the height {@link #working}. */
@@ -189,11 +204,13 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     this.signer = setup.signer();
     this.kind = engine.chain().kind();
     this.blocks = setup.blocks();
+    this.bodies = setup.bodies();
     this.signatures = setup.signatures();
     this.rounds = setup.rounds();
     this.pair = pair;
     this.timers = timers;
     this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
+    this.matched = context.messageAdapter(Mempool.Matched.class, Matched::new);
     this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
     ActorRef<Command> self = context.getSelf();
     signer.ifPresent(channel -> channel.onAnswer(() -> self.tell(new SignerDue())));
@@ -206,8 +223,11 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case StopAfter stop -> run(new EngineInput.StopAfter(stop.height()));
       case OwnSeen seen -> run(new EngineInput.SeeOwn(seen.vote()));
       case Settled settled -> settled(settled.height());
-      case Gathered(Mempool.Gathered(long height, int round, var candidates)) ->
-          blocks.ledger().tell(new ChainLedger.Build(height, round, candidates, answers));
+      case Gathered(Mempool.Gathered(long height, int round, var candidates, var recent)) -> {
+        bodies.sender().attach(recent);
+        blocks.ledger().tell(new ChainLedger.Build(height, round, candidates, answers));
+      }
+      case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.matched(block);
       case Answered(ChainLedger.Answer answer) -> onAnswer(answer);
       case Membership membership -> run(membership.keys());
       case Event event -> onEvent(event.event());
@@ -233,6 +253,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     if (start.height() > working) {
       working = start.height();
       committee = start.committee();
+      bodies.sender().heightEnded();
+      rebuilder.start(working);
       signatures.started(working, start.committee());
       run(new EngineInput.StartHeight(start.height(), start.committee()));
     }
@@ -240,8 +262,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private void onAnswer(ChainLedger.Answer answer) {
     switch (answer) {
-      case ChainLedger.Built built ->
-          run(new EngineInput.ValueBuilt(built.height(), built.round(), built.id(), built.body()));
+      case ChainLedger.Built built -> {
+        bodies.held().keep(built.block(), built.body());
+        run(
+            new EngineInput.ValueBuilt(
+                built.height(), built.round(), built.block().hash(), built.body()));
+      }
       case ChainLedger.Validated validated -> validated(validated);
     }
   }
@@ -287,9 +313,65 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
           }
           connection.memberKeys().forEach(sender -> signatures.sent(sender, frame.message()));
           run(new EngineInput.Receive(peer(connection), frame.message()));
+        } else if (received.message() instanceof CompactMessage message) {
+          onCompact(connection, message);
         }
         received.done();
       }
+    }
+  }
+
+  private void onCompact(PeerConnection from, CompactMessage message) {
+    List<PublicKey> keys = from.memberKeys();
+    if (keys.isEmpty()) {
+      return;
+    }
+    switch (message) {
+      case CompactMessage.CompactBody body -> rebuilder.offered(keys, body.block());
+      case CompactMessage.MissingRequest request ->
+          from.send(request.answer(bodies.held().serve(request.value(), keys.getFirst())));
+      case CompactMessage.MissingResponse response ->
+          rebuilder.supplied(keys, response.value(), response.transactions());
+    }
+  }
+
+  private final class Rebuilding implements BlockRebuilder.Output {
+    private static final PeerIdentity NO_PEER = new PeerIdentity("mempool", Optional.empty());
+
+    @Override
+    public void match(CompactBlock compact) {
+      blocks.mempool().tell(new Mempool.Match(compact, matched));
+    }
+
+    @Override
+    public void askMissing(PublicKey holder, PartialBlock block) {
+      PeerConnection.broadcast(
+          connectionsOf(holder), CompactMessage.MissingRequest.of(kind, block));
+    }
+
+    @Override
+    public void askWhole(PublicKey holder, Hash value) {
+      send(connectionsOf(holder), new ConsensusMessage.ValueRequest(working, value));
+    }
+
+    @Override
+    public void rebuilt(Block block) {
+      Bytes body = block.canonical();
+      bodies.held().keep(block, body);
+      run(
+          new EngineInput.Receive(
+              NO_PEER, new ConsensusMessage.ValueResponse(working, block.hash(), body)));
+    }
+
+    @Override
+    public void count(ChainMetrics.Rebuild result) {
+      bodies.metrics().rebuilt(kind, result);
+    }
+
+    private List<PeerConnection> connectionsOf(PublicKey member) {
+      return connections.values().stream()
+          .filter(peer -> peer.keys().contains(member) && !says(peer, Verdict.NO_MEMBER))
+          .toList();
     }
   }
 
@@ -318,12 +400,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case Effect.Send send ->
           Optional.ofNullable(connections.get(send.to().name()))
               .ifPresent(s -> send(List.of(s), send.message()));
-      case Effect.SendToMembers send ->
-          send(
-              connections.values().stream()
-                  .filter(s -> !Collections.disjoint(s.keys(), send.members()))
-                  .toList(),
-              send.message());
+      case Effect.RequestBody request ->
+          rebuilder.request(request.message().value(), request.holder());
       case Effect.Schedule schedule ->
           timers.startSingleTimer(
               schedule.timeout(),
@@ -331,16 +409,10 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
               Duration.ofMillis(remainingMillis(schedule)));
       case Effect.BuildBlock build ->
           blocks.mempool().tell(new Mempool.Gather(build.height(), build.round(), gathered));
-      case Effect.ValidateBlock judge ->
-          blocks
-              .ledger()
-              .tell(
-                  new ChainLedger.Validate(
-                      new BlockExecutor.Candidate(
-                          judge.height(), judge.value(), judge.body(), judge.fresh()),
-                      answers));
+      case Effect.ValidateBlock judge -> validate(judge);
       case Effect.Decided decided -> {
         timers.cancelAll();
+        bodies.sender().heightEnded();
         signer.ifPresent(channel -> channel.decided(decided.certificate()));
         blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
         signatures.decided(decided.certificate());
@@ -367,6 +439,15 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     return Math.max(0, schedule.millis() - waited);
   }
 
+  private void validate(Effect.ValidateBlock block) {
+    rebuilder.arrived(block.value());
+    var candidate =
+        new BlockExecutor.Candidate(block.height(), block.value(), block.body(), block.fresh());
+    blocks
+        .ledger()
+        .tell(new ChainLedger.Validate(candidate, bodies.held().get(block.value()), answers));
+  }
+
   private void refused(Effect.PeerRefused refused) {
     Optional.ofNullable(connections.get(refused.peer().name()))
         .ifPresent(s -> s.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
@@ -378,16 +459,34 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * receive the message. A member gets the block only if it counts this node as a member too.
    */
   private void broadcast(ConsensusMessage message) {
-    send(of(PeerClass.MEMBER).filter(peer -> says(peer, Verdict.MEMBER)).toList(), message);
+    sendToMembers(
+        of(PeerClass.MEMBER).filter(peer -> says(peer, Verdict.MEMBER)).toList(), message);
     send(
         Streams.concat(
                 of(PeerClass.MEMBER).filter(peer -> !says(peer, Verdict.MEMBER)),
                 of(PeerClass.PINNED),
                 of(PeerClass.STRANGER).limit(MAX_OBSERVERS))
             .toList(),
-        message instanceof ConsensusMessage.ProposalMessage whole
-            ? new ConsensusMessage.ProposalMessage(whole.proposal(), Optional.empty())
-            : message);
+        message instanceof ConsensusMessage.ProposalMessage whole ? whole.withoutBody() : message);
+  }
+
+  /** A compact block goes ahead of its proposal, so the receiver does not ask for the body. */
+  private void sendToMembers(List<PeerConnection> to, ConsensusMessage message) {
+    if (message instanceof ConsensusMessage.ProposalMessage whole
+        && whole.body().isPresent()
+        && to.stream().noneMatch(peer -> peer.standing().needsWholeBlocks())) {
+      Optional<CompactBlock> compact =
+          bodies
+              .held()
+              .get(whole.proposal().proposal().value())
+              .flatMap(block -> bodies.sender().abbreviate(block, committee.size()));
+      if (compact.isPresent()) {
+        PeerConnection.broadcast(to, new CompactMessage.CompactBody(kind, compact.get()));
+        send(to, whole.withoutBody());
+        return;
+      }
+    }
+    send(to, message);
   }
 
   private static boolean says(PeerConnection peer, Verdict ofThisNode) {

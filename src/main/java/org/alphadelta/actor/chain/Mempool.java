@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
@@ -30,7 +31,9 @@ import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.pool.CompactBlock;
 import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.ledger.pool.PartialBlock;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
@@ -86,11 +89,19 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       Optional<PublicKey> sender, Payload payload, Optional<ActorRef<CommandResult>> replyTo)
       implements Command {}
 
+  /** Asks for the pending transactions that a compact block names. */
+  record Match(CompactBlock compact, ActorRef<Matched> replyTo) implements Command {}
+
+  record Matched(PartialBlock block) implements LocalMessage {}
+
   /** Asks for the transactions to propose at this height and round. */
   record Gather(long height, int round, ActorRef<Gathered> replyTo) implements Command {}
 
-  /** The candidate transactions for a block, in the order in which to try them. */
-  record Gathered(long height, int round, List<SignedTransaction> candidates)
+  /**
+   * The candidate transactions for a block, in the order in which to try them. {@code recent} has
+   * the ids of those that other members may lack.
+   */
+  record Gathered(long height, int round, List<SignedTransaction> candidates, Set<Hash> recent)
       implements LocalMessage {
     Gathered {
       candidates = List.copyOf(candidates);
@@ -194,6 +205,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private Optional<PendingTransactions> pool = Optional.empty();
   private Optional<BlockContext> next = Optional.empty();
   private final OwnTransactions own = new OwnTransactions(new OwnPool());
+  private final RecentEntries recent = new RecentEntries();
   private Optional<ChainState> state = Optional.empty();
   private Optional<Gather> gathering = Optional.empty();
   private Duration emptyBlockInterval;
@@ -267,6 +279,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Add(Batch batch, Consumer<List<Check>> then) -> then.accept(add(batch));
       case Submit submit -> submit(submit);
       case Gather gather -> gather(gather);
+      case Match(CompactBlock compact, ActorRef<Matched> replyTo) ->
+          replyTo.tell(
+              new Matched(
+                  PartialBlock.of(compact, pool.map(PendingTransactions::all).orElse(List.of()))));
       case Advanced advanced -> advanced(advanced);
       case Listen listen -> listener = Optional.of(listen.listener());
       case SetEmptyBlockInterval(Duration duration) -> {
@@ -410,6 +426,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       }
     }
     if (!fresh.isEmpty()) {
+      if (!batch.source().member() || batch.source().equals(OWN)) {
+        recent.add(fresh, TransactionRelay.MAX_GOSSIP_INTERVAL, clock.millis());
+      }
       boolean alone = pool.orElseThrow().size() == fresh.size();
       waitingSinceMillis =
           alone ? Math.max(clock.millis(), waitingSinceMillis) : waitingSinceMillis;
@@ -458,7 +477,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                     new Gathered(
                         g.height(),
                         g.round(),
-                        pool.map(PendingTransactions::candidates).orElse(List.of()))));
+                        pool.map(PendingTransactions::candidates).orElse(List.of()),
+                        recent.ids(clock.millis()))));
     gathering = Optional.empty();
     timers.cancel(new GatherDue());
   }

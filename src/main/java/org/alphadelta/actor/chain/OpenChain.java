@@ -26,7 +26,6 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -264,15 +263,18 @@ record OpenChain(
           SignerChannels.of(environment.node().keys())
               .map(channels -> channels.open(origin, environment.node().stores()::read));
       ChainMetrics metrics = environment.node().metrics().chains();
+      HeldBlocks held = new HeldBlocks();
       return new Consensus.Setup(
-          engine(chain.kind(), genesis, signer),
+          engine(chain.kind(), genesis, signer, held),
           signer,
           blocks,
+          new Consensus.Bodies(held, new CompactSender(environment.monotonic()), metrics),
           new SignatureTally(metrics, chain, environment::holds),
           new RoundTimer(metrics, chain.kind(), environment.monotonic()));
     }
 
-    private Engine engine(ChainKind kind, Genesis genesis, Optional<ChainChannel> signer) {
+    private Engine engine(
+        ChainKind kind, Genesis genesis, Optional<ChainChannel> signer, HeldBlocks held) {
       ChainId chain = pair.id().chain(kind);
       Optional<ValidatorKeys> keys = environment.node().keys();
       ValidatorId validator =
@@ -289,7 +291,7 @@ record OpenChain(
                   environment.node().disk(), environment.node().home(), chain, validator),
               signer.map(SignerChannel.class::cast)),
           environment.node().verifier(),
-          Block::isNamed,
+          held,
           keys);
     }
 

@@ -178,6 +178,10 @@ final class PendingTransactions implements AutoCloseable {
     return offers;
   }
 
+  Iterable<SignedTransaction> all() {
+    return tracker.all();
+  }
+
   Optional<TransactionFate> fate(Hash id) {
     return tracker.fate(id, clock.millis());
   }

@@ -26,9 +26,10 @@ final class ProposedBlock {
   private final Optional<Block> block;
   private int checked;
 
-  ProposedBlock(Candidate candidate) {
+  /** Decodes the candidate's body, unless the caller has it {@code decoded} already. */
+  ProposedBlock(Candidate candidate, Optional<Block> decoded) {
     this.candidate = candidate;
-    this.block = Block.CODEC.decode(candidate.body()).toOptional();
+    this.block = decoded.or(() -> Block.CODEC.decode(candidate.body()).toOptional());
   }
 
   ProposedBlock(BlockExecutor.Postponed held) {

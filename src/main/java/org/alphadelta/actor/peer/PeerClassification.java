@@ -35,6 +35,7 @@ public final class PeerClassification {
   private final Silence silence = new Silence();
   private volatile Rank rank;
   private volatile boolean configured;
+  private volatile boolean wholeBlocks;
   private volatile SentryRole role = new SentryRole(false, false, List.of());
   private volatile TunnelMessage.Routes routes = TunnelMessage.Routes.NONE;
   private volatile Optional<Neighbor> relay = Optional.empty();
@@ -73,6 +74,15 @@ public final class PeerClassification {
 
   void configured(boolean now) {
     configured = now;
+  }
+
+  /** Returns whether proposals on this connection must carry their whole block. */
+  public boolean needsWholeBlocks() {
+    return wholeBlocks;
+  }
+
+  void needWholeBlocks() {
+    wholeBlocks = true;
   }
 
   void become(Rank next) {

@@ -56,4 +56,9 @@ public interface PeerInterceptor {
   static void deliver(PeerConnection from, PeerMessage message) {
     from.peer().tell(new Peer.Deliver(message));
   }
+
+  /** Makes this node send no compact proposals, so that the interceptor can rewrite its blocks. */
+  static void needWholeBlocks(PeerConnection to) {
+    to.standing().needWholeBlocks();
+  }
 }

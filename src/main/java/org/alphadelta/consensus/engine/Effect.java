@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.engine;
 
-import java.util.List;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Evidence;
@@ -21,8 +20,11 @@ public sealed interface Effect {
 
   record Send(PeerIdentity to, ConsensusMessage message) implements Effect {}
 
-  /** Sends a message to those of the given validators that are connected. */
-  record SendToMembers(List<PublicKey> members, ConsensusMessage message) implements Effect {}
+  /**
+   * Asks one validator for a block body. The caller may obtain the body in a cheaper way, and pass
+   * it in as a response.
+   */
+  record RequestBody(PublicKey holder, ConsensusMessage.ValueRequest message) implements Effect {}
 
   /** Starts a timer. The caller passes the timeout back to the engine after {@code millis}. */
   record Schedule(Timeout timeout, long millis) implements Effect {}

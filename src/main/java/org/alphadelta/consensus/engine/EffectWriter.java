@@ -115,7 +115,7 @@ final class EffectWriter {
       case DriverOutput.ShowPolka o ->
           emit(new Effect.Broadcast(new ConsensusMessage.PolkaMessage(o.certificate())));
       case DriverOutput.EvidenceFound o -> emit(new Effect.EvidenceFound(o.evidence()));
-      case DriverOutput.MissingValue o -> height.missing.put(o.value(), o.holders());
+      case DriverOutput.MissingValue o -> height.lack(o);
       case DriverOutput.QuorumForInvalid o -> throw invalid(height, o);
     }
   }
@@ -296,11 +296,24 @@ final class EffectWriter {
             new Timeout(height.number, round, kind), config.timeouts().millis(kind, round)));
   }
 
+  /** Asks a holder for a block body that is still missing, and starts the wait for it. */
+  void request(HeightState height, BodyRequests.Request request) {
+    if (!height.bodies.containsKey(request.value())) {
+      emit(
+          new Effect.RequestBody(
+              request.holder(), new ConsensusMessage.ValueRequest(height.number, request.value())));
+      emit(
+          new Effect.Schedule(
+              new Timeout(height.number, request.timer(), TimeoutKind.FETCH),
+              config.timeouts().millis(TimeoutKind.FETCH, height.timedRound())));
+    }
+  }
+
   private static boolean leaves(Effect effect) {
     return switch (effect) {
       case Effect.Broadcast e -> true;
       case Effect.Send e -> true;
-      case Effect.SendToMembers e -> true;
+      case Effect.RequestBody e -> false; // it reveals no state that a restart must keep
       case Effect.Schedule e -> false;
       case Effect.BuildBlock e -> false;
       case Effect.ValidateBlock e -> false;

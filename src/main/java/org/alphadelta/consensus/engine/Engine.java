@@ -330,6 +330,13 @@ public final class Engine {
       return;
     }
     HeightState height = open.get();
+    if (timeout.kind() == TimeoutKind.FETCH) {
+      height
+          .requests
+          .elapsed(timeout.round(), height.driver)
+          .ifPresent(next -> writer.request(height, next));
+      return;
+    }
     if (timeout.round() != height.timedRound()) {
       return;
     }
@@ -351,8 +358,8 @@ public final class Engine {
   private void repair(HeightState height) {
     signer.ifPresent(SigningOwner::stalled);
     if (height.is(HeightState.Phase.ACTING)) {
-      OwnMessages.repeat(height).forEach(writer::emit);
-      height.driver.missing().forEach(l -> height.missing.put(l.value(), l.holders()));
+      OwnMessages.repeatWithoutBody(height).forEach(writer::emit);
+      height.driver.missing().forEach(height::lack);
     }
     query(height);
   }
@@ -420,11 +427,12 @@ public final class Engine {
 
   private void askForMissing(HeightState height) {
     height.missing.forEach(
-        (Hash value, List<org.alphadelta.core.PublicKey> holders) -> {
+        (Hash value, List<PublicKey> holders) -> {
           if (!height.bodies.containsKey(value)) {
-            writer.emit(
-                new Effect.SendToMembers(
-                    holders, new ConsensusMessage.ValueRequest(height.number, value)));
+            height
+                .requests
+                .need(value, holders, height.driver)
+                .ifPresent(request -> writer.request(height, request));
           } else if (!height.driver.validated(value) && height.needsValidation(value)) {
             writer.emit(height.validation(value));
           }

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Vote;
@@ -111,6 +112,7 @@ final class HeightState {
   final List<OwnMessage> own = new ArrayList<>();
   final SortedMap<Hash, List<PublicKey>> missing = new TreeMap<>();
   final SortedSet<Accusation> accused = new TreeSet<>();
+  final BodyRequests requests = new BodyRequests();
   final PeerLimits limits;
   private final SortedSet<PublicKey> answered = new TreeSet<>();
   private final SortedMap<Hash, ValidationRequest> validating = new TreeMap<>();
@@ -139,6 +141,14 @@ final class HeightState {
   boolean wants(Hash value) {
     return driver.wants(value)
         || recalledCommit.filter(commit -> commit.value().equals(value)).isPresent();
+  }
+
+  /** Notes that consensus waits for a block, and adds to its known holders. */
+  void lack(DriverOutput.MissingValue block) {
+    missing.merge(
+        block.value(),
+        block.holders(),
+        (known, more) -> Stream.concat(known.stream(), more.stream()).toList());
   }
 
   boolean is(Phase candidate) {

@@ -57,6 +57,17 @@ final class OwnMessages {
     return again;
   }
 
+  /** Like {@link #repeat}, but a peer that lacks the proposed block must ask for it. */
+  static List<Effect> repeatWithoutBody(HeightState height) {
+    return repeat(height).stream()
+        .map(
+            effect ->
+                effect instanceof Effect.Broadcast(ConsensusMessage.ProposalMessage whole)
+                    ? new Effect.Broadcast(whole.withoutBody())
+                    : effect)
+        .toList();
+  }
+
   /** Returns the peer message for a signed vote or proposal. */
   static ConsensusMessage message(HeightState height, OwnMessage own) {
     return switch (own) {

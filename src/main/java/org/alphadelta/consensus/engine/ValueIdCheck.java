@@ -6,7 +6,7 @@ import org.alphadelta.core.Hash;
 /**
  * Checks that a received block body has the given block hash, before the block is validated.
  * Without this check, a peer could send a wrong body and get a good block's hash marked invalid.
- * The check must be pure and cheap, and must not throw.
+ * The result must depend only on the arguments. The check must be cheap, and must not throw.
  */
 @FunctionalInterface
 public interface ValueIdCheck {

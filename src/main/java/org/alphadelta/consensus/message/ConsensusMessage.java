@@ -26,8 +26,8 @@ public sealed interface ConsensusMessage extends Canonical {
   long height();
 
   /**
-   * Carries a proposal. It includes the block body when the proposer sends it, but not when it is
-   * relayed.
+   * Carries a proposal. It has no block body if it is relayed or repeated, or follows a compact
+   * block.
    */
   record ProposalMessage(SignedProposal proposal, Optional<Bytes> body)
       implements ConsensusMessage {
@@ -40,6 +40,10 @@ public sealed interface ConsensusMessage extends Canonical {
             // The body is encoded as a list, so that an empty body differs from an absent body.
             Field.list(2, "body", 1, FieldType.BYTES, m -> m.body().stream().toList()),
             (proposal, body) -> new ProposalMessage(proposal, body.stream().findFirst()));
+
+    public ProposalMessage withoutBody() {
+      return new ProposalMessage(proposal, Optional.empty());
+    }
 
     @Override
     public long height() {

@@ -130,7 +130,7 @@ public final class Driver {
       case PROPOSE -> round.step() == Step.PROPOSE;
       case PREVOTE -> round.step() == Step.PREVOTE;
       case PRECOMMIT -> round.step() != Step.DECIDED;
-      case REPAIR, PAUSE -> false;
+      case REPAIR, PAUSE, FETCH -> false;
     };
   }
 

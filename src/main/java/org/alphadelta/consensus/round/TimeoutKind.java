@@ -4,7 +4,7 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * The kinds of consensus timer: Tendermint's propose, prevote and precommit timeouts, and two more.
+ * The kinds of consensus timer: Tendermint's propose, prevote and precommit timeouts, and others.
  * While a round is stalled, REPAIR makes the node resend its own messages and ask peers for theirs.
  * PAUSE ends the minimum block interval with which a height begins (consensus rule 30).
  */
@@ -13,7 +13,9 @@ public enum TimeoutKind implements Numbered {
   PREVOTE,
   PRECOMMIT,
   REPAIR,
-  PAUSE;
+  PAUSE,
+  /** Ends the wait for one holder of a block body. Its "round" numbers the missing block. */
+  FETCH;
 
   /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<TimeoutKind> TYPE =

@@ -71,6 +71,7 @@ public record Timeouts(
     return switch (kind) {
       case PAUSE -> pauseMillis;
       case PROPOSE -> grown(round == 0 ? proposeMillis - pauseMillis : proposeMillis, round);
+      case FETCH -> prevoteMillis; // constant, so that a late round outlasts f silent holders
       case PREVOTE -> grown(prevoteMillis, round);
       case PRECOMMIT -> grown(precommitMillis, round);
       case REPAIR -> grown(repairMillis, round);

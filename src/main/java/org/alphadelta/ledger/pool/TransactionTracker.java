@@ -1,5 +1,6 @@
 package org.alphadelta.ledger.pool;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -255,6 +256,11 @@ public final class TransactionTracker {
 
   private static Entry first(TreeMap<Long, Entry> queue) {
     return queue.firstEntry().getValue();
+  }
+
+  /** Returns a view of the pending transactions, oldest first. */
+  public Iterable<SignedTransaction> all() {
+    return Iterables.transform(pending.values(), entry -> entry.signed);
   }
 
   /** Returns whether a transaction is pending or dropped, or empty if neither is known. */

@@ -135,7 +135,11 @@ class ChainLedgerTest extends ActorSystemTest {
     return new ChainLedger.Decided(
         built.body(),
         TestChains.commit(
-            head.chain(), built.height(), 0, built.id(), head.committee().keys().subList(0, 3)));
+            head.chain(),
+            built.height(),
+            0,
+            built.block().hash(),
+            head.committee().keys().subList(0, 3)));
   }
 
   private void decide(ChainLedger.Built built) {
@@ -155,8 +159,10 @@ class ChainLedgerTest extends ActorSystemTest {
       other.says(gossip);
       gathered.awaitAssert(ActorSystemRun.PATIENCE, () -> assertThat(candidates()).hasSize(20));
       ChainLedger.Built built = build();
-      assertThat(judge(built.id(), built.body()).refusal()).isEmpty();
-      assertThat(judge(built.id(), built.body()).refusal()).as("in another round").isEmpty();
+      assertThat(judge(built.block().hash(), built.body()).refusal()).isEmpty();
+      assertThat(judge(built.block().hash(), built.body()).refusal())
+          .as("in another round")
+          .isEmpty();
       decide(built);
     }
     assertThat(store.height()).isEqualTo(3);
@@ -198,8 +204,8 @@ class ChainLedgerTest extends ActorSystemTest {
     assertThat(judge(head.hash(), Bytes.utf8("no block")).refusal()).isPresent();
     ChainLedger.Built built = build();
     decide(built);
-    ledger.tell(judging(1, built.id(), built.body()));
-    assertThat(judge(built.id(), built.body()).refusal())
+    ledger.tell(judging(1, built.block().hash(), built.body()));
+    assertThat(judge(built.block().hash(), built.body()).refusal())
         .as("the old block at the next height")
         .isPresent();
     assertThat(store.height()).isEqualTo(1);
@@ -244,7 +250,8 @@ class ChainLedgerTest extends ActorSystemTest {
   }
 
   private ChainLedger.Command judging(long height, Hash id, Bytes body) {
-    return new ChainLedger.Validate(new Candidate(height, id, body, true), agreement.getRef());
+    return new ChainLedger.Validate(
+        new Candidate(height, id, body, true), Optional.empty(), agreement.getRef());
   }
 
   private static Bytes shortened(Bytes body) {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,6 +64,7 @@ class ConsensusTest extends ActorSystemTest {
   private static final Committee FOUR = Actors.committee(4, 0);
   private static final GenesisPair PAIR = Pairs.testnet(FOUR, 1000);
 
+  private final HeldBlocks held = new HeldBlocks();
   private final NodeMetrics metrics = new NodeMetrics();
   private TestProbe<ChainLedger.Command> ledger;
   private TestProbe<Mempool.Command> mempool;
@@ -92,7 +94,7 @@ class ConsensusTest extends ActorSystemTest {
                 signState,
                 Optional.empty()),
             TestChains.VERIFIER,
-            Block::isNamed,
+            held,
             Optional.of(ValidatorKeys.of(self)));
     consensus =
         life.kit.spawn(
@@ -101,6 +103,7 @@ class ConsensusTest extends ActorSystemTest {
                     engine,
                     Optional.empty(),
                     new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
+                    new Consensus.Bodies(held, new CompactSender(() -> 0), metrics.chains()),
                     new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
                     new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system())),
                 pair.getRef()));
@@ -233,11 +236,11 @@ class ConsensusTest extends ActorSystemTest {
     mempool
         .expectMessageClass(Mempool.Gather.class)
         .replyTo()
-        .tell(new Mempool.Gathered(1, 0, List.of()));
+        .tell(new Mempool.Gathered(1, 0, List.of(), Set.of()));
     ledger
         .expectMessageClass(ChainLedger.Build.class)
         .replyTo()
-        .tell(new ChainLedger.Built(1, 0, block.hash(), block.canonical()));
+        .tell(new ChainLedger.Built(1, 0, block, block.canonical()));
   }
 
   @ParameterizedTest

@@ -230,6 +230,14 @@ public final class EngineStage {
         .toList();
   }
 
+  /** Returns the validators that were asked for this body in the last step. */
+  List<PublicKey> askedFor(Hash value) {
+    return effects.stream()
+        .filter(e -> e instanceof Effect.RequestBody ask && ask.message().value().equals(value))
+        .map(e -> ((Effect.RequestBody) e).holder())
+        .toList();
+  }
+
   public List<Vote> votesSaid() {
     return broadcasts().stream()
         .filter(m -> m instanceof ConsensusMessage.VoteMessage)

@@ -359,10 +359,7 @@ public class EngineStories {
   void aQuorumForAnUnknownValueAsksItsVoters() {
     EngineStage stage = new EngineStage(4, 3).ready();
     stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 1, 2);
-    assertThat(stage.effects())
-        .contains(
-            new Effect.SendToMembers(
-                stage.keys.subList(0, 3), new ConsensusMessage.ValueRequest(1, A)));
+    assertThat(stage.askedFor(A)).hasSize(1).isSubsetOf(stage.keys.subList(0, 3));
   }
 
   @Test

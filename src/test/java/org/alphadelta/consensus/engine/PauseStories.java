@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
@@ -85,10 +84,7 @@ public class PauseStories {
   @Test
   void rule30_aPolkaDuringThePauseMakesTheValidatorRequestItsBlock() {
     EngineStage stage = paused(4, 3).hearsVotes(PREVOTE, 0, VALUE_A, 0, 1, 2);
-    assertThat(stage.effects())
-        .contains(
-            new Effect.SendToMembers(
-                stage.keys.subList(0, 3), new ConsensusMessage.ValueRequest(1, A)));
+    assertThat(stage.askedFor(A)).hasSize(1).isSubsetOf(stage.keys.subList(0, 3));
   }
 
   @Test

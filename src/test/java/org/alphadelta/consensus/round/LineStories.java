@@ -190,7 +190,8 @@ public class LineStories {
 
   @Test
   void rule11_timersGrowWithTheRoundUpToABound() {
-    for (TimeoutKind kind : EnumSet.complementOf(EnumSet.of(TimeoutKind.PAUSE))) {
+    for (TimeoutKind kind :
+        EnumSet.complementOf(EnumSet.of(TimeoutKind.PAUSE, TimeoutKind.FETCH))) {
       long before = 0;
       for (int round = 0; round < 100; round++) {
         assertThat(Timeouts.STANDARD.millis(kind, round)).isGreaterThan(before);

@@ -139,7 +139,7 @@ class SignerOnAFailingDiskTest {
         }
         case Effect.Broadcast broadcast -> hear(broadcast.message());
         case Effect.Send send -> hear(send.message());
-        case Effect.SendToMembers send -> hear(send.message());
+        case Effect.RequestBody send -> hear(send.message());
         case Effect.SafetyStop stop -> stopped = Optional.of(stop.reason());
         case Effect.Schedule schedule -> {}
         case Effect.Marked marked -> {}

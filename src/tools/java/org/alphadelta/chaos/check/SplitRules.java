@@ -20,10 +20,12 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -64,18 +66,24 @@ final class SplitRules extends NamedProperty {
       return;
     }
     if (event instanceof Event.MessageSent(long id, Transmission sent)
-        && sent.message() instanceof PeerMessage.ConsensusFrame frame
-        && frame.message() instanceof ConsensusMessage.ProposalMessage proposal
-        && ChainName.of(sent.pair(), frame.chain()) == delta
-        && mayPrecedeClosing(proposal.height(), run)) {
-      proposal
-          .body()
-          .flatMap(body -> Block.CODEC.decode(body).toOptional())
+        && sent.chain().equals(Optional.of(delta))) {
+      proposedHeader(sent.message(), run)
           .filter(
-              block ->
-                  block.header().anchor().stream().anyMatch(a -> a.height() > run.activation(pair)))
-          .ifPresent(block -> passing.add(block.hash()));
+              header -> header.anchor().stream().anyMatch(a -> a.height() > run.activation(pair)))
+          .ifPresent(header -> passing.add(header.hash()));
     }
+  }
+
+  private Optional<Header> proposedHeader(PeerMessage message, RunFacts run) {
+    if (message instanceof CompactMessage.CompactBody body) {
+      return Optional.of(body.block().header())
+          .filter(header -> mayPrecedeClosing(header.height(), run));
+    }
+    return message instanceof PeerMessage.ConsensusFrame frame
+            && frame.message() instanceof ConsensusMessage.ProposalMessage proposal
+            && mayPrecedeClosing(proposal.height(), run)
+        ? proposal.body().flatMap(body -> Block.CODEC.decode(body).toOptional()).map(Block::header)
+        : Optional.empty();
   }
 
   private boolean mayPrecedeClosing(long deltaHeight, RunFacts run) {

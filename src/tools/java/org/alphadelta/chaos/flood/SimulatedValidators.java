@@ -151,6 +151,14 @@ final class SimulatedValidators implements AutoCloseable {
       case PeerMessage.ChainStatus status -> fetch(kind, link, status.height());
       case PeerMessage.BlocksResponse answer ->
           answer.decode().orThrow().forEach(block -> follow(kind, block));
+      case CompactMessage.CompactBody(var chain, CompactBlock block) ->
+          link.send(
+              new PeerMessage.ConsensusFrame(
+                  chain,
+                  new ConsensusMessage.ValueRequest(
+                      block.header().height(), block.header().hash())));
+      case PeerMessage.ConsensusFrame(var chain, ConsensusMessage.ValueResponse whole) ->
+          proposed(chain, whole.value(), whole.body());
       case PeerMessage.TransactionGossip gossip -> gossiped(kind, gossip.transactions());
       case PeerMessage.ConsensusFrame(var chain, ConsensusMessage.ProposalMessage proposed) ->
           proposed

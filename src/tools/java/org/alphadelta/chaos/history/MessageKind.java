@@ -3,6 +3,7 @@ package org.alphadelta.chaos.history;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.TunnelMessage;
@@ -35,6 +36,8 @@ public enum MessageKind implements Labeled {
   public static MessageKind of(PeerMessage message) {
     return switch (message) {
       case PeerMessage.ConsensusFrame frame -> of(frame.message());
+      case CompactMessage.CompactBody m -> PROPOSAL;
+      case CompactMessage m -> REPAIR;
       case PeerMessage.TransactionGossip m -> TRANSACTIONS;
       case PeerMessage.ChainStatus m -> STATUS;
       case PeerMessage.BlocksRequest m -> BLOCKS;

@@ -23,6 +23,7 @@ import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -179,6 +180,7 @@ final class SimChain {
           voter.get().handle(new EngineInput.Receive(voter.get().identity(from), frame.message()));
         }
       }
+      case CompactMessage compact -> {} // a simulated node asks for the whole block
       case PeerMessage.ChainStatus status -> sync.claimed(from, status.height());
       case PeerMessage.BlocksRequest request -> sync.serve(from, request);
       case PeerMessage.BlocksResponse response -> sync.answered(from, response);

@@ -146,7 +146,7 @@ final class SimVoter {
     switch (effect) {
       case Effect.Broadcast e -> broadcast(e.message());
       case Effect.Send e -> node.send(pair, e.to().name(), frame(e.message()));
-      case Effect.SendToMembers e -> sendTo(e.members(), frame(e.message()));
+      case Effect.RequestBody e -> sendTo(e.holder(), frame(e.message()));
       case Effect.Schedule e -> schedule(e.timeout(), e.millis());
       case Effect.BuildBlock e -> {
         gathering = Optional.of(e);
@@ -210,9 +210,9 @@ final class SimVoter {
         : message;
   }
 
-  private void sendTo(List<PublicKey> members, PeerMessage frame) {
+  private void sendTo(PublicKey member, PeerMessage frame) {
     for (SimNode peer : world.nodes()) {
-      if (members.stream().anyMatch(peer::holds)) {
+      if (peer.holds(member)) {
         node.send(pair, peer.name(), frame);
       }
     }

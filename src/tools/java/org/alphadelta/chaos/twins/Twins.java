@@ -67,6 +67,7 @@ final class Twins {
   private final List<Map<TimeoutKind, Timeout>> timers = new ArrayList<>();
   private final Deque<Delivery> mail = new ArrayDeque<>();
   private final Deque<Delivery> held = new ArrayDeque<>();
+  private final Deque<Runnable> fetches = new ArrayDeque<>();
   private final SingleHeightChecker checker;
   private final List<Optional<Effect.Decided>> blocks = new ArrayList<>();
   private int round = -1;
@@ -196,7 +197,16 @@ final class Twins {
     }
   }
 
+  /** Delivers all messages. A node whose request for a body is lost asks the next holder. */
   private void deliver() {
+    deliverMail();
+    while (!fetches.isEmpty()) {
+      fetches.remove().run();
+      deliverMail();
+    }
+  }
+
+  private void deliverMail() {
     while (!mail.isEmpty()) {
       Delivery delivery = mail.removeFirst();
       boolean open =
@@ -231,14 +241,16 @@ final class Twins {
         checker.sent(sender, e.message());
         post(node, Digits.toInt(e.to().name().substring(1)), e.message());
       }
-      case Effect.SendToMembers e -> {
+      case Effect.RequestBody e -> {
         checker.sent(sender, e.message());
         for (int to = 0; to < TwinSchedule.NODES; to++) {
-          if (e.members().contains(world.key(to))) {
+          if (e.holder().equals(world.key(to))) {
             post(node, to, e.message());
           }
         }
       }
+      case Effect.Schedule e when e.timeout().kind() == TimeoutKind.FETCH ->
+          fetches.add(() -> handle(node, new EngineInput.Elapse(e.timeout())));
       case Effect.Schedule e -> timers.get(node).put(e.timeout().kind(), e.timeout());
       case Effect.BuildBlock e -> {
         Bytes body = Bytes.utf8("the block of node " + node + " in round " + e.round());

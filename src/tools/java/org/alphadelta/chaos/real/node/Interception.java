@@ -5,12 +5,14 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.chaos.behavior.Interceptor;
 import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 
 /** Takes every message of a node, and gives it to the behaviours on the host's thread. */
 record Interception(NodeHost host, Interceptor behaviours) implements PeerInterceptor {
   @Override
   public void opened(PeerConnection connection) {
+    PeerInterceptor.needWholeBlocks(connection);
     host.execute(
         () -> {
           host.learnPair(connection);
@@ -36,6 +38,10 @@ record Interception(NodeHost host, Interceptor behaviours) implements PeerInterc
 
   @Override
   public boolean takesIncoming(PeerConnection.Received received) {
+    if (received.message() instanceof CompactMessage.CompactBody) {
+      received.done(); // the node then fetches the whole block, and the behaviours see it
+      return true;
+    }
     PeerConnection from = received.connection();
     host.execute(
         () -> {
