@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +25,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.SlowLinks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class LateSignerIT {
             1,
             List.of(),
             TIMING.options(NetworkId.TESTNET),
-            Duration.ZERO,
+            SlowLinks.none(),
             new HomeSetup(LateSignerIT::json))) {
       LiveMember node = network.members().getFirst();
       network.start(node, testnet);

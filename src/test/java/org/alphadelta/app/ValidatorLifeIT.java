@@ -45,6 +45,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.SlowLinks;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.HomeLayout;
 import org.awaitility.Awaitility;
@@ -128,7 +129,7 @@ class ValidatorLifeIT extends OnPostgres {
             2,
             List.of(),
             TIMING.options(NetworkId.TESTNET),
-            Duration.ZERO,
+            SlowLinks.none(),
             new HomeSetup(ValidatorLifeIT::json));
     holder = network.members().getFirst();
     other = network.members().getLast();

@@ -20,18 +20,31 @@ import org.junit.jupiter.api.parallel.Isolated;
 class AgreementBenchIT {
   @Test
   void measuresAValidatorBesideItsFloor() throws IOException {
-    StringWriter out = new StringWriter();
+
     String command =
         "agreement -o json --validators 1 --window 5 --accounts 10 --warm-up 0 --seconds 3 --then"
             + " 5,p2p,1024 --overload 3";
-    int exitCode =
-        BenchMain.commandLine().setOut(new PrintWriter(out, true)).execute(command.split(" "));
-    assertThat(exitCode).isZero();
-    JsonNode figures = new JsonMapper().readTree(out.toString());
+    JsonNode figures = run(command);
     assertMeasured(figures, 256);
     assertMeasured(figures.path("then").path(0), 1024);
     assertThat(figures.at("/overload/tx_per_second").asDouble()).isPositive();
     assertThat(figures.at("/overload/answers/202").asLong()).isPositive();
+  }
+
+  @Test
+  void aMemberCommitsTheTransfersOfThePlayedCommittee() throws IOException {
+    JsonNode figures = run("member -o json --committee 5 --rate 100 --warm-up 2 --seconds 10");
+    assertThat(figures.path("tx_per_second").asDouble()).isPositive();
+    assertThat(figures.at("/traffic/gossip_bytes_per_tx").asDouble()).isPositive();
+    assertThat(figures.at("/traffic/proposal_bytes_per_tx").asDouble()).isPositive();
+  }
+
+  private static JsonNode run(String command) throws IOException {
+    StringWriter out = new StringWriter();
+    int exitCode =
+        BenchMain.commandLine().setOut(new PrintWriter(out, true)).execute(command.split(" "));
+    assertThat(exitCode).isZero();
+    return new JsonMapper().readTree(out.toString());
   }
 
   private static void assertMeasured(JsonNode figures, int bytes) {

@@ -30,6 +30,9 @@ class AgreementBenchTest {
         "agreement --window 50 --accounts 49 | --accounts: found 49, expected 50",
         "agreement --bytes 96 | --bytes: found 96, expected 200 to 1024",
         "agreement --then 5 | --then: found 5, expected a load like 1000,p2p,256",
+        "agreement --stopped 2 | --stopped: found 2, expected 0 to 1",
+        "agreement --rate 5 --overload 2 | --rate allows no later load",
+        "member --committee 1 | --committee: found 1, expected 2 to 100",
         "floor --seconds 0 | --seconds: found 0, expected 1 to 3600",
         "floor --validators 101 | --validators: found 101, expected 1 to 100",
         "floor --bytes 96 | --bytes: found 96, expected 97 to 36864"
@@ -44,10 +47,33 @@ class AgreementBenchTest {
 
   @Test
   void reportHasTheKeysThatThePerformanceScriptReads() {
-    NetworkSample from = new NetworkSample(new ProcessorTime(0, 0, -1, 0), 0, 0, 0, 0);
-    NetworkSample to = new NetworkSample(new ProcessorTime(0, 0, -1, 1_000_000_000), 2, 2, 4, 100);
-    LoadResult result = LoadResult.of(from, to, new Clients.Progress(100, 20_000, 1, 0, 5, 9), 1);
-    var measured = new LoadedNetwork.Measured(result, List.of(3), List.of(2), List.of(1), 0, 1);
+    String metrics =
+        """
+        adn_peer_message_bytes_total{direction="received",kind="proposal"} 1000.0
+        adn_peer_message_bytes_total{direction="received",kind="transactions"} 4.0E4
+        adn_peer_messages_total{direction="sent",kind="vote"} 24.0
+        """;
+    NetworkSample from =
+        new NetworkSample(new ProcessorTime(0, 0, -1, 0), 0, 0, 0, 0, PeerTraffic.parse(metrics));
+    NetworkSample to =
+        new NetworkSample(
+            new ProcessorTime(0, 0, -1, 1_000_000_000),
+            2,
+            2,
+            4,
+            100,
+            PeerTraffic.parse(metrics + metrics));
+    LoadResult result =
+        LoadResult.of(from, to, new Clients.Progress(100, 20_000, 1, 0, 5, 9, 2, 1), 1);
+    var measured =
+        new LoadedNetwork.Measured(
+            result,
+            PeerTraffic.between(from, to, 1, 100, 20_000),
+            List.of(3),
+            List.of(2),
+            List.of(1),
+            0,
+            1);
     var floor = new AgreementBench.Baseline(new FloorResult(2, 50, 3, 4).report(1, 5, 200), 0, 1);
     var report =
         new AgreementBench.Report(
@@ -57,8 +83,13 @@ class AgreementBenchTest {
         .isEqualToIgnoringWhitespace(
             """
             {"tx_per_second":100.0,"blocks_per_second":2.0,"p50_ms":5.00,"p99_ms":9.00,
-             "cpu_us_per_tx":0,"syncs_per_block":2.00,"checks_per_tx":1.00,"others_busy":null,
+             "cpu_us_per_tx":0,"cores_per_validator":0.000,
+             "syncs_per_block":2.00,"checks_per_tx":1.00,"others_busy":null,
              "delta_blocks_per_second":2.0,"refused":1,"unsent":0,"bytes_per_tx":200,
+             "blocks":2,"second_round_blocks":1,
+             "traffic":{"received_bytes_per_tx":410.0,"proposal_bytes_per_tx":10.0,
+              "gossip_bytes_per_tx":400.0,"gossip_copies":2.00,"received_kbit":328,"sent_kbit":0,
+              "frames_received_per_block":{},"frames_sent_per_block":{"vote":6.00}},
              "resident_mb":[3],"resident_mb_each_30_s":[2],"anonymous_mb_each_30_s":[1],
              "warm_up_s":0,"measured_s":1,"window":5,"via":"p2p",
              "floor":{"transactions_per_block":5,"bytes_per_tx":200,"tx_per_second":10.0,

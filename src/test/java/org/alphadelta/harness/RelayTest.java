@@ -31,6 +31,14 @@ class RelayTest {
   }
 
   @Test
+  void packetsOfOneUplinkWaitForEachOtherAndIdleTimeIsNotSavedUp() {
+    Uplink megabit = new Uplink(1_000);
+    assertThat(megabit.send(1_000, 0)).isEqualTo(8_000_000);
+    assertThat(megabit.send(1_000, 1)).isEqualTo(16_000_000);
+    assertThat(megabit.send(1_000, 100_000_000)).isEqualTo(108_000_000);
+  }
+
+  @Test
   void deliversDataAndCloseAfterHealing() throws IOException {
     try (ServerSocket server = server();
         Relay relay = Relay.to(server.getLocalPort());
@@ -53,7 +61,7 @@ class RelayTest {
   void delaysBothDirectionsAndDeliversDataBeforeTheClose() throws IOException {
     Duration delay = Duration.ofMillis(50);
     try (ServerSocket server = server();
-        Relay relay = Relay.delaying(server.getLocalPort(), delay);
+        Relay relay = Relay.between(new Uplink(0), new Uplink(0), server.getLocalPort(), delay);
         Socket near = dial(relay);
         Socket far = server.accept()) {
       long begun = System.nanoTime();

@@ -3,11 +3,11 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveNetwork;
 import picocli.CommandLine.Command;
@@ -29,16 +29,17 @@ import picocli.CommandLine.Option;
     footer = {
       "  adn bench agreement --window 50",
       "  adn bench agreement --window 1000 --via p2p -o json",
-      "  adn bench agreement --window 1 --delay-ms 50 --floor-seconds 0"
+      "  adn bench agreement --timing default --delay-ms 50 --uplink-kbit 2000 --rate 100"
     })
 final class AgreementBench extends Benchmark {
   private static final int MOST_OVERLOAD = 10;
-  private static final int MOST_DELAY_MILLIS = 1_000;
+  private static final int MOST_RATE = 100_000;
   private static final int LATER_WARM_UP = 8;
   private static final int LATER_SECONDS = 15;
   private static final int MOST_ACCOUNTS = 1_000_000;
 
   @Mixin private final LoadOptions load = new LoadOptions();
+  @Mixin private final NetworkOptions shape = new NetworkOptions();
 
   @Option(
       names = "--window",
@@ -65,11 +66,11 @@ final class AgreementBench extends Benchmark {
   private Via via = Via.REST;
 
   @Option(
-      names = "--delay-ms",
+      names = "--rate",
       description =
-          "One-way delay in milliseconds on every link between two validators. Clients and "
-              + "the baseline have no delay (default: ${DEFAULT-VALUE}).")
-  private int delayMillis;
+          "Submit this many transfers a second instead of keeping --window in flight. Each "
+              + "account still has at most one in flight.")
+  private int rate;
 
   @Option(
       names = "--then",
@@ -95,7 +96,7 @@ final class AgreementBench extends Benchmark {
           "Maximum seconds for each of the warm-up and the measurement of the baseline "
               + "('adn bench floor'), which runs first; 0 skips the baseline (default: the same "
               + "times as for the main benchmark).")
-  private int floorSeconds = LoadOptions.MOST_SECONDS;
+  private int floorSeconds = RunOptions.MOST_SECONDS;
 
   /**
    * The benchmark's results for one load of transfers. One run can measure several loads, and the
@@ -124,14 +125,8 @@ final class AgreementBench extends Benchmark {
     }
     List<KeyPair> keys = Senders.accounts(accounts);
     try (TemporaryFolder folder = TemporaryFolder.create();
-        LiveNetwork network =
-            LiveNetwork.found(
-                folder.path(),
-                load.validators,
-                LoadedNetwork.BLOCK_INTERVAL_MILLIS,
-                keys.stream().map(KeyPair::publicKey).toList(),
-                Duration.ofMillis(delayMillis))) {
-      return measure(LoadedNetwork.start(network, keys, load.java()), floors);
+        LiveNetwork network = shape.found(folder.path(), load.validators, keys)) {
+      return measure(shape.start(network, keys, load.java()), floors);
     }
   }
 
@@ -139,21 +134,28 @@ final class AgreementBench extends Benchmark {
     int warmUp = Math.min(load.warmUp, LATER_WARM_UP);
     int seconds = Math.min(load.seconds, LATER_SECONDS);
     List<Load> loads = loads();
-    LoadedNetwork.Measured first = network.closedLoop(loads.getFirst(), load.warmUp, load.seconds);
+    LoadedNetwork.Measured first =
+        rate > 0
+            ? network.atRate(loads.getFirst(), rate, load.warmUp, load.seconds)
+            : network.closedLoop(loads.getFirst(), load.warmUp, load.seconds, hasLaterLoads());
     LoadedNetwork.Measured last = first;
     List<Report> later = new ArrayList<>();
     for (int i = 1; i < loads.size(); i++) {
       Load next = loads.get(i);
-      last = network.closedLoop(next, warmUp, seconds);
+      last = network.closedLoop(next, warmUp, seconds, true);
       Optional<Baseline> floor = floors.stream().skip(i).findFirst();
       later.add(new Report(last, next.window(), next.via(), List.of(), floor, Optional.empty()));
     }
-    double rate = overload * last.result().txPerSecond().doubleValue();
+    double offered = overload * last.result().txPerSecond().doubleValue();
     Optional<LoadedNetwork.Overload> overloaded =
         overload > 0
-            ? Optional.of(network.openLoop(rate, loads.getLast().bytes(), warmUp, seconds))
+            ? Optional.of(network.openLoop(offered, loads.getLast().bytes(), warmUp, seconds))
             : Optional.empty();
     return new Report(first, window, via, later, floors.stream().findFirst(), overloaded);
+  }
+
+  private boolean hasLaterLoads() {
+    return overload > 0 || !then.isEmpty();
   }
 
   private Baseline floor(Load one) throws IOException {
@@ -173,9 +175,13 @@ final class AgreementBench extends Benchmark {
   void checkOptions() {
     load.checkOptions();
     loads().forEach(Load::checkOptions);
-    requireWithin("--delay-ms", delayMillis, 0, MOST_DELAY_MILLIS);
+    shape.checkOptions(load.validators);
+    requireWithin("--rate", rate, 0, MOST_RATE);
+    if (rate > 0 && hasLaterLoads()) {
+      throw OperatorError.usage("--rate allows no later load. Leave out --then and --overload.");
+    }
     requireWithin("--overload", overload, 0, MOST_OVERLOAD);
-    requireWithin("--floor-seconds", floorSeconds, 0, LoadOptions.MOST_SECONDS);
+    requireWithin("--floor-seconds", floorSeconds, 0, RunOptions.MOST_SECONDS);
     int least = loads().stream().mapToInt(Load::window).reduce(2, Math::max);
     if (accounts < least || accounts > MOST_ACCOUNTS) {
       String range = least + " (one account per transfer in --window) to " + MOST_ACCOUNTS;

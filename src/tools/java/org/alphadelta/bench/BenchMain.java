@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
     footer = {"  adn bench agreement --window 50", "  adn bench journal -o json"},
     subcommands = {
       AgreementBench.class,
+      MemberBench.class,
       FloorBench.class,
       UpgradeBench.class,
       JournalBench.class,

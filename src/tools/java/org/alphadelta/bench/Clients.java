@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Signature;
-import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
@@ -57,6 +57,8 @@ final class Clients implements AutoCloseable {
   private long doneBytes;
   private long refused;
   private long unsent;
+  private int blocks;
+  private int secondRoundBlocks;
 
   private record Outstanding(Senders.Transfer transfer, long begun) {}
 
@@ -68,7 +70,14 @@ final class Clients implements AutoCloseable {
    *     sending account was free
    */
   record Progress(
-      long done, long doneBytes, long refused, long unsent, double p50Millis, double p99Millis) {}
+      long done,
+      long doneBytes,
+      long refused,
+      long unsent,
+      double p50Millis,
+      double p99Millis,
+      int blocks,
+      int secondRoundBlocks) {}
 
   /**
    * Creates the load generator.
@@ -184,9 +193,11 @@ final class Clients implements AutoCloseable {
   }
 
   /** Records the transfers in a durable block as completed. */
-  synchronized void included(Block block) {
+  synchronized void included(CertifiedBlock certified) {
+    blocks++;
+    secondRoundBlocks += certified.certificate().round() > 0 ? 1 : 0;
     long now = clock.nanos();
-    for (SignedTransaction signed : block.transactions()) {
+    for (SignedTransaction signed : certified.block().transactions()) {
       Outstanding one = outstanding.remove(signed.signature());
       if (one != null) {
         done++;
@@ -207,7 +218,16 @@ final class Clients implements AutoCloseable {
     }
     Progress progress =
         new Progress(
-            done, doneBytes, refused, unsent, latencies.percentile(50), latencies.percentile(99));
+            done,
+            doneBytes,
+            refused,
+            unsent,
+            latencies.percentile(50),
+            latencies.percentile(99),
+            blocks,
+            secondRoundBlocks);
+    blocks = 0;
+    secondRoundBlocks = 0;
     done = 0;
     doneBytes = 0;
     refused = 0;

@@ -9,6 +9,8 @@ import org.alphadelta.api.json.Json.Numeric;
  *
  * @param checksPerTx the signatures that each validator verified per transfer
  * @param othersBusy the fraction of the machine's CPU that unrelated processes used, if known
+ * @param secondRoundBlocks how many of the {@code blocks} of the loaded chain needed more than one
+ *     round
  */
 record LoadResult(
     BigDecimal txPerSecond,
@@ -16,29 +18,36 @@ record LoadResult(
     BigDecimal p50Ms,
     BigDecimal p99Ms,
     BigDecimal cpuUsPerTx,
+    BigDecimal coresPerValidator,
     BigDecimal syncsPerBlock,
     BigDecimal checksPerTx,
     Optional<BigDecimal> othersBusy,
     BigDecimal deltaBlocksPerSecond,
     @Numeric long refused,
     @Numeric long unsent,
-    BigDecimal bytesPerTx) {
+    BigDecimal bytesPerTx,
+    int blocks,
+    int secondRoundBlocks) {
   static LoadResult of(
       NetworkSample from, NetworkSample to, Clients.Progress progress, int validators) {
     double seconds = to.processor().seconds(from.processor());
-    double done = Math.max(1, progress.done());
+    double done = (double) progress.done();
+    double micros = to.processor().micros(from.processor());
     return new LoadResult(
         Rounded.to(1, progress.done() / seconds),
         Rounded.to(1, (to.alpha() - from.alpha()) / seconds),
         Rounded.to(2, progress.p50Millis()),
         Rounded.to(2, progress.p99Millis()),
-        Rounded.to(0, to.processor().micros(from.processor()) / done),
+        Rounded.ratio(0, micros, done),
+        Rounded.to(3, micros / 1e6 / seconds / validators),
         Rounded.to(2, to.syncsPerBlock(from, validators)),
-        Rounded.to(2, (to.checks() - from.checks()) / done / validators),
+        Rounded.ratio(2, (double) (to.checks() - from.checks()), done * validators),
         to.processor().others(from.processor()).map(share -> Rounded.to(2, share)),
         Rounded.to(1, (to.delta() - from.delta()) / seconds),
         progress.refused(),
         progress.unsent(),
-        Rounded.to(0, progress.doneBytes() / done));
+        Rounded.ratio(0, (double) progress.doneBytes(), done),
+        progress.blocks(),
+        progress.secondRoundBlocks());
   }
 }

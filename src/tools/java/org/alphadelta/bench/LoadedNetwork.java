@@ -26,8 +26,15 @@ import org.alphadelta.harness.WireClient;
 /**
  * A running network of validators. The benchmark applies one transfer load after another to it and
  * measures each load.
+ *
+ * @param validators the running validators, which are measured
+ * @param entryNodes the nodes to which clients submit
  */
-record LoadedNetwork(LiveNetwork network, Senders senders) {
+record LoadedNetwork(
+    LiveNetwork network,
+    List<LiveMember> validators,
+    List<LiveMember> entryNodes,
+    Senders senders) {
   static final long BLOCK_INTERVAL_MILLIS = 100;
   private static final int MOST_CONNECTIONS = 16;
   private static final int MOST_DIALS = 10;
@@ -40,7 +47,10 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
 
   private static final int SAMPLE_SECONDS = 30;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final Duration POLL = Duration.ofMillis(20);
+  private static final Duration POLL = Duration.ofMillis(50);
+
+  /** The longest wait for the block that ends a warm-up or a measurement. */
+  private static final Duration LAST_BLOCK = Duration.ofSeconds(20);
 
   /**
    * The result of measuring a network under one transfer load, with the validators' memory use in
@@ -48,6 +58,7 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
    */
   record Measured(
       @JsonUnwrapped LoadResult result,
+      PeerTraffic.Report traffic,
       List<Integer> residentMb,
       @JsonProperty("resident_mb_each_30_s") List<Integer> residentSamples,
       @JsonProperty("anonymous_mb_each_30_s") List<Integer> anonymousSamples,
@@ -63,21 +74,16 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
       Map<Integer, Integer> answers,
       BigDecimal offeredPerSecond) {}
 
-  /**
-   * Starts the validators and waits until both chains have blocks. {@code keys} are the funded
-   * accounts.
-   */
-  static LoadedNetwork start(LiveNetwork network, List<KeyPair> keys, List<String> java)
+  /** Starts the nodes with their meters, and waits until both chains have blocks. */
+  static void start(LiveNetwork network, List<LiveMember> nodes, List<String> java)
       throws IOException {
-    for (LiveMember member : network.members()) {
+    for (LiveMember member : nodes) {
       List<String> options = new ArrayList<>(java);
       options.add(MeteredNode.option(NetworkSample.counts(member)));
       network.start(member, MeteredNode.class, options);
     }
-    awaitBlocks(network, network.members(), TIMEOUT);
-    return new LoadedNetwork(
-        network,
-        new Senders(network.pair().chain(ChainKind.ALPHA), keys, network.members().size()));
+    awaitBlocks(network, nodes, TIMEOUT);
+    PeerTraffic.of(nodes); // The first scrape is slow, and must not fall into a measurement.
   }
 
   /** Waits until the nodes have a block on both chains. Fails if a node exits first. */
@@ -101,16 +107,33 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
   }
 
   /**
-   * Measures the network with a fixed number of transfers in flight, and then waits until all of
-   * them are in blocks.
+   * Measures the network with a fixed number of transfers in flight.
+   *
+   * @param drained whether to wait until all of them are in blocks, as a further load requires
    */
-  Measured closedLoop(Load load, int warmUp, int seconds) throws IOException {
+  Measured closedLoop(Load load, int warmUp, int seconds, boolean drained) throws IOException {
     try (BlockWatch watch = watch();
         Clients clients = clients(load)) {
       clients.keep(load.window());
       Measured measured = measure(watch, clients, warmUp, seconds);
-      drain(watch, clients);
+      if (drained) {
+        drain(watch, clients);
+      }
       return measured;
+    }
+  }
+
+  /** Measures the network at a fixed rate of transfers. No other load may follow. */
+  Measured atRate(Load load, int perSecond, int warmUp, int seconds) throws IOException {
+    try (Clients clients = clients(load)) {
+      return atRate(clients, perSecond, warmUp, seconds);
+    }
+  }
+
+  Measured atRate(Clients clients, double perSecond, int warmUp, int seconds) throws IOException {
+    try (BlockWatch watch = watch()) {
+      clients.offer(perSecond);
+      return measure(watch, clients, warmUp, seconds);
     }
   }
 
@@ -125,8 +148,7 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
   }
 
   private Clients clients(Load load) throws IOException {
-    int connections =
-        Math.min(Math.ceilDiv(load.window(), network.members().size()), MOST_CONNECTIONS);
+    int connections = Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MOST_CONNECTIONS);
     return new Clients(senders, load.bytes(), entries(load.via(), connections, status -> {}));
   }
 
@@ -146,11 +168,9 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
   Overload openLoop(double perSecond, int bytes, int warmUp, int seconds) throws IOException {
     Map<Integer, Integer> statuses = new ConcurrentHashMap<>();
     IntConsumer count = status -> statuses.merge(status, 1, Integer::sum);
-    try (BlockWatch watch = watch();
-        Clients clients =
-            new Clients(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
-      clients.offer(perSecond);
-      Measured measured = measure(watch, clients, warmUp, seconds);
+    try (Clients clients =
+        new Clients(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
+      Measured measured = atRate(clients, perSecond, warmUp, seconds);
       return new Overload(measured, new TreeMap<>(statuses), Rounded.to(1, perSecond));
     }
   }
@@ -159,7 +179,7 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
       throws IOException {
     follow(watch, clients, warmUp);
     clients.take();
-    NetworkSample from = NetworkSample.of(network);
+    NetworkSample from = NetworkSample.of(network, validators);
     List<Integer> largest = new ArrayList<>();
     List<Integer> anonymous = new ArrayList<>();
     for (int left = seconds; left > 0; left -= SAMPLE_SECONDS) {
@@ -168,14 +188,20 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
       anonymous.add((int) mostAnonymous());
     }
     Clients.Progress progress = clients.take();
-    LoadResult result =
-        LoadResult.of(from, NetworkSample.of(network), progress, network.members().size());
-    return new Measured(result, resident(), largest, anonymous, warmUp, seconds);
+    NetworkSample to = NetworkSample.of(network, validators);
+    return new Measured(
+        LoadResult.of(from, to, progress, validators.size()),
+        PeerTraffic.between(from, to, validators.size(), progress.done(), progress.doneBytes()),
+        resident(),
+        largest,
+        anonymous,
+        warmUp,
+        seconds);
   }
 
   private long mostAnonymous() throws IOException {
     long most = 0;
-    for (LiveMember member : network.members()) {
+    for (LiveMember member : validators) {
       most = Math.max(most, Memory.anonymousMib(network.pid(member)));
     }
     return most;
@@ -183,21 +209,21 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
 
   private List<Integer> resident() throws IOException {
     List<Integer> all = new ArrayList<>();
-    for (LiveMember member : network.members()) {
+    for (LiveMember member : validators) {
       all.add((int) Memory.of(network.pid(member)).nowMib());
     }
     return all;
   }
 
   private BlockWatch watch() throws IOException {
-    LiveMember first = network.members().getFirst();
-    return new BlockWatch(dial(first), first);
+    LiveMember first = validators.getFirst();
+    return new BlockWatch(dial(first), first, senders.chain());
   }
 
   private List<List<SubmitChannel>> entries(Via via, int connections, IntConsumer statuses)
       throws IOException {
     List<List<SubmitChannel>> all = new ArrayList<>();
-    for (LiveMember member : network.members()) {
+    for (LiveMember member : entryNodes) {
       List<SubmitChannel> own = new ArrayList<>();
       switch (via) {
         case P2P -> own.add(new PeerSubmitChannel(dial(member)));
@@ -231,11 +257,13 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
     }
   }
 
+  /** Follows the chain for this time and up to the next block, so that only whole blocks count. */
   private void follow(BlockWatch watch, Clients clients, int seconds) throws IOException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.nanos() + Duration.ofSeconds(seconds).toNanos();
-    while (clock.nanos() - end < 0) {
-      watch.next(network.pair(), clients::included);
+    boolean atBlock = true;
+    while (clock.nanos() - end < (atBlock ? 0 : LAST_BLOCK.toNanos())) {
+      atBlock = watch.next(clients::included);
     }
   }
 }

@@ -13,9 +13,9 @@ import org.alphadelta.harness.LiveNetwork;
  * @param syncs the disk syncs of all nodes, excluding LevelDB's
  * @param checks the signatures that all nodes have verified
  */
-record NetworkSample(ProcessorTime processor, long alpha, long delta, long syncs, long checks) {
-  static NetworkSample of(LiveNetwork network) throws IOException {
-    List<LiveMember> members = network.members();
+record NetworkSample(
+    ProcessorTime processor, long alpha, long delta, long syncs, long checks, PeerTraffic traffic) {
+  static NetworkSample of(LiveNetwork network, List<LiveMember> members) throws IOException {
     LiveMember first = members.getFirst();
     List<MeteredNode.Counts> counts =
         members.stream().map(m -> MeteredNode.read(counts(m))).toList();
@@ -24,7 +24,13 @@ record NetworkSample(ProcessorTime processor, long alpha, long delta, long syncs
         first.height(ChainKind.ALPHA),
         first.height(ChainKind.DELTA),
         counts.stream().mapToLong(MeteredNode.Counts::syncs).sum(),
-        counts.stream().mapToLong(MeteredNode.Counts::checks).sum());
+        counts.stream().mapToLong(MeteredNode.Counts::checks).sum(),
+        PeerTraffic.of(members));
+  }
+
+  /** Returns the number of blocks of both chains since the sample {@code before}, at least 1. */
+  double blocks(NetworkSample before) {
+    return (double) Math.max(1, alpha - before.alpha + delta - before.delta);
   }
 
   /**
@@ -40,7 +46,7 @@ record NetworkSample(ProcessorTime processor, long alpha, long delta, long syncs
    * result includes one sync per block by LevelDB, which the nodes' counters miss.
    */
   double syncsPerBlock(NetworkSample before, int nodes) {
-    double blocks = Math.max(1, alpha - before.alpha + delta - before.delta);
-    return 1 + (syncs - before.syncs) / blocks / nodes;
+
+    return 1 + (syncs - before.syncs) / blocks(before) / nodes;
   }
 }

@@ -1,13 +1,16 @@
 package org.alphadelta.bench;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 
@@ -18,6 +21,10 @@ import org.alphadelta.core.Digits;
 final class RestConnection implements AutoCloseable {
   private static final int BUFFER = 64 * 1024;
   private static final String LENGTH = "content-length:";
+  private static final int OK = 200;
+  private static final Set<Integer> BUSY = Set.of(429, 503);
+  private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
+  private static final int MOST_READS = 200;
 
   private final Socket socket;
   private final InputStream in;
@@ -32,6 +39,19 @@ final class RestConnection implements AutoCloseable {
 
   Response get(String path) throws IOException {
     return exchange("GET " + path + " HTTP/1.1\r\nHost: node\r\n\r\n", Bytes.EMPTY);
+  }
+
+  /** Returns the body of a resource. It waits while the node is too busy to serve it. */
+  Bytes read(String path) throws IOException {
+    Response response = get(path);
+    for (int tried = 1; BUSY.contains(response.status()) && tried < MOST_READS; tried++) {
+      Uninterruptibles.sleepUninterruptibly(BUSY_PAUSE);
+      response = get(path);
+    }
+    if (response.status() != OK) {
+      throw new IOException("GET " + path + " has the status " + response.status());
+    }
+    return response.body();
   }
 
   Response post(String path, Bytes body) throws IOException {

@@ -7,6 +7,11 @@ import java.math.RoundingMode;
 final class Rounded {
   private Rounded() {}
 
+  /** Returns the quotient, or 0 if there is nothing to divide by. */
+  static BigDecimal ratio(int decimals, double amount, double per) {
+    return to(decimals, per > 0 ? amount / per : 0);
+  }
+
   static BigDecimal to(int decimals, double value) {
     return BigDecimal.valueOf(value).setScale(decimals, RoundingMode.HALF_UP);
   }

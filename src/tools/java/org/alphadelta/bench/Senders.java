@@ -62,6 +62,10 @@ final class Senders {
     }
   }
 
+  ChainId chain() {
+    return chain;
+  }
+
   /** Returns deterministic account keys, the same in every run. */
   static List<KeyPair> accounts(int count) {
     return IntStream.range(0, count)

@@ -82,7 +82,7 @@ final class SignerBench extends Benchmark {
       for (LiveMember member : remote ? network.members() : List.<LiveMember>of()) {
         startSigner(network, member);
       }
-      LoadedNetwork.start(network, List.of(), load.java());
+      LoadedNetwork.start(network, network.members(), load.java());
       return blockMillis(network.members().getFirst());
     }
   }

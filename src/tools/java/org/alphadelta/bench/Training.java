@@ -147,7 +147,10 @@ final class Training {
       LoadedNetwork.awaitBlocks(network, network.members(), START_TIMEOUT);
       LoadedNetwork loaded =
           new LoadedNetwork(
-              network, new Senders(network.pair().chain(ChainKind.ALPHA), senders, VALIDATORS));
+              network,
+              network.members(),
+              network.members(),
+              new Senders(network.pair().chain(ChainKind.ALPHA), senders, VALIDATORS));
       for (Load load : LOADS) {
         loaded.exercise(load, SECONDS_PER_LOAD);
       }

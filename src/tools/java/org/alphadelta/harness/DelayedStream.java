@@ -12,11 +12,14 @@ import org.alphadelta.core.MonotonicClock;
 
 /**
  * Passes each write on after a fixed delay, like a long cable. Later writes do not wait for earlier
- * ones to arrive, so the delay does not limit the throughput.
+ * ones to arrive, so the delay does not limit the throughput. Only the {@link Uplink} does.
  */
 final class DelayedStream extends OutputStream {
   /** The number of writes that may be under way. Another write blocks until one has arrived. */
   private static final int MAX_WRITES = 1_024;
+
+  /** A writer wakes this long before its packet has left, so that the uplink stays busy. */
+  private static final long AHEAD_NANOS = 5_000_000;
 
   /** A write that is under way. An empty write marks the end of the stream. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -25,9 +28,11 @@ final class DelayedStream extends OutputStream {
   private final MonotonicClock clock = MonotonicClock.system();
   private final BlockingQueue<Write> writes = new ArrayBlockingQueue<>(MAX_WRITES);
   private final Duration delay;
+  private final Uplink uplink;
   private final Thread delivery;
 
-  DelayedStream(OutputStream target, Duration delay) {
+  DelayedStream(OutputStream target, Duration delay, Uplink uplink) {
+    this.uplink = uplink;
     this.delay = delay;
     this.delivery = Thread.ofPlatform().daemon().name("delay").start(() -> deliver(target));
   }
@@ -39,8 +44,11 @@ final class DelayedStream extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
-    if (length > 0) {
-      send(Arrays.copyOfRange(bytes, offset, offset + length));
+    int sent = 0;
+    while (sent < length) {
+      int packet = Math.min(length - sent, uplink.packetBytes());
+      send(Arrays.copyOfRange(bytes, offset + sent, offset + sent + packet));
+      sent += packet;
     }
   }
 
@@ -57,7 +65,9 @@ final class DelayedStream extends OutputStream {
 
   private void send(byte[] bytes) throws IOException {
     try {
-      writes.put(new Write(clock.nanos() + delay.toNanos(), bytes));
+      long left = uplink.send(bytes.length, clock.nanos());
+      writes.put(new Write(left + delay.toNanos(), bytes));
+      TimeUnit.NANOSECONDS.sleep(left - AHEAD_NANOS - clock.nanos());
     } catch (InterruptedException e) {
       throw interrupted();
     }

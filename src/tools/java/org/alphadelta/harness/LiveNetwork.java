@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -39,9 +40,11 @@ public final class LiveNetwork implements AutoCloseable {
   private final Processes processes = new Processes();
   private final Thread atExit = new Thread(this::end, "stop-nodes");
   private final Map<ChainId, Pacemaker> pacemakers = new LinkedHashMap<>();
-  private final List<Relay> relays = new ArrayList<>();
+  private final SlowLinks links;
 
-  private LiveNetwork(Path directory, List<LiveMember> members, GenesisPairId pair) {
+  private LiveNetwork(
+      Path directory, List<LiveMember> members, GenesisPairId pair, SlowLinks links) {
+    this.links = links;
     this.directory = directory;
     this.members = members;
     this.pair = pair;
@@ -64,23 +67,7 @@ public final class LiveNetwork implements AutoCloseable {
   public static LiveNetwork found(
       Path directory, int validators, long blockIntervalMillis, List<PublicKey> accounts)
       throws IOException {
-    return found(directory, validators, blockIntervalMillis, accounts, Duration.ZERO);
-  }
-
-  /**
-   * Creates the same devnet with a one-way delay on every link between two validators. Each
-   * validator is dialed through a {@link Relay}. Its {@link LiveMember#p2pPort} has no delay.
-   */
-  public static LiveNetwork found(
-      Path directory,
-      int validators,
-      long blockIntervalMillis,
-      List<PublicKey> accounts,
-      Duration delay)
-      throws IOException {
-    List<String> numbers = withoutPause(blockIntervalMillis);
-    return found(
-        directory, NetworkId.DEVNET, validators, accounts, numbers, delay, HomeSetup.QUIET);
+    return found(directory, validators, accounts, withoutPause(blockIntervalMillis));
   }
 
   /**
@@ -122,12 +109,13 @@ public final class LiveNetwork implements AutoCloseable {
       List<PublicKey> accounts,
       List<String> numbers)
       throws IOException {
-    return found(directory, network, validators, accounts, numbers, Duration.ZERO, HomeSetup.QUIET);
+    return found(
+        directory, network, validators, accounts, numbers, SlowLinks.none(), HomeSetup.QUIET);
   }
 
   /**
    * Creates any network. {@code build} runs the commands that only a build for that network
-   * accepts.
+   * accepts. Only nodes use the {@code links}: a {@link LiveMember#p2pPort} itself is not slow.
    */
   public static LiveNetwork found(
       Path directory,
@@ -135,29 +123,22 @@ public final class LiveNetwork implements AutoCloseable {
       int validators,
       List<PublicKey> accounts,
       List<String> numbers,
-      Duration delay,
+      SlowLinks links,
       HomeSetup build)
       throws IOException {
     Files.createDirectories(directory);
     List<Integer> ports =
         Ports.free(2 * validators, (int) (ProcessHandle.current().pid() * 2 * validators));
     List<Integer> direct = ports.subList(0, validators);
-    List<Relay> relays =
-        delay.isZero()
-            ? List.of()
-            : direct.stream().map(port -> Relay.delaying(port, delay)).toList();
-    List<Integer> dialed = delay.isZero() ? direct : relays.stream().map(Relay::port).toList();
     List<LiveMember> members = new ArrayList<>();
     for (int i = 0; i < validators; i++) {
-      List<Integer> peers = new ArrayList<>(dialed);
-      String advertised = String.valueOf(peers.remove(i));
       members.add(
           home(
               directory.resolve("v" + (i + 1)),
               network,
               List.of(direct.get(i), ports.get(validators + i)),
-              peers,
-              delay.isZero() ? List.of() : List.of("--advertised-port", advertised)));
+              links.from(direct.get(i), direct),
+              links.initOptions()));
     }
     Path genesis = directory.resolve("genesis");
     List<String> create = new ArrayList<>(numbers);
@@ -176,8 +157,7 @@ public final class LiveNetwork implements AutoCloseable {
       HomeSetup.pin(genesis, member.home());
       build.importGenesis(genesis, member.home());
     }
-    LiveNetwork founded = new LiveNetwork(directory, List.copyOf(members), pair);
-    founded.relays.addAll(relays);
+    LiveNetwork founded = new LiveNetwork(directory, List.copyOf(members), pair, links);
     Runtime.getRuntime().addShutdownHook(founded.atExit);
     return founded;
   }
@@ -221,8 +201,8 @@ public final class LiveNetwork implements AutoCloseable {
             directory.resolve(name),
             pair.network(),
             ports,
-            members.stream().map(LiveMember::p2pPort).toList(),
-            more);
+            links.from(ports.getFirst(), members.stream().map(LiveMember::p2pPort).toList()),
+            Stream.concat(more.stream(), links.initOptions().stream()).toList());
     HomeSetup.pin(directory.resolve("genesis"), newcomer.home());
     return newcomer;
   }
@@ -400,6 +380,6 @@ public final class LiveNetwork implements AutoCloseable {
     stop(members);
     processes.names().forEach(processes::kill);
     processes.close();
-    relays.forEach(Relay::close);
+    links.close();
   }
 }

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -15,21 +16,23 @@ import java.util.function.Predicate;
 /**
  * A TCP proxy that simulates a network partition. After {@link #cut}, the proxy forwards nothing,
  * not even the close of a connection. After {@link #heal}, the data that was held back arrives, as
- * when a lost network route returns. A proxy from {@link #delaying} also simulates distance.
+ * when a lost network route returns. A proxy from {@link #between} also simulates distance.
  */
 public final class Relay implements AutoCloseable {
   private static final int CHUNK = 16 * 1024;
   private static final int BACKLOG = 50;
 
   private final ServerSocket listener;
-  private final Duration delay;
+  private final Optional<Distance> distance;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private Set<Socket> dropped = Set.of();
   private int target;
   private Predicate<InetAddress> cut = from -> false;
 
-  private Relay(ServerSocket listener, int target, Duration delay) {
-    this.delay = delay;
+  private record Distance(Duration delay, Uplink dialer, Uplink listener) {}
+
+  private Relay(ServerSocket listener, int target, Optional<Distance> distance) {
+    this.distance = distance;
     this.listener = listener;
     this.target = target;
   }
@@ -43,20 +46,24 @@ public final class Relay implements AutoCloseable {
    * {@code target} at the same address.
    */
   public static Relay to(String host, int target) {
-    return start(host, target, Duration.ZERO);
+    return start(host, target, Optional.empty());
   }
 
   /**
    * Starts a TCP proxy on loopback that holds all data back for {@code delay} in each direction.
+   * Each side sends through its own uplink.
    */
-  public static Relay delaying(int target, Duration delay) {
-    return start(InetAddress.getLoopbackAddress().getHostAddress(), target, delay);
+  static Relay between(Uplink dialer, Uplink listener, int target, Duration delay) {
+    return start(
+        InetAddress.getLoopbackAddress().getHostAddress(),
+        target,
+        Optional.of(new Distance(delay, dialer, listener)));
   }
 
-  private static Relay start(String host, int target, Duration delay) {
+  private static Relay start(String host, int target, Optional<Distance> distance) {
     try {
       Relay relay =
-          new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target, delay);
+          new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target, distance);
       daemon(relay::accept);
       return relay;
     } catch (IOException e) {
@@ -123,10 +130,12 @@ public final class Relay implements AutoCloseable {
 
   private void forward(Socket from, Socket to, Socket near) {
     try {
-      if (delay.isZero()) {
+      if (distance.isEmpty()) {
         copy(from, to.getOutputStream(), near);
       } else {
-        try (OutputStream delayed = new DelayedStream(to.getOutputStream(), delay)) {
+        Distance link = distance.get();
+        Uplink uplink = from.equals(near) ? link.dialer() : link.listener();
+        try (OutputStream delayed = new DelayedStream(to.getOutputStream(), link.delay(), uplink)) {
           copy(from, delayed, near);
         }
       }

@@ -1,0 +1,132 @@
+package org.alphadelta.bench;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.LiveNetwork;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code adn bench member} command. It measures one validator of a large committee. */
+@Command(
+    name = "member",
+    description = {
+      "Measures the CPU time, traffic and memory of one validator in a committee of any size.",
+      "This process plays the other members, each over its own connection. The chains have",
+      "default timing. With --rate 0, it also measures how fast an idle network fills the disk."
+    },
+    footer = {
+      "  adn bench member --committee 40 --rate 1000",
+      "  adn bench member --committee 100 --rate 0 --warm-up 5"
+    })
+final class MemberBench extends Benchmark {
+  private static final int MOST_RATE = 5_000;
+  private static final int REST_CONNECTIONS = 8;
+
+  /** An account sends once in this time, so its previous transfer has long been committed. */
+  private static final int SECONDS_PER_ACCOUNT = 8;
+
+  @Mixin private final RunOptions run = new RunOptions();
+
+  @Option(
+      names = "--committee",
+      description = "Number of validators, with the real one (default: ${DEFAULT-VALUE}).")
+  private int committee = 40;
+
+  @Option(
+      names = "--rate",
+      description =
+          "Transfers a second on Alpha, spread over all members (default: ${DEFAULT-VALUE}).")
+  private int rate = 1_000;
+
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  record Report(
+      int committee,
+      int rate,
+      @JsonUnwrapped LoadedNetwork.Measured measured,
+      Optional<BigDecimal> diskMbPerDay) {}
+
+  @Override
+  void checkOptions() {
+    run.checkOptions();
+    requireWithin("--committee", committee, 2, LoadOptions.MOST_VALIDATORS);
+    requireWithin("--rate", rate, 0, MOST_RATE);
+  }
+
+  @Override
+  Report measure() throws IOException {
+    new Training(this::say).beforeBenchmark();
+    List<KeyPair> accounts = Senders.accounts(Math.max(committee, SECONDS_PER_ACCOUNT * rate));
+    SecureRandom random = new SecureRandom();
+    List<KeyPair> others =
+        Stream.generate(() -> KeyPair.generate(random)).limit(committee - 1L).toList();
+    try (TemporaryFolder folder = TemporaryFolder.create();
+        LiveNetwork network = found(folder.path(), accounts, others)) {
+      Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), accounts, committee);
+      try (PlayedCommittee played = new PlayedCommittee(network, others)) {
+        return run(network, senders, played);
+      }
+    }
+  }
+
+  private Report run(LiveNetwork network, Senders senders, PlayedCommittee played)
+      throws IOException {
+    try {
+      played.start();
+      LoadedNetwork.start(network, network.members(), run.java());
+      return load(network, senders, played);
+    } finally {
+      played.requireSound(); // Its failure is the cause of any other.
+    }
+  }
+
+  private Report load(LiveNetwork network, Senders senders, PlayedCommittee played)
+      throws IOException {
+    List<List<SubmitChannel>> entries =
+        new ArrayList<>(Collections.nCopies(committee - 1, List.of(played.entry())));
+    List<SubmitChannel> rest = new ArrayList<>();
+    while (rest.size() < REST_CONNECTIONS) {
+      rest.add(
+          new RestSubmitChannel(
+              new RestConnection(network.members().getFirst().restPort()), status -> {}));
+    }
+    entries.add(rest);
+    List<StoreSize> before = rate == 0 ? StoreSize.ofBothChains(network) : List.of();
+    try (Clients clients = new Clients(senders, FloorBench.TRANSACTION_BYTES, entries)) {
+      LoadedNetwork.Measured measured =
+          new LoadedNetwork(network, network.members(), network.members(), senders)
+              .atRate(clients, rate, run.warmUp, run.seconds);
+      return new Report(
+          committee,
+          rate,
+          measured,
+          rate == 0
+              ? Optional.of(StoreSize.megabytesPerDay(before, StoreSize.ofBothChains(network)))
+              : Optional.empty());
+    }
+  }
+
+  private static LiveNetwork found(Path folder, List<KeyPair> accounts, List<KeyPair> others)
+      throws IOException {
+    List<String> options = new ArrayList<>(NetworkOptions.DEFAULT_TIMING);
+    for (KeyPair key : others) {
+      options.addAll(
+          List.of("--public", new Address(NetworkId.DEVNET, key.publicKey()).toString()));
+    }
+    return LiveNetwork.found(
+        folder, 1, accounts.stream().map(KeyPair::publicKey).toList(), options);
+  }
+}

@@ -1,0 +1,120 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.SlowLinks;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of {@code adn bench agreement} that shape the network and say where its load goes.
+ */
+final class NetworkOptions {
+  /** The genesis options of a network with default timing. Only Delta starts sooner. */
+  static final List<String> DEFAULT_TIMING = List.of("--delta-min-alpha-blocks", "1");
+
+  private static final int MOST_DELAY_MILLIS = 1_000;
+  private static final int MOST_KBIT = 1_000_000;
+
+  enum Timing implements Labeled {
+    FAST,
+    DEFAULT
+  }
+
+  enum Entry implements Labeled {
+    VALIDATORS,
+    OBSERVER
+  }
+
+  @Option(
+      names = "--timing",
+      description =
+          "fast makes a block as soon as a transfer waits; default has the block intervals of "
+              + "'adn genesis create' (default: fast).")
+  private Timing timing = Timing.FAST;
+
+  @Option(
+      names = "--chain",
+      description = "The chain that gets the transfers: alpha or delta (default: alpha).")
+  private ChainKind chain = ChainKind.ALPHA;
+
+  @Option(
+      names = "--entry",
+      description =
+          "Where clients submit: at all running validators, or at one observer (default: "
+              + "validators).")
+  private Entry entry = Entry.VALIDATORS;
+
+  @Option(
+      names = "--stopped",
+      description =
+          "Number of validators that are killed before the load (default: ${DEFAULT-VALUE}).")
+  private int stopped;
+
+  @Option(
+      names = "--delay-ms",
+      description =
+          "One-way delay in milliseconds on every link between two nodes. Clients and "
+              + "the baseline have no delay (default: ${DEFAULT-VALUE}).")
+  private int delayMillis;
+
+  @Option(
+      names = "--uplink-kbit",
+      description =
+          "Kilobits a second that each node can send to all other nodes together (default: "
+              + "no limit).")
+  private int uplinkKbit;
+
+  /** Throws a usage error for the first invalid option, if there is one. */
+  void checkOptions(int validators) {
+    Benchmark.requireWithin("--delay-ms", delayMillis, 0, MOST_DELAY_MILLIS);
+    Benchmark.requireWithin("--uplink-kbit", uplinkKbit, 0, MOST_KBIT);
+    Benchmark.requireWithin(
+        "--stopped", stopped, 0, validators - (int) Quorum.agreementNeeded(validators));
+  }
+
+  LiveNetwork found(Path folder, int validators, List<KeyPair> accounts) throws IOException {
+    return LiveNetwork.found(
+        folder,
+        NetworkId.DEVNET,
+        validators,
+        accounts.stream().map(KeyPair::publicKey).toList(),
+        timing == Timing.FAST
+            ? LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS)
+            : DEFAULT_TIMING,
+        new SlowLinks(Duration.ofMillis(delayMillis), uplinkKbit),
+        HomeSetup.QUIET);
+  }
+
+  /** Starts the nodes, waits until both chains have blocks, and kills the stopped validators. */
+  LoadedNetwork start(LiveNetwork network, List<KeyPair> accounts, List<String> java)
+      throws IOException {
+    List<LiveMember> all = network.members();
+    List<LiveMember> running = all.subList(0, all.size() - stopped);
+    List<LiveMember> entries = entry == Entry.OBSERVER ? List.of(observer(network)) : running;
+    LoadedNetwork.start(
+        network, Stream.concat(all.stream(), entries.stream()).distinct().toList(), java);
+    all.stream().skip(running.size()).forEach(network::kill);
+    return new LoadedNetwork(
+        network,
+        running,
+        entries,
+        new Senders(network.pair().chain(chain), accounts, entries.size()));
+  }
+
+  private static LiveMember observer(LiveNetwork network) throws IOException {
+    LiveMember observer = network.newcomer("observer", List.of("--observer"));
+    HomeSetup.QUIET.importGenesis(network.directory().resolve("genesis"), observer.home());
+    return observer;
+  }
+}

@@ -1,0 +1,156 @@
+package org.alphadelta.bench;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBuilder;
+import org.alphadelta.ledger.BlockRules;
+import org.alphadelta.ledger.BlockVerdict;
+import org.alphadelta.ledger.BuiltBlock;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.store.chain.LevelBlockStore;
+
+/**
+ * The copy of a chain that the members of a {@link PlayedCommittee} share. They propose in their
+ * turns, and all vote as the real validator does, so its precommit decides a block.
+ */
+final class PlayedChain implements AutoCloseable {
+  private final LevelBlockStore store;
+  private final AlphaView alpha;
+  private final List<PlayedMember> members;
+  private final PlayedCommittee.Timer timer;
+  private final Map<Signature, SignedTransaction> pool = new LinkedHashMap<>();
+  private final Map<Hash, Block> proposed = new HashMap<>();
+
+  /** The rounds of this height in which a played member has proposed. */
+  private final Set<Integer> turns = new HashSet<>();
+
+  private ChainHead head;
+  private boolean begun;
+
+  /** Creates Alpha's copy, or Delta's copy if {@code alphaChain} is present. */
+  PlayedChain(
+      Genesis genesis,
+      Path folder,
+      Optional<PlayedChain> alphaChain,
+      List<PlayedMember> members,
+      PlayedCommittee.Timer timer) {
+    this.store = LevelBlockStore.open(folder);
+    ChainOrigin origin = store.initialize(GenesisGenerator.origin(genesis));
+    this.head = ChainHead.genesis(origin);
+    this.alpha =
+        alphaChain.isPresent() ? alphaChain.get().alpha : new StoredAlphaView(origin, store);
+    this.members = members;
+    this.timer = timer;
+  }
+
+  /** Starts the first height, once the real validator runs consensus on this chain. */
+  void begin() {
+    if (!begun) {
+      begun = true;
+      awaitTurn(head.nextHeight());
+    }
+  }
+
+  void gossiped(List<SignedTransaction> transfers) {
+    transfers.forEach(signed -> pool.put(signed.signature(), signed));
+  }
+
+  void proposed(Block block) {
+    proposed.put(block.hash(), block);
+  }
+
+  Optional<Block> block(Hash value) {
+    return Optional.ofNullable(proposed.get(value));
+  }
+
+  void voted(Vote real) {
+    List<VoteSignature> votes =
+        members.stream().map(member -> member.second(head.chain(), real)).toList();
+    if (real.type() == VoteType.PRECOMMIT && real.height() == head.nextHeight()) {
+      real.value()
+          .ifPresentOrElse(
+              value -> commit(CommitCertificate.of(real.height(), real.round(), value, votes)),
+              () -> propose(real.height(), real.round() + 1));
+    }
+  }
+
+  private void commit(CommitCertificate certificate) {
+    Block block = block(certificate.value()).orElseThrow();
+    awaitTurn(block.height() + 1);
+    if (!(BlockRules.check(head, block, alpha, BenchChain.TRUSTING)
+        instanceof BlockVerdict.Valid valid)) {
+      throw new IllegalStateException("cannot execute block " + block.height());
+    }
+    head =
+        Ledger.applied(head, new CertifiedBlock(block, certificate), valid.executed())
+            .storeIn(store);
+    pool.values().removeIf(signed -> isSpent(signed.transaction()));
+    proposed.clear();
+    turns.clear();
+  }
+
+  private boolean isSpent(Transaction transfer) {
+    return transfer.sequence() < head.state().account(transfer.sender()).nextSequence();
+  }
+
+  private void awaitTurn(long height) {
+    ChainParameters timing = head.parameters();
+    long millis = pool.isEmpty() ? timing.blockIntervalMillis() : timing.minBlockIntervalMillis();
+    timer.after(Duration.ofMillis(millis), () -> propose(height, 0));
+  }
+
+  private void propose(long height, int round) {
+    PublicKey proposer = Proposers.ROTATING.proposer(height, round, head.committee());
+    for (PlayedMember member : members) {
+      if (member.key().equals(proposer) && height == head.nextHeight() && turns.add(round)) {
+        propose(member, round);
+      }
+    }
+  }
+
+  private void propose(PlayedMember member, int round) {
+    List<SignedTransaction> candidates = new ArrayList<>(pool.values());
+    if (head.kind() == ChainKind.ALPHA) {
+      candidates.addAll(member.ungossiped());
+    }
+    if (BlockBuilder.build(
+            head, alpha, member.key(), System.currentTimeMillis(), candidates, BenchChain.TRUSTING)
+        instanceof BuiltBlock.Built built) {
+      proposed(built.block());
+      member.propose(built.block(), round);
+    }
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

@@ -1,0 +1,212 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.WireClient;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Plays all members of a committee but one, which is a real node. Each has its own connection to
+ * that node, and returns every status and query that it gets, so it is as talkative as a node. All
+ * state belongs to one thread.
+ */
+final class PlayedCommittee implements AutoCloseable {
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+  /** Runs a task on the committee's thread. */
+  interface Timer {
+    void after(Duration delay, Runnable task);
+  }
+
+  private final LiveNetwork network;
+  private final LiveMember real;
+  private final List<KeyPair> keys;
+  private final PlayedChain alpha;
+  private final PlayedChain delta;
+  private final List<PlayedMember> members = new ArrayList<>();
+  private final List<WireClient> links = new CopyOnWriteArrayList<>();
+  private final SecureRandom random = new SecureRandom();
+  private final AtomicReference<Exception> failure = new AtomicReference<>();
+  private final ScheduledExecutorService thread =
+      new ScheduledThreadPoolExecutor(
+          1,
+          Thread.ofPlatform().daemon().name("played-committee").factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  PlayedCommittee(LiveNetwork network, List<KeyPair> keys) throws IOException {
+    GenesisPair genesis = network.genesis();
+    Path folder = network.directory();
+    this.network = network;
+    this.real = network.members().getFirst();
+    this.keys = keys;
+    this.alpha =
+        new PlayedChain(
+            genesis.alpha(), folder.resolve("alpha"), Optional.empty(), members, this::after);
+    this.delta =
+        new PlayedChain(
+            genesis.delta(), folder.resolve("delta"), Optional.of(alpha), members, this::after);
+  }
+
+  /** Connects in the background, as soon as the real node listens. Nobody acts before all have. */
+  void start() {
+    after(Duration.ZERO, () -> keys.forEach(this::connect));
+  }
+
+  /** Returns a channel that hands each transfer to a random played member. It may be shared. */
+  SubmitChannel entry() {
+    return new SubmitChannel() {
+      @Override
+      public int most() {
+        return 1;
+      }
+
+      @Override
+      public List<SignedTransaction> send(List<SignedTransaction> one) {
+        after(
+            Duration.ZERO, () -> members.get(random.nextInt(members.size())).enter(one.getFirst()));
+        return List.of();
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  private void connect(KeyPair key) {
+    if (!Waiting.until(START_TIMEOUT, () -> dials(key))) {
+      throw new IllegalStateException("the node accepts no connection");
+    }
+    WireClient link = links.getLast();
+    PlayedMember member = new PlayedMember(key, link, this::after, alpha::gossiped);
+    boolean first = members.isEmpty();
+    members.add(member);
+    Thread.ofPlatform().daemon().name("played-member").start(() -> listen(link, member, first));
+  }
+
+  private boolean dials(KeyPair key) {
+    try {
+      return links.add(
+          WireClient.dial(
+              real.p2pPort(), network.pair(), KeyPair.generate(random), Optional.of(key)));
+    } catch (IOException notYet) {
+      return false;
+    }
+  }
+
+  /** The first member reads the node's broadcasts for all. */
+  private void listen(WireClient link, PlayedMember member, boolean first) {
+    try {
+      while (true) {
+        PeerMessage message = link.next();
+        if (message instanceof PeerMessage.Goodbye goodbye) {
+          throw new IOException("the node said " + goodbye);
+        }
+        after(Duration.ZERO, () -> answer(member, message));
+        if (first) {
+          after(Duration.ZERO, () -> follow(message));
+        }
+      }
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  private void answer(PlayedMember member, PeerMessage message) {
+    switch (message) {
+      case PeerMessage.Recognition recognition -> member.send(recognition);
+      case PeerMessage.ChainStatus status -> member.send(status);
+      case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.HeightQuery query) -> {
+        member.send(
+            kind,
+            new ConsensusMessage.HeightAnswer(query.height(), List.of(), List.of(), List.of()));
+        member.send(message);
+        chain(kind).begin();
+      }
+      case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.ValueRequest request) ->
+          chain(kind)
+              .block(request.value())
+              .ifPresent(
+                  block ->
+                      member.send(
+                          kind,
+                          new ConsensusMessage.ValueResponse(
+                              block.height(), block.hash(), block.canonical())));
+      default -> {}
+    }
+  }
+
+  private void follow(PeerMessage message) {
+    switch (message) {
+      case PeerMessage.TransactionGossip gossip -> alpha.gossiped(gossip.transactions());
+      case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.ProposalMessage proposal) ->
+          proposal
+              .body()
+              .ifPresent(body -> chain(kind).proposed(Block.CODEC.decode(body).orThrow()));
+      case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.VoteMessage(SignedVote signed))
+          when signed.vote().validator().equals(real.key()) ->
+          chain(kind).voted(signed.vote());
+      default -> {}
+    }
+  }
+
+  private PlayedChain chain(ChainKind kind) {
+    return kind == ChainKind.ALPHA ? alpha : delta;
+  }
+
+  private void after(Duration delay, Runnable task) {
+    Runnable guarded =
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException e) {
+            fail(e);
+          }
+        };
+    thread.schedule(guarded, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /** Kills the node, so that the benchmark ends at once and gives no figures. */
+  private void fail(Exception cause) {
+    if (!thread.isShutdown() && failure.compareAndSet(null, cause)) {
+      network.kill(real);
+    }
+  }
+
+  /** Throws if a member has lost its connection or could not play its part. */
+  void requireSound() throws IOException {
+    Exception cause = failure.get();
+    if (cause != null) {
+      throw new IOException("a played member failed: " + cause, cause);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    links.forEach(WireClient::close);
+    thread.close();
+    alpha.close();
+    delta.close();
+  }
+}

@@ -1,0 +1,106 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.WireClient;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.wire.PeerMessage;
+
+/** One member of a {@link PlayedCommittee}, which gossips and proposes as a node does. */
+final class PlayedMember {
+  /** The pace of a node's gossip on a chain with default timing. */
+  private static final Duration GOSSIP_INTERVAL = Duration.ofMillis(20);
+
+  private final KeyPair key;
+  private final WireClient link;
+  private final PlayedCommittee.Timer timer;
+  private final Consumer<List<SignedTransaction>> others;
+  private final List<SignedTransaction> fresh = new ArrayList<>();
+  private boolean collecting;
+
+  /** Creates a member whose gossip goes to the real validator and to the played {@code others}. */
+  PlayedMember(
+      KeyPair key,
+      WireClient link,
+      PlayedCommittee.Timer timer,
+      Consumer<List<SignedTransaction>> others) {
+    this.key = key;
+    this.link = link;
+    this.timer = timer;
+    this.others = others;
+  }
+
+  PublicKey key() {
+    return key.publicKey();
+  }
+
+  /** Takes a client's transfer. The first after a pause is gossiped at once. */
+  void enter(SignedTransaction transfer) {
+    fresh.add(transfer);
+    if (!collecting) {
+      gossip();
+    }
+  }
+
+  /** Returns the transfers that only this member knows. */
+  List<SignedTransaction> ungossiped() {
+    return List.copyOf(fresh);
+  }
+
+  private void gossip() {
+    collecting = !fresh.isEmpty();
+    if (collecting) {
+      PeerMessage.TransactionGossip.batches(fresh).forEach(this::send);
+      others.accept(ungossiped());
+      fresh.clear();
+      timer.after(GOSSIP_INTERVAL, this::gossip);
+    }
+  }
+
+  void propose(Block block, int round) {
+    ChainId chain = block.header().chain();
+    BlockProposal proposal =
+        new BlockProposal(block.height(), round, block.hash(), Optional.empty(), key());
+    SignedProposal signed =
+        new SignedProposal(proposal, key.sign(proposal.signingBytes(chain)), Optional.empty());
+    send(
+        chain.kind(), new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical())));
+  }
+
+  /** Casts the same vote as the real validator. */
+  VoteSignature second(ChainId chain, Vote real) {
+    Vote own = new Vote(real.type(), real.height(), real.round(), real.value(), key());
+    Signature signature = key.sign(own.signingBytes(chain));
+    send(chain.kind(), new ConsensusMessage.VoteMessage(new SignedVote(own, signature)));
+    return new VoteSignature(key(), signature);
+  }
+
+  void send(ChainKind chain, ConsensusMessage message) {
+    send(new PeerMessage.ConsensusFrame(chain, message));
+  }
+
+  void send(PeerMessage message) {
+    try {
+      link.send(message);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
