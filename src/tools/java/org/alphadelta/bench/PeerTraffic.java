@@ -25,6 +25,9 @@ record PeerTraffic(Map<String, Double> counters) {
   private static final List<FrameKind> PROPOSALS =
       List.of(
           FrameKind.PROPOSAL,
+          FrameKind.COMPACT_BODY,
+          FrameKind.MISSING_REQUEST,
+          FrameKind.MISSING_RESPONSE,
           FrameKind.VALUE_REQUEST,
           FrameKind.VALUE_RESPONSE,
           FrameKind.BLOCKS_RESPONSE);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
@@ -35,6 +36,9 @@ import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.pool.CompactBlock;
+import org.alphadelta.ledger.pool.GossipPace;
+import org.alphadelta.ledger.pool.PartialBlock;
 import org.alphadelta.store.chain.LevelBlockStore;
 
 /**
@@ -87,6 +91,19 @@ final class PlayedChain implements AutoCloseable {
     proposed.put(block.hash(), block);
   }
 
+  /** Rebuilds a block of the real validator, or else asks for all of it. */
+  void proposed(CompactBlock compact) {
+    var request =
+        new ConsensusMessage.ValueRequest(compact.header().height(), compact.header().hash());
+    PartialBlock.of(compact, pool.values())
+        .block()
+        .ifPresentOrElse(this::proposed, () -> members.getFirst().send(head.kind(), request));
+  }
+
+  Duration gossipInterval() {
+    return GossipPace.interval(Duration.ofMillis(head.parameters().minBlockIntervalMillis()));
+  }
+
   Optional<Block> block(Hash value) {
     return Optional.ofNullable(proposed.get(value));
   }
@@ -113,6 +130,7 @@ final class PlayedChain implements AutoCloseable {
         Ledger.applied(head, new CertifiedBlock(block, certificate), valid.executed())
             .storeIn(store);
     pool.values().removeIf(signed -> isSpent(signed.transaction()));
+    members.forEach(PlayedMember::heightEnded);
     proposed.clear();
     turns.clear();
   }
@@ -139,13 +157,13 @@ final class PlayedChain implements AutoCloseable {
   private void propose(PlayedMember member, int round) {
     List<SignedTransaction> candidates = new ArrayList<>(pool.values());
     if (head.kind() == ChainKind.ALPHA) {
-      candidates.addAll(member.ungossiped());
+      candidates.addAll(member.gather());
     }
     if (BlockBuilder.build(
             head, alpha, member.key(), System.currentTimeMillis(), candidates, BenchChain.TRUSTING)
         instanceof BuiltBlock.Built built) {
       proposed(built.block());
-      member.propose(built.block(), round);
+      member.propose(built.block(), round, head.committee().size());
     }
   }
 

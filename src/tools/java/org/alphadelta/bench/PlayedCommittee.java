@@ -24,6 +24,8 @@ import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.CompactBlock;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -98,7 +100,8 @@ final class PlayedCommittee implements AutoCloseable {
       throw new IllegalStateException("the node accepts no connection");
     }
     WireClient link = links.getLast();
-    PlayedMember member = new PlayedMember(key, link, this::after, alpha::gossiped);
+    PlayedMember member =
+        new PlayedMember(key, link, alpha.gossipInterval(), this::after, alpha::gossiped);
     boolean first = members.isEmpty();
     members.add(member);
     Thread.ofPlatform().daemon().name("played-member").start(() -> listen(link, member, first));
@@ -152,6 +155,13 @@ final class PlayedCommittee implements AutoCloseable {
                           kind,
                           new ConsensusMessage.ValueResponse(
                               block.height(), block.hash(), block.canonical())));
+      case CompactMessage.MissingRequest request ->
+          member.send(
+              request.answer(
+                  chain(request.chain())
+                      .block(request.value())
+                      .map(Block::transactions)
+                      .orElse(List.of())));
       default -> {}
     }
   }
@@ -159,6 +169,9 @@ final class PlayedCommittee implements AutoCloseable {
   private void follow(PeerMessage message) {
     switch (message) {
       case PeerMessage.TransactionGossip gossip -> alpha.gossiped(gossip.transactions());
+      case CompactMessage.CompactBody(var kind, CompactBlock block) -> chain(kind).proposed(block);
+      case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.ValueResponse whole) ->
+          chain(kind).proposed(Block.CODEC.decode(whole.body()).orThrow());
       case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.ProposalMessage proposal) ->
           proposal
               .body()

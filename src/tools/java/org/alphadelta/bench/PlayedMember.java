@@ -7,12 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.actor.chain.CompactSender;
+import org.alphadelta.actor.chain.RecentEntries;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainId;
@@ -25,24 +28,28 @@ import org.alphadelta.wire.PeerMessage;
 
 /** One member of a {@link PlayedCommittee}, which gossips and proposes as a node does. */
 final class PlayedMember {
-  /** The pace of a node's gossip on a chain with default timing. */
-  private static final Duration GOSSIP_INTERVAL = Duration.ofMillis(20);
 
   private final KeyPair key;
   private final WireClient link;
   private final PlayedCommittee.Timer timer;
   private final Consumer<List<SignedTransaction>> others;
   private final List<SignedTransaction> fresh = new ArrayList<>();
+  private final MonotonicClock clock = MonotonicClock.system();
+  private final RecentEntries recent = new RecentEntries();
+  private final CompactSender sender = new CompactSender(clock);
+  private final Duration gossipInterval;
   private boolean collecting;
 
   /** Creates a member whose gossip goes to the real validator and to the played {@code others}. */
   PlayedMember(
       KeyPair key,
       WireClient link,
+      Duration gossipInterval,
       PlayedCommittee.Timer timer,
       Consumer<List<SignedTransaction>> others) {
     this.key = key;
     this.link = link;
+    this.gossipInterval = gossipInterval;
     this.timer = timer;
     this.others = others;
   }
@@ -54,13 +61,15 @@ final class PlayedMember {
   /** Takes a client's transfer. The first after a pause is gossiped at once. */
   void enter(SignedTransaction transfer) {
     fresh.add(transfer);
+    recent.add(List.of(transfer), gossipInterval, clock.millis());
     if (!collecting) {
       gossip();
     }
   }
 
-  /** Returns the transfers that only this member knows. */
-  List<SignedTransaction> ungossiped() {
+  /** Begins a proposal, and returns the transfers that only this member knows. */
+  List<SignedTransaction> gather() {
+    sender.attach(recent.ids(clock.millis()));
     return List.copyOf(fresh);
   }
 
@@ -68,20 +77,26 @@ final class PlayedMember {
     collecting = !fresh.isEmpty();
     if (collecting) {
       PeerMessage.TransactionGossip.batches(fresh).forEach(this::send);
-      others.accept(ungossiped());
+      others.accept(List.copyOf(fresh));
       fresh.clear();
-      timer.after(GOSSIP_INTERVAL, this::gossip);
+      timer.after(gossipInterval, this::gossip);
     }
   }
 
-  void propose(Block block, int round) {
+  void propose(Block block, int round, int committee) {
     ChainId chain = block.header().chain();
     BlockProposal proposal =
         new BlockProposal(block.height(), round, block.hash(), Optional.empty(), key());
     SignedProposal signed =
         new SignedProposal(proposal, key.sign(proposal.signingBytes(chain)), Optional.empty());
-    send(
-        chain.kind(), new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical())));
+    Optional<CompactBlock> compact = sender.abbreviate(block, committee);
+    compact.ifPresent(body -> send(new CompactMessage.CompactBody(chain.kind(), body)));
+    Optional<Bytes> whole = compact.isPresent() ? Optional.empty() : Optional.of(block.canonical());
+    send(chain.kind(), new ConsensusMessage.ProposalMessage(signed, whole));
+  }
+
+  void heightEnded() {
+    sender.heightEnded();
   }
 
   /** Casts the same vote as the real validator. */

@@ -12,28 +12,28 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.CompactBlock;
 
 /** Abbreviates this validator's proposed blocks where {@link CompactPolicy} says that it pays. */
-final class CompactSender {
+public final class CompactSender {
   private final CompactPolicy policy = new CompactPolicy();
   private final SecureRandom random = new SecureRandom();
   private final MonotonicClock clock;
   private Set<Hash> recent = Set.of();
 
-  CompactSender(MonotonicClock clock) {
+  public CompactSender(MonotonicClock clock) {
     this.clock = clock;
   }
 
   /** Names the transactions to send in full; see {@link RecentEntries}. */
-  void attach(Set<Hash> ids) {
+  public void attach(Set<Hash> ids) {
     recent = ids;
   }
 
-  void heightEnded() {
+  public void heightEnded() {
     recent = Set.of();
     policy.settle(clock.millis());
   }
 
   /** Returns the compact form of a block that is sent now, or empty to send it whole. */
-  Optional<CompactBlock> abbreviate(Block block, int members) {
+  public Optional<CompactBlock> abbreviate(Block block, int members) {
     Predicate<SignedTransaction> attached = signed -> recent.contains(signed.id());
     long saved =
         block.transactions().stream()

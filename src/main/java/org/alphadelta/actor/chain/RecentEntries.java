@@ -13,7 +13,7 @@ import org.alphadelta.ledger.SignedTransaction;
  * The transactions that have entered the committee through this node so recently that gossip may
  * not have delivered them. A compact proposal carries them in full.
  */
-final class RecentEntries {
+public final class RecentEntries {
   /** The time that a member gets to verify gossip, in milliseconds. */
   static final long MARGIN_MILLIS = 30;
 
@@ -21,12 +21,12 @@ final class RecentEntries {
 
   private final Deque<Entry> entries = new ArrayDeque<>();
 
-  void add(List<SignedTransaction> transactions, Duration gossipInterval, long nowMillis) {
+  public void add(List<SignedTransaction> transactions, Duration gossipInterval, long nowMillis) {
     expire(nowMillis);
     entries.add(new Entry(transactions, nowMillis + gossipInterval.toMillis() + MARGIN_MILLIS));
   }
 
-  Set<Hash> ids(long nowMillis) {
+  public Set<Hash> ids(long nowMillis) {
     expire(nowMillis);
     Set<Hash> ids = new HashSet<>();
     entries.forEach(entry -> entry.transactions().forEach(signed -> ids.add(signed.id())));

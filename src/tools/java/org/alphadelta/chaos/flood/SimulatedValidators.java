@@ -28,6 +28,8 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.CompactBlock;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 
 /**
