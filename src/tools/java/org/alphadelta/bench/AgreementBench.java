@@ -38,6 +38,9 @@ final class AgreementBench extends Benchmark {
   private static final int LATER_SECONDS = 15;
   private static final int MOST_ACCOUNTS = 1_000_000;
 
+  /** More keys would take long to derive, and a run of minutes would not reach them. */
+  private static final int MOST_SENDERS = 200_000;
+
   @Mixin private final LoadOptions load = new LoadOptions();
   @Mixin private final NetworkOptions shape = new NetworkOptions();
 
@@ -48,7 +51,7 @@ final class AgreementBench extends Benchmark {
 
   @Option(
       names = "--accounts",
-      description = "Number of sending accounts (default: ${DEFAULT-VALUE}).")
+      description = "Number of accounts; up to 200,000 of them send (default: ${DEFAULT-VALUE}).")
   private int accounts = 1_000;
 
   @Option(
@@ -123,10 +126,13 @@ final class AgreementBench extends Benchmark {
         floors.add(floor(one));
       }
     }
-    List<KeyPair> keys = Senders.accounts(accounts);
+    List<KeyPair> keys = Senders.accounts(Math.min(accounts, MOST_SENDERS));
     try (TemporaryFolder folder = TemporaryFolder.create();
-        LiveNetwork network = shape.found(folder.path(), load.validators, keys)) {
-      return measure(shape.start(network, keys, load.java()), floors);
+        LiveNetwork network =
+            shape.found(folder.path(), load.validators, Senders.padded(keys, accounts))) {
+      Report report = measure(shape.start(network, keys, load.java()), floors);
+      network.members().forEach(network::kill); // Their homes are not needed again.
+      return report;
     }
   }
 

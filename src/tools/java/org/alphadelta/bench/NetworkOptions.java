@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -83,12 +84,12 @@ final class NetworkOptions {
         "--stopped", stopped, 0, validators - (int) Quorum.agreementNeeded(validators));
   }
 
-  LiveNetwork found(Path folder, int validators, List<KeyPair> accounts) throws IOException {
+  LiveNetwork found(Path folder, int validators, List<PublicKey> accounts) throws IOException {
     return LiveNetwork.found(
         folder,
         NetworkId.DEVNET,
         validators,
-        accounts.stream().map(KeyPair::publicKey).toList(),
+        accounts,
         timing == Timing.FAST
             ? LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS)
             : DEFAULT_TIMING,

@@ -66,6 +66,15 @@ final class Senders {
     return chain;
   }
 
+  /**
+   * Returns {@code count} accounts: those of the senders, and then some that nobody can sign for.
+   */
+  static List<PublicKey> padded(List<KeyPair> senders, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> i < senders.size() ? senders.get(i).publicKey() : BenchChain.key(i))
+        .toList();
+  }
+
   /** Returns deterministic account keys, the same in every run. */
   static List<KeyPair> accounts(int count) {
     return IntStream.range(0, count)

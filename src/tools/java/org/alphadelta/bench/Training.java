@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.alphadelta.app.Main;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -133,10 +132,7 @@ final class Training {
 
   private void record(Path folder, String recording) throws IOException {
     List<KeyPair> senders = Senders.accounts(SENDERS);
-    List<PublicKey> accounts =
-        IntStream.range(0, ACCOUNTS)
-            .mapToObj(i -> i < SENDERS ? senders.get(i).publicKey() : BenchChain.key(i))
-            .toList();
+    List<PublicKey> accounts = Senders.padded(senders, ACCOUNTS);
     NetworkId kind =
         OtherBuilds.isNeededFor(NetworkId.DEVNET) ? NetworkId.MAINNET : NetworkId.DEVNET;
     List<String> timing = LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS);
