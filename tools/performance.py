@@ -10,17 +10,16 @@ from __future__ import annotations
 import argparse
 import contextlib
 import json
+import math
 import os
 import re
 import shutil
 import signal
-import socket
 import statistics
 import subprocess
 import sys
 import tempfile
 import time
-import urllib.request
 from pathlib import Path
 from typing import Any, Callable, Iterator, NamedTuple
 
@@ -29,61 +28,78 @@ Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs"
 WORK = ROOT / "target" / "performance"
-BASELINE = "6da9f1e7"
+BASELINE = "fa7ccbbd"
 SIDES = ("old", "new")
 
 USAGE_ERROR = 2  # an exit code of adn
 RUN_TIMEOUT_SECONDS = 900
 MAX_OTHERS_BUSY = 0.1  # the share of the CPU that other processes may use before a run is flagged
-CATCH_UP_MUST = 2  # catching up, as a multiple of the throughput of the loaded network
 
 # The arguments of `adn bench` for each run. COMPARED runs use both builds, and MEASURED runs only this checkout.
+AGREEMENT = "agreement --floor-seconds 0"
+DISTANT = f"{AGREEMENT} --timing default --delay-ms 50"
+COMMITTEES = (4, 40, 100)
+RATE, TRANSFER_BYTES = 1000, 256
+MEMBER = f"member --rate {RATE} --warm-up 20 --seconds 12 --committee"
+IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
 COMPARED = {
-    "p2p": "agreement --window 1000 --via p2p --warm-up 80 --floor-seconds 0",
-    "rest": "agreement --window 50 --floor-seconds 0",
-    "single": "agreement --window 1 --floor-seconds 0",
-    "million": "agreement --window 1000 --via p2p --accounts 1000000 --floor-seconds 0",
-    "genesis": "genesis --accounts 1000000",
+    "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 15",
+    "stopped": f"{DISTANT} --chain delta --stopped 1 --window 20 --warm-up 10 --seconds 12",
+    "observer": f"{DISTANT} --validators 7 --entry observer --rate 40 --warm-up 6 --seconds 9",
+    "member-40": f"{MEMBER} 40",
+    "sole": f"{AGREEMENT} --validators 1 --window 2000 --accounts 4000 --via batch --warm-up 15 --seconds 8",
+    "batch": f"{AGREEMENT} --window 50 --via batch --warm-up 25 --seconds 10",
+    "idle-40": f"{IDLE} 40",
+    "million": f"{AGREEMENT} --window 1000 --via p2p --accounts 1000000 --warm-up 35 --seconds 10",
+    "guard": f"{AGREEMENT} --window 1000 --via p2p --warm-up 80 --seconds 15",
 }
-MEASURED = {
-    "catch-up": "catch-up",
-    "catch-up-peak": "catch-up --blocks 500 --transfers 500",
-    "delay": "agreement --delay-ms 50 --window 1000 --via p2p --warm-up 25 --seconds 15 --then 1,rest,256 --floor-seconds 0",
-    "floor": "floor --transactions 500 --warm-up 15 --seconds 15",
+MEASURED = {"member-4": f"{MEMBER} 4", "member-100": f"{MEMBER} 100", "idle-4": f"{IDLE} 4", "idle-100": f"{IDLE} 100"}
+RUNS = COMPARED | MEASURED
+LOADS = {
+    "uplink": "7 validators, default timing, 50 ms, uplinks of 1.54 Mbit/s, 100 tx/s offered",
+    "observer": "7 validators, default timing, 50 ms, 40 tx/s offered to an observer",
+    "stopped": "Delta, 1 of 4 validators down, default timing, 50 ms, 20 in flight",
+    "sole": "1 validator, 2,000 in flight, in batches",
+    "batch": "4 validators, 50 in flight, in batches",
+    "guard": "4 validators, 1,000 in flight, from peers",
+    "million": "4 validators, 1,000 in flight, from peers, a million accounts",
 }
-LOADS = {"p2p": "1,000 outstanding", "million": "1,000, a million accounts", "rest": "50 outstanding, REST", "single": "1 outstanding, REST"}
 
 # The keys of the reports that docs/performance.json keeps.
-FIGURES = """window blocks transfers_per_block tx_per_second blocks_per_second p50_ms p99_ms cpu_us_per_tx anonymous_mb
-             join_s first_start_s others_busy""".split()
+FIGURES = """tx_per_second p50_ms p99_ms cpu_us_per_tx cores_per_validator anonymous_mb second_round_blocks received_bytes_per_tx
+             proposal_bytes_per_tx gossip_bytes_per_tx received_kbit disk_mb_per_day others_busy""".split()
 
 
 class Target(NamedTuple):
-    """A bound on the ratio of new to old. `must` is required and `aim` is hoped for."""
+    """A bound (≥ or ≤) on the ratio of new to old, or the value that the new figure must have (=)."""
 
-    label: str
     run: str
+    label: str
     figure: str
+    sign: str
     must: float
-    aim: float
 
-    @property
-    def higher_is_better(self) -> bool:
-        return self.aim > self.must
-
-    def reaches(self, ratio: float, bound: float) -> bool:
-        return ratio >= bound if self.higher_is_better else ratio <= bound
+    def is_met(self, old: float, new: float) -> bool:
+        if self.sign == "=":
+            return new == self.must
+        # A run that commits nothing reports 0 for each figure per transfer.
+        return old > 0 and new > 0 and (new / old >= self.must if self.sign == "≥" else new / old <= self.must)
 
 
 TARGETS = [
-    Target("tx/s, 1,000 outstanding", "p2p", "tx_per_second", 1.75, 2.5),
-    Target("CPU per transaction, 1,000 outstanding, µs", "p2p", "cpu_us_per_tx", 0.55, 0.4),
-    Target("tx/s, 50 outstanding over REST", "rest", "tx_per_second", 1.75, 2.5),
-    Target("tx/s, 1 outstanding over REST", "single", "tx_per_second", 1.2, 2),
-    Target("tx/s, 1,000 outstanding, a million accounts", "million", "tx_per_second", 2, 3),
-    Target("joining with a million accounts, s", "genesis", "join_s", 0.5, 0.2),
-    Target("first start with a million accounts, s", "genesis", "first_start_s", 0.5, 0.2),
-    Target("memory under load without mapped files, MiB", "p2p", "anonymous_mb", 1.1, 0.8),
+    Target("uplink", "tx/s", "tx_per_second", "≥", 2),
+    Target("uplink", "proposal bytes per transfer", "proposal_bytes_per_tx", "≤", 0.1),
+    Target("uplink", "blocks with a second round", "second_round_blocks", "=", 0),
+    Target("stopped", "tx/s", "tx_per_second", "≥", 2.5),
+    Target("stopped", "p99, ms", "p99_ms", "≤", 0.25),
+    Target("observer", "gossip bytes per transfer", "gossip_bytes_per_tx", "≤", 0.3),
+    Target("member-40", "CPU per transfer, µs", "cpu_us_per_tx", "≤", 0.7),
+    Target("member-40", "bytes per transfer", "received_bytes_per_tx", "≤", 0.6),
+    Target("sole", "tx/s", "tx_per_second", "≥", 3),
+    Target("batch", "tx/s", "tx_per_second", "≥", 1.2),
+    Target("idle-40", "disk growth a day, MB", "disk_mb_per_day", "≤", 0.7),
+    Target("million", "memory without mapped files, MiB", "anonymous_mb", "≤", 0.6),
+    Target("guard", "CPU per transfer, µs", "cpu_us_per_tx", "≤", 1.05),
 ]
 
 
@@ -138,55 +154,20 @@ def baseline(commit: str, given: Path | None) -> Path:
     return checkout
 
 
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
-
-
-def delta_height(port: int) -> int:
-    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    try:
-        with direct.open(f"http://127.0.0.1:{port}/devnet/delta/height/latest", timeout=10) as answer:
-            return int(json.load(answer)["height"])
-    except OSError:
-        return -1
-
-
-def run_one_validator(checkout: Path) -> None:
-    """Runs `adn start` until both chains have blocks. Builds with a class-data archive write it when this node stops."""
-    with tempfile.TemporaryDirectory() as folder:
-        home, genesis, port = Path(folder, "home"), Path(folder, "genesis"), free_port()
-        ports = ["--p2p-host", "127.0.0.1", "--p2p-port", free_port(), "--rest-port", port, "--admin-port", 0]
-        governor = adn(checkout, "init", "--network", "devnet", "--home", home, *ports)["validator"]["address"]
-        create = "genesis create --network devnet --generation 0 --block-interval-ms 100".split()
-        adn(checkout, *create, "--governor", governor, "--out", genesis)
-        shutil.copy(genesis / "pins.json", home / "config")
-        adn(checkout, "genesis", "import", genesis / "genesis.pair", "--home", home)
-        deadline = time.monotonic() + RUN_TIMEOUT_SECONDS
-        with started(checkout, "start", "--home", home, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as node:
-            while delta_height(port) < 2:
-                if node.poll() is not None or time.monotonic() > deadline:
-                    sys.exit(f"a validator of {checkout} produced no blocks")
-                time.sleep(0.2)
-
-
 def prepare(checkout: Path) -> None:
-    """Builds a checkout and lets it create its class-data archive or AOT cache, so that no measured run pays for that."""
+    """Builds a checkout and trains its AOT cache, unless both are current, so that no measured run pays for that."""
     say(f"preparing {checkout}")
-    commands = subprocess.check_output([checkout / "adn", "bench", "--help"], text=True)
-    if re.search(r"^ +train ", commands, re.MULTILINE):
-        try:
-            adn(checkout, "bench", "train")
-        except subprocess.CalledProcessError as failure:
-            if failure.returncode != USAGE_ERROR:
-                raise
-            say("this JVM cannot use an AOT cache")
-    run_one_validator(checkout)
-    adn(checkout, *"bench agreement --validators 1 --window 5 --warm-up 0 --seconds 1 --floor-seconds 0".split())
-    for cache in sorted(checkout.glob("target/*/*")):
-        if cache.suffix in (".jsa", ".aot"):
-            say(f"  {cache.relative_to(checkout)}: {cache.stat().st_size >> 20} MiB")
+    try:
+        adn(checkout, "bench", "train")
+    except subprocess.CalledProcessError as failure:
+        if failure.returncode != USAGE_ERROR:
+            raise
+        say("this JVM cannot use an AOT cache")
+
+
+def command_of(run: str, side: str) -> str:
+    """The baseline has no batch route, so the old side submits one transfer per request."""
+    return RUNS[run].replace("--via batch", "--via rest") if side == "old" else RUNS[run]
 
 
 # --- results ----------------------------------------------------------------------------------------------------------
@@ -224,25 +205,21 @@ def recorded(file: Path) -> list[Json]:
     return runs
 
 
-def figures(report: Json) -> list[Json]:
-    """Returns the main figures of each measurement in a report."""
-    parts = report.get("genesis") or report.get("catch_up") or [report, *report.get("then", [])]
-    parts = [{"anonymous_mb": max(part.get("anonymous_mb_each_30_s", []), default=None), **part} for part in parts]
-    return [{name: part[name] for name in FIGURES if part.get(name) is not None} for part in parts]
+def figures(report: Json) -> Json:
+    flat = {"anonymous_mb": max(report.get("anonymous_mb_each_30_s", []), default=None), **report, **report.get("traffic", {})}
+    return {name: flat[name] for name in FIGURES if flat.get(name) is not None}
 
 
-def summarize(results: Path) -> Json:
-    """Returns the content of docs/performance.json. A compared figure is a list with one value for each round."""
-    compared, measured = recorded(results / "compare.jsonl"), recorded(results / "measure.jsonl")
+def summarize(runs: list[Json]) -> Json:
+    """Returns each figure as a list with one value for each round, and where the figures come from."""
     summary: Json = {}
-    for run in compared + measured:
+    for run in runs:
         for name, value in (("date", run["date"]), ("machine", run["machine"]), (run["side"], run["commit"])):
             if value not in summary.setdefault(name, []):
                 summary[name].append(value)
-    for run in compared:
-        for name, value in figures(run["report"])[0].items():
+        for name, value in figures(run["report"]).items():
             summary.setdefault(f"{run['run']} {run['side']}", {}).setdefault(name, []).append(value)
-    return summary | {run["run"]: figures(run["report"]) for run in measured}
+    return summary
 
 
 def values(summary: Json, run: str, side: str, figure: str) -> list[float]:
@@ -254,20 +231,11 @@ def median(summary: Json, run: str, side: str, figure: str) -> float | None:
     return statistics.median(found) if found else None
 
 
-def ratio(summary: Json, target: Target) -> float | None:
-    old, new = (median(summary, target.run, side, target.figure) for side in SIDES)
-    return new / old if old and new is not None else None
-
-
-def catch_ups(summary: Json) -> list[Json]:
-    return summary.get("catch-up", []) + summary.get("catch-up-peak", [])
-
-
 # --- tables -----------------------------------------------------------------------------------------------------------
 
 
 def number(value: float | None) -> str:
-    return "" if value is None else f"{value:,.0f}" if value >= 100 else f"{value:.1f}"
+    return "" if value is None else f"{value:,.0f}" if value >= 100 else f"{value:.3g}"
 
 
 def table(head: list[str], rows: list[list[str]]) -> str:
@@ -278,139 +246,89 @@ def table(head: list[str], rows: list[list[str]]) -> str:
 
 
 def verdict(summary: Json, target: Target) -> str:
-    found = ratio(summary, target)
-    if found is None:
-        return "not measured"
-    return "aim met" if target.reaches(found, target.aim) else "met" if target.reaches(found, target.must) else "**missed**"
+    old, new = (median(summary, target.run, side, target.figure) for side in SIDES)
+    return "not measured" if old is None or new is None else "met" if target.is_met(old, new) else "**missed**"
 
 
 def targets_table(summary: Json) -> str:
     rows = []
     for target in TARGETS:
-        found, sign = ratio(summary, target), "≥" if target.higher_is_better else "≤"
-        medians = [number(median(summary, target.run, side, target.figure)) for side in SIDES]
-        rounds = min(len(values(summary, target.run, side, target.figure)) for side in SIDES)
-        bounds = [f"{sign} {target.must}", f"{sign} {target.aim}"]
-        rows.append([target.label, *medians, "" if found is None else f"{found:.3f}", *bounds, str(rounds), verdict(summary, target)])
-    text = table(["", "old", "new", "ratio", "must", "aim", "rounds", "verdict"], rows)
-    if "date" in summary:
-        date, cpu, old, new = (" and ".join(summary.get(name, ["not measured"])) for name in ("date", "machine", *SIDES))
-        text += f"\nMeasured on {date}, on {cpu}. Old is commit {old}, and new is commit {new}.\n"
-    for run in COMPARED:
-        for side in SIDES:
-            for busy in values(summary, run, side, "others_busy"):
-                if busy > MAX_OTHERS_BUSY:
-                    text += f"\nDisturbed: other processes used {busy} of the CPU in a run `{run}` of the {side} build.\n"
-    return text
+        old, new = (median(summary, target.run, side, target.figure) for side in SIDES)
+        ratio = f"{new / old:.3f}" if old and new is not None else ""
+        rounds = [" / ".join(map(number, values(summary, target.run, side, target.figure))) for side in SIDES]
+        rows.append([f"{target.run}: {target.label}", number(old), number(new), ratio, f"{target.sign} {target.must}", verdict(summary, target), *rounds])
+    return table(["", "old", "new", "ratio", "must", "verdict", "old rounds", "new rounds"], rows) + "\n" + origin(summary)
+
+
+def origin(summary: Json) -> str:
+    if "date" not in summary:
+        return "Not measured yet.\n"
+    date, cpu, old, new = (" and ".join(summary.get(name, [])) for name in ("date", "machine", *SIDES))
+    text = f"Measured on {date}, on {cpu}, with commit {new}{old and ' against ' + old}.\n"
+    disturbed = [run for run in RUNS if any(busy > MAX_OTHERS_BUSY for side in SIDES for busy in values(summary, run, side, "others_busy"))]
+    return text + (f"Other processes disturbed these runs: {', '.join(disturbed)}.\n" if disturbed else "")
 
 
 def loads_table(summary: Json) -> str:
-    columns = ("tx_per_second", "p50_ms", "p99_ms", "cpu_us_per_tx")
+    columns = ("tx_per_second", "p50_ms", "p99_ms", "anonymous_mb")
     rows = [[label, *(number(median(summary, run, "new", name)) for name in columns)] for run, label in LOADS.items() if f"{run} new" in summary]
-    for run, label in (("delay", "{window:,} outstanding, 50 ms of delay"), ("floor", "the floor, 500 in a block")):
-        rows += [[label.format(**one), *(number(one.get(name)) for name in columns)] for one in summary.get(run, [])]
-    return table(["load", "tx/s", "median latency, ms", "99th percentile, ms", "CPU per transaction, µs"], rows)
+    return table(["network and load", "tx/s", "median latency, ms", "99th percentile, ms", "memory, MiB"], rows)
 
 
-def catch_up_table(summary: Json) -> str:
-    network = median(summary, "p2p", "new", "tx_per_second")
-    rows = [
-        [chain(one), number(one["blocks_per_second"])]
-        + ([number(one["tx_per_second"]), f"{one['tx_per_second'] / network:.2f}" if network else ""] if one["transfers_per_block"] else ["", ""])
-        for one in catch_ups(summary)
-    ]
-    return table(["missed blocks", "blocks/s", "tx/s", "ratio to the loaded network"], rows)
+class Row(NamedTuple):
+    """A row with a column for each committee. `value` gets the measured figure and the number of validators."""
 
-
-def chain(catch_up: Json) -> str:
-    count = catch_up["transfers_per_block"]
-    return f"{catch_up['blocks']:,} " + (f"of {count} transfers" if count else "empty")
-
-
-# --- plots ------------------------------------------------------------------------------------------------------------
-
-LABEL_WIDTH, BAR_WIDTH, VALUE_WIDTH, LINE = 290, 380, 90, 22
-GREY, BLUE, RED, GREEN = "#aab2bd", "#3b73c4", "#c62828", "#2e7d32"
-
-
-class Bar(NamedTuple):
     label: str
-    value: float
-    text: str
-    colour: str = BLUE
-    marks: tuple[tuple[float, str], ...] = ()  # the position and colour of each vertical line
+    run: str
+    figure: str
+    value: Callable[[float, int], float] = lambda figure, _: figure
 
 
-def plot(panels: dict[str, list[Bar]], legend: dict[str, str]) -> str:
-    """Returns an SVG of horizontal bars. Each panel has a title and its own scale, which starts at zero."""
-    parts, y, x = [], 0, LABEL_WIDTH
-    for title, bars in panels.items():
-        if not bars:
-            continue
-        scale = BAR_WIDTH / (max(max([bar.value, *(at for at, _ in bar.marks)]) for bar in bars) or 1)
-        y += LINE + 10
-        parts.append(f'<text x="{LABEL_WIDTH}" y="{y - 6}" font-weight="bold">{title}</text>')
-        for bar in bars:
-            y += 6 if bar.label else 0
-            parts.append(f'<text x="{LABEL_WIDTH - 10}" y="{y + 14}" text-anchor="end">{bar.label}</text>')
-            parts.append(f'<rect x="{LABEL_WIDTH}" y="{y + 2}" width="{bar.value * scale:.1f}" height="{LINE - 5}" fill="{bar.colour}"/>')
-            parts += [f'<rect x="{LABEL_WIDTH + at * scale - 1.5:.1f}" y="{y - 1}" width="3" height="{LINE + 1}" fill="{colour}"/>' for at, colour in bar.marks]
-            parts.append(f'<text x="{LABEL_WIDTH + BAR_WIDTH + VALUE_WIDTH - 20}" y="{y + 14}" text-anchor="end">{bar.text}</text>')
-            y += LINE
-    for name, colour in legend.items():
-        parts.append(f'<rect x="{x}" y="{y + 18}" width="12" height="12" fill="{colour}"/><text x="{x + 17}" y="{y + 28}">{name}</text>')
-        x += 40 + 7 * len(name)
-    size = f'width="{LABEL_WIDTH + BAR_WIDTH + VALUE_WIDTH}" height="{y + 44}"'
-    head = f'<svg xmlns="http://www.w3.org/2000/svg" {size} font-family="Helvetica, Arial, sans-serif" font-size="12">'
-    return "\n".join([head, '<rect width="100%" height="100%" fill="#fff"/>', *parts, "</svg>\n"]) if y else ""
+def link_mbit(received_kbit: float, validators: int) -> float:
+    """Returns the smallest usual link with twice the traffic of a validator at which all transfers enter."""
+    needed = 2 * (received_kbit / 1e3 + (validators - 1) * RATE * TRANSFER_BYTES * 8 / 1e6)
+    return next((size for size in (25, 50, 100, 250, 500, 1000) if size >= needed), needed)
 
 
-def targets_plot(summary: Json) -> str:
-    def bars(higher: bool) -> list[Bar]:
-        return [
-            Bar(re.sub(r", (µs|s|MiB)$", "", target.label), found, f"{found:.2f}", BLUE, ((1, GREY), (target.must, RED), (target.aim, GREEN)))
-            for target in TARGETS
-            if target.higher_is_better == higher and (found := ratio(summary, target)) is not None
-        ]
-
-    panels = {"Ratio of new to old, higher is better": bars(True), "Ratio of new to old, lower is better": bars(False)}
-    return plot(panels, {"new": BLUE, "old": GREY, "must": RED, "aim": GREEN})
-
-
-def loads_plot(summary: Json) -> str:
-    def bars(figure: str) -> list[Bar]:
-        return [
-            Bar(label if side == "old" else "", found, number(found), colour)
-            for run, label in LOADS.items()
-            for side, colour in zip(SIDES, (GREY, BLUE))
-            if (found := median(summary, run, side, figure)) is not None
-        ]
-
-    return plot({"Transactions per second": bars("tx_per_second"), "Median latency in ms": bars("p50_ms")}, {"old": GREY, "new": BLUE})
-
-
-def catch_up_plot(summary: Json) -> str:
-    network = median(summary, "p2p", "new", "tx_per_second")
-    marks = ((network, GREY), (CATCH_UP_MUST * network, RED)) if network else ()
-    full = [Bar(chain(one), one["tx_per_second"], number(one["tx_per_second"]), BLUE, marks) for one in catch_ups(summary) if one["transfers_per_block"]]
-    every = [Bar(chain(one), one["blocks_per_second"], number(one["blocks_per_second"])) for one in catch_ups(summary)]
-    legend = {"catching up": BLUE, "the loaded network": GREY, "twice that": RED}
-    return plot({"Transactions per second": full, "Blocks per second": every}, legend)
-
-
-# The generated parts of docs/performance.md: the name in the markers, the table, the plot and the plot's description.
-PARTS: list[tuple[str, Callable[[Json], str], Callable[[Json], str], str]] = [
-    ("targets", targets_table, targets_plot, "Each ratio of new to old, with its must and its aim"),
-    ("loads", loads_table, loads_plot, "Throughput and latency of the old and the new build"),
-    ("catch-up", catch_up_table, catch_up_plot, "The speed of catching up, against the loaded network"),
+MEMBER_ROWS = [
+    Row("committed transfers a second", "member", "tx_per_second"),
+    Row("median latency, ms", "member", "p50_ms"),
+    Row("CPU per transfer, µs", "member", "cpu_us_per_tx"),
+    Row("busy cores", "member", "cores_per_validator"),
+    Row("memory, MiB", "member", "anonymous_mb"),
+    Row("bytes received per transfer", "member", "received_bytes_per_tx"),
+    Row("traffic received, kbit/s", "member", "received_kbit"),
+    Row("idle: traffic received, kbit/s", "idle", "received_kbit"),
+    Row("idle: disk growth, MB a day", "idle", "disk_mb_per_day"),
 ]
+RENT_ROWS = [
+    Row("cores", "member", "cores_per_validator", lambda busy, _: 2 * math.ceil(4 * busy / 2)),
+    Row("memory, GiB", "member", "anonymous_mb", lambda mib, _: math.ceil(1 + 2 * mib / 1024)),
+    Row("link in each direction, Mbit/s", "member", "received_kbit", link_mbit),
+    Row("traffic in each direction, GB a month", "member", "received_kbit", lambda kbit, _: math.ceil(kbit / 8e6 * 86400 * 30)),
+    Row("SSD for a year of empty blocks, GB", "idle", "disk_mb_per_day", lambda mb, _: math.ceil(mb * 365 / 1e3)),
+]
+
+
+def committees_table(summary: Json, rows: list[Row]) -> str:
+    def cell(row: Row, validators: int) -> str:
+        found = median(summary, f"{row.run}-{validators}", "new", row.figure)
+        return "not measured" if found is None else number(row.value(found, validators))
+
+    return table(["validators", *map(str, COMMITTEES)], [[row.label, *(cell(row, size) for size in COMMITTEES)] for row in rows])
+
+
+def page_parts(summary: Json) -> dict[str, str]:
+    """Returns the generated parts of docs/performance.md, by the name in their markers."""
+    rent, member = committees_table(summary, RENT_ROWS), committees_table(summary, MEMBER_ROWS)
+    return {"rent": rent, "member": member, "loads": loads_table(summary), "origin": origin(summary)}
 
 
 # --- commands ---------------------------------------------------------------------------------------------------------
 
 
 def compare(given: argparse.Namespace) -> bool:
-    """run the old and the new build in turn, and print the table (about 20 minutes a round on two cores)"""
+    """run the old and the new build in turn, and print the table (about 15 minutes a round on two cores)"""
     file, checkouts = given.results / "compare.jsonl", {"old": baseline(given.commit, given.baseline_dir), "new": ROOT}
     if file.exists() and not given.resume:
         say(f"earlier results moved to {file.rename(file.with_name(f'compare-{time.time_ns()}.jsonl'))}")
@@ -422,7 +340,7 @@ def compare(given: argparse.Namespace) -> bool:
     due = [(n, run, side) for n in range(1, given.rounds + 1) for run in given.only for side in SIDES if (n, run, side) not in done]
     for checkout in checkouts.values() if due else []:
         prepare(checkout)
-    failures = sum(not record(file, checkouts[side], COMPARED[run], round=n, run=run, side=side) for n, run, side in due)
+    failures = sum(not record(file, checkouts[side], command_of(run, side), round=n, run=run, side=side) for n, run, side in due)
     if failures:
         say(f"{failures} runs failed; add --resume to repeat them")
     return show(given) and not failures
@@ -430,32 +348,26 @@ def compare(given: argparse.Namespace) -> bool:
 
 def show(given: argparse.Namespace) -> bool:
     """print the table of a finished, running or interrupted comparison"""
-    summary = summarize(given.results)
+    summary = summarize(recorded(given.results / "compare.jsonl"))
     print(targets_table(summary))
-    return all(verdict(summary, target) in ("met", "aim met") for target in TARGETS if target.run in given.only)
+    return all(verdict(summary, target) == "met" for target in TARGETS if target.run in given.only)
 
 
 def measure(given: argparse.Namespace) -> bool:
-    """measure catching up, links with a delay and the floor, on this checkout only (about 6 minutes)"""
+    """measure the committees that the comparison leaves out, on this checkout only (about 3 minutes)"""
     prepare(ROOT)
-    succeeded = [record(given.results / "measure.jsonl", ROOT, MEASURED[run], run=run, side="new") for run in given.only]
-    summary = summarize(given.results)
-    print(loads_table(summary), catch_up_table(summary), sep="\n")
-    return all(succeeded)
+    return all([record(given.results / "measure.jsonl", ROOT, RUNS[run], run=run, side="new") for run in given.only])
 
 
 def write(given: argparse.Namespace) -> bool:
-    """save the results, if there are any, in docs/performance.json; then regenerate the tables and plots from that file"""
+    """save the results, if there are any, in docs/performance.json; then regenerate the tables from that file"""
     saved, page = DOCS / "performance.json", DOCS / "performance.md"
-    if summary := summarize(given.results):
+    compared = [run for run in recorded(given.results / "compare.jsonl") if run["side"] == "new"]
+    newest = {run["run"]: run for run in recorded(given.results / "measure.jsonl")}
+    if summary := summarize([*compared, *newest.values()]):
         saved.write_text("{\n" + ",\n".join(f"  {json.dumps(name)}: {json.dumps(value)}" for name, value in summary.items()) + "\n}\n")
     summary, text = json.loads(saved.read_text()), page.read_text(encoding="utf-8")
-    for name, make_table, make_plot, description in PARTS:
-        part, picture = make_table(summary), DOCS / f"performance-{name}.svg"
-        picture.unlink(missing_ok=True)
-        if svg := make_plot(summary):
-            picture.write_text(svg, encoding="utf-8")
-            part += f"\n![{description}]({picture.name})\n"
+    for name, part in page_parts(summary).items():
         begin, end = f"<!-- {name} -->\n", f"<!-- end of {name} -->\n"
         text = f"{text[: text.index(begin)]}{begin}\n{part}\n{text[text.index(end) :]}"
     page.write_text(text, encoding="utf-8")
@@ -470,7 +382,7 @@ def main(arguments: list[str]) -> int:
         command.set_defaults(action=action)
         command.add_argument("--results", type=Path, default=WORK, metavar="DIR", help="the results folder (default: target/performance)")
         if runs:
-            command.add_argument("--only", nargs="+", choices=list(runs), default=list(runs), help="only these runs")
+            command.add_argument("--only", nargs="+", choices=list(COMPARED | runs), default=list(runs), help="only these runs")
         if action is compare:
             command.add_argument("commit", nargs="?", default=BASELINE, help=f"the old build (default: {BASELINE})")
             command.add_argument("--baseline-dir", type=Path, metavar="DIR", help="an existing checkout of that commit")

@@ -7,7 +7,6 @@ import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
-from xml.etree import ElementTree
 
 import performance
 
@@ -15,13 +14,13 @@ import performance
 STUB = """#!/bin/sh
 cd "$(dirname "$0")" && read -r speed rest <speeds && echo "$rest" >speeds && [ "$speed" != 0 ] || exit 1
 echo "a warning of the JVM"
-cost=$((36000 / speed))
-case $2 in
-  genesis) echo "{\\"genesis\\": [{\\"join_s\\": $cost, \\"first_start_s\\": $cost}]}" ;;
-  catch-up) echo "{\\"catch_up\\": [{\\"blocks\\": 100, \\"transfers_per_block\\": 5, \\"blocks_per_second\\": 9, \\"tx_per_second\\": $speed}]}" ;;
-  *) echo "{\\"window\\": 1, \\"tx_per_second\\": $speed, \\"cpu_us_per_tx\\": $cost, \\"p50_ms\\": $cost,"
-     echo " \\"anonymous_mb_each_30_s\\": [200], \\"others_busy\\": 0.$((speed % 10))}" ;;
-esac
+echo "$*" >arguments
+cost=$((speed > 1 ? 36000 / speed : 0))
+cat <<END
+{"tx_per_second": $speed, "cpu_us_per_tx": $cost, "cores_per_validator": 0.3, "second_round_blocks": $((speed % 10)),
+ "traffic": {"proposal_bytes_per_tx": $cost, "received_kbit": 2400}, "disk_mb_per_day": 200,
+ "anonymous_mb_each_30_s": [200], "others_busy": 0.$((speed % 10))}
+END
 """
 
 
@@ -46,29 +45,41 @@ class PerformanceTest(unittest.TestCase):
             return performance.main([*command.split(), "--results", str(self.folder)]), out.getvalue()
 
     def test_judges_the_ratio_of_the_medians(self):
-        code, out = self.run_script("compare --only rest", "100 900 200", "350 10 9000")
-        self.assertIn("| 200 | 350 | 1.750 | ≥ 1.75 | ≥ 2.5 | 3 | met |", out)
+        code, out = self.run_script("compare --only batch", "100 900 200", "350 10 9000")
+        self.assertIn("| 200 | 350 | 1.750 | ≥ 1.2 | met | 100 / 900 / 200 |", out)
         self.assertEqual(0, code)
 
     def test_fails_if_a_must_is_missed_or_not_measured(self):
-        self.assertEqual(1, self.run_script("compare --only rest --rounds 1", "200", "340")[0])
-        self.assertEqual(1, self.run_script("compare --only genesis --rounds 1", "200", "390")[0])
-        self.assertEqual(0, self.run_script("compare --only genesis --rounds 1", "200", "400")[0])
+        self.assertEqual(1, self.run_script("compare --only batch --rounds 1", "200", "230")[0])
+        self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "200", "180")[0])
+        self.assertEqual(0, self.run_script("compare --only guard --rounds 1", "200", "200")[0])
         self.assertEqual(1, self.run_script("table")[0])
 
+    def test_a_second_round_misses_the_target(self):
+        self.assertEqual(0, self.run_script("compare --only uplink --rounds 1", "17", "400")[0])
+        self.assertEqual(1, self.run_script("compare --only uplink --rounds 1", "17", "401")[0])
+
+    def test_a_run_without_transfers_is_not_cheap(self):
+        self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "200", "1")[0])
+
+    def test_only_the_new_side_submits_batches(self):
+        self.run_script("compare --only sole --rounds 1", "100", "300")
+        self.assertIn("--via rest", (self.folder / "old" / "arguments").read_text())
+        self.assertIn("--via batch", (self.folder / "new" / "arguments").read_text())
+
     def test_resumes_with_only_the_failed_run_even_after_a_torn_write(self):
-        self.assertEqual(1, self.run_script("compare --only rest", "100 100 100", "200 0 400")[0])
+        self.assertEqual(1, self.run_script("compare --only batch", "100 100 100", "200 0 400")[0])
         with (self.folder / "compare.jsonl").open("a") as results:
             results.write('\n{"round": 2, "ru')
-        code, out = self.run_script("compare --only rest --resume", "", "300")
-        self.assertIn("| 100 | 300 | 3.000 | ≥ 1.75 | ≥ 2.5 | 3 | aim met |", out)
+        code, out = self.run_script("compare --only batch --resume", "", "300")
+        self.assertIn("| 100 | 300 | 3.000 | ≥ 1.2 | met |", out)
         self.assertEqual(0, code)
 
     def test_flags_a_disturbed_run(self):
-        self.assertEqual(1, self.run_script("compare --only rest --rounds 1", "101", "202")[1].count("Disturbed"))
+        self.assertEqual(1, self.run_script("compare --only batch --rounds 1", "101", "202")[1].count("disturbed"))
 
     def test_writes_the_same_page_from_the_saved_figures_alone(self):
-        self.run_script("compare --rounds 1", "1250 300 30 840 1000", "2800 600 50 2100 3000")
+        self.run_script("compare --rounds 1", "100 " * 9, "300 " * 9)
         self.run_script("measure", new="6000 9000 1500 2800")
         self.run_script("write")
         page = (self.folder / "performance.md").read_text()
@@ -76,7 +87,7 @@ class PerformanceTest(unittest.TestCase):
             results.unlink()
         self.run_script("write")
         self.assertEqual(page, (self.folder / "performance.md").read_text())
-        self.assertEqual(3, len([ElementTree.parse(picture) for picture in self.folder.glob("*.svg")]))
+        self.assertIn("| link in each direction, Mbit/s | 25 | 250 | 500 |", page)
 
 
 if __name__ == "__main__":
