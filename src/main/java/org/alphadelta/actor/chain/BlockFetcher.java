@@ -100,6 +100,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private ChainHead head;
   private long announcedMillis;
 
+  /** When the newest block was stored; empty until the first block after a start. */
+  private Optional<Long> advancedMillis = Optional.empty();
+
+  /** Whether the last repetition left out the peers that have the newest block. */
+  private boolean withheld;
+
   /** Whether the newest block still has to be announced to committee members. */
   private boolean unannounced;
 
@@ -163,11 +169,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       case AlphaAdvanced alpha -> applyNext();
       case Taken(ChainLedger.Taken result) -> taken(result.head());
       case Due due -> {
-        if (clock.millis() - announcedMillis >= REPEAT_MILLIS) {
-          announce();
-        } else if (unannounced) {
-          announce(sync.peers().stream().filter(BlockFetcher::isMember).toList());
-        }
+        announceIfDue();
         applyNext();
         ask();
         long behind = sync.lag(head);
@@ -205,6 +207,26 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
+  private void announceIfDue() {
+    boolean repeats = clock.millis() - announcedMillis >= REPEAT_MILLIS;
+    if ((repeats || withheld) && !awaitsBlock()) {
+      announce();
+    } else if (unannounced) {
+      announce(sync.peers().stream().filter(BlockFetcher::isMember).toList());
+    } else if (repeats) {
+      announce(sync.peersNotAt(head.height()));
+      withheld = true;
+    }
+  }
+
+  private boolean awaitsBlock() {
+    long interval =
+        ChainSettings.emptyBlockInterval(head.kind(), head.origin().parameters()).toMillis();
+    return advancedMillis
+        .filter(at -> StatusPace.awaitsBlock(head.kind(), interval, clock.millis() - at))
+        .isPresent();
+  }
+
   private void announce() {
     announce(sync.peers());
   }
@@ -212,6 +234,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void announce(Collection<PeerConnection> to) {
     announcedMillis = clock.millis();
     unannounced = false;
+    withheld = false;
     PeerConnection.broadcast(to, status());
     memberClocks
         .aheadMillis(head.committee())
@@ -224,7 +247,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    * fast chain, this saves a third of the frames sent to them.
    */
   private void announceNew() {
-    if (clock.millis() - announcedMillis >= POLL_INTERVAL.toMillis()) {
+    if (withheld || clock.millis() - announcedMillis >= POLL_INTERVAL.toMillis()) {
       announce();
     } else {
       unannounced = true;
@@ -321,6 +344,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void advanced(ChainHead newer) {
     if (newer.height() > head.height()) {
       head = newer;
+      advancedMillis = Optional.of(clock.millis());
       heights.stored(head.chain(), head.committee(), head.height());
       sync.advanced(head, clock.millis());
       announceNew();

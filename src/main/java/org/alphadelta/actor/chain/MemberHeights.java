@@ -33,9 +33,12 @@ import org.alphadelta.ledger.sync.BlockSync;
 public final class MemberHeights {
   /**
    * The time without an announcement after which a validator counts as out of contact. Peers
-   * announce their height at least once a second.
+   * announce their height on Alpha about once a second.
    */
   private static final Duration SILENCE = Duration.ofSeconds(3);
+
+  /** The same for Delta alone, whose height is repeated less often ({@link StatusPace}). */
+  private static final Duration DELTA_SILENCE = Duration.ofMillis(4_500);
 
   /** A chain without a block for this long, and for two of its intervals, counts as stalled. */
   private static final Duration STALL = Duration.ofSeconds(3);
@@ -150,6 +153,11 @@ public final class MemberHeights {
     notifyAll();
   }
 
+  /** Returns the monotonic time by which the blocks are tracked. */
+  long nowMillis() {
+    return clock.millis();
+  }
+
   /** Records the block interval of a chain that this node has opened. */
   public synchronized void opened(ChainId id, long blockIntervalMillis) {
     if (id.kind() == ChainKind.ALPHA) {
@@ -227,11 +235,11 @@ public final class MemberHeights {
   public synchronized Optional<Integer> hears(ValidatorKeys validator) {
     List<ChainHeights> own =
         chains.values().stream().filter(chain -> chain.includes(validator)).toList();
-    return own.isEmpty() ? Optional.empty() : Optional.of(heardOn(own, validator));
+    return own.isEmpty() ? Optional.empty() : Optional.of(heardOn(own, validator, SILENCE));
   }
 
-  private int heardOn(List<ChainHeights> some, ValidatorKeys validator) {
-    long since = clock.millis() - SILENCE.toMillis();
+  private int heardOn(List<ChainHeights> some, ValidatorKeys validator, Duration silence) {
+    long since = clock.millis() - silence.toMillis();
     return (int)
         some.stream().flatMap(chain -> chain.othersHeard(validator, since)).distinct().count();
   }
@@ -259,7 +267,8 @@ public final class MemberHeights {
       if (behind > 1) {
         return Optional.of("it is behind on " + newest.getKey().kind());
       }
-      int heard = heardOn(List.of(chain), validator);
+      Duration silence = newest.getKey().kind() == ChainKind.ALPHA ? SILENCE : DELTA_SILENCE;
+      int heard = heardOn(List.of(chain), validator, silence);
       if (chain.includes(validator) && !Quorum.agreement(heard + 1, chain.committee.size())) {
         return Optional.of(
             "it hears " + heard + " of the " + (chain.committee.size() - 1) + " other validators");

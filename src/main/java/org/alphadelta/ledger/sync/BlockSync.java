@@ -150,6 +150,14 @@ public final class BlockSync<P> {
     return List.copyOf(states.keySet());
   }
 
+  /** Returns the peers that have not claimed exactly this height. */
+  public List<P> peersNotAt(long height) {
+    return states.entrySet().stream()
+        .filter(peer -> peer.getValue().claim() != height)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   public void claimed(P peer, long height) {
     states.computeIfPresent(peer, (p, s) -> s.claiming(Math.max(s.claim(), height)));
   }

@@ -36,6 +36,8 @@ import org.alphadelta.wire.PeerMessage.ChainStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests an observer at height 0, with a real ledger and store, among peers at height 4. */
 @Isolated("reads the log of the process")
@@ -175,6 +177,20 @@ class BlockFetcherTest extends ActorSystemTest {
     assertThat(follower.hears(ChainStatus.class).height()).isEqualTo(2);
     life.time.timePasses(Duration.ofMillis(200));
     assertThat(member.hears(ChainStatus.class).height()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ALPHA, 2000, 1000, false",
+    "ALPHA, 2000, 2100, true",
+    "ALPHA, 2000, 2500, false",
+    "DELTA, 2000, 1000, true",
+    "DELTA, 2000, 2500, false",
+    "DELTA, 60000, 1000, false"
+  })
+  void aPunctualChainPairSendsOneHeartbeatBetweenBlocks(
+      ChainKind kind, long interval, long age, boolean waits) {
+    assertThat(StatusPace.awaitsBlock(kind, interval, age)).isEqualTo(waits);
   }
 
   @Test
