@@ -27,6 +27,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             WalletDefences.ROWS,
             TokenDefences.ROWS,
             TunnelDefences.ROWS,
+            PaceDefences.ROWS,
             SpecDefences.VOTING_ROWS,
             SpecDefences.SWAP_ROWS,
             InheritanceRuleDefences.ROWS,

@@ -256,7 +256,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       bodies.sender().heightEnded();
       rebuilder.start(working);
       signatures.started(working, start.committee());
-      run(new EngineInput.StartHeight(start.height(), start.committee()));
+      run(
+          new EngineInput.StartHeight(
+              start.height(), start.committee(), blocks.heights().nowMillis()));
     }
   }
 
@@ -408,7 +410,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
               new Elapsed(schedule.timeout()),
               Duration.ofMillis(remainingMillis(schedule)));
       case Effect.BuildBlock build ->
-          blocks.mempool().tell(new Mempool.Gather(build.height(), build.round(), gathered));
+          blocks
+              .mempool()
+              .tell(new Mempool.Gather(build.height(), build.round(), build.mayWait(), gathered));
       case Effect.ValidateBlock judge -> validate(judge);
       case Effect.Decided decided -> {
         timers.cancelAll();

@@ -95,7 +95,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   record Matched(PartialBlock block) implements LocalMessage {}
 
   /** Asks for the transactions to propose at this height and round. */
-  record Gather(long height, int round, ActorRef<Gathered> replyTo) implements Command {}
+  record Gather(long height, int round, boolean mayWait, ActorRef<Gathered> replyTo)
+      implements Command {
+    Gather(long height, int round, ActorRef<Gathered> replyTo) {
+      this(height, round, round == 0, replyTo);
+    }
+  }
 
   /**
    * The candidate transactions for a block, in the order in which to try them. {@code recent} has
@@ -447,7 +452,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
             ? emptyBlockInterval.toMillis()
             : Math.min(emptyBlockInterval.toMillis(), lingerMillis);
     long pause = advancedAtMillis + most - clock.millis();
-    if (waiting >= Math.max(1, expected) || pause <= 0 || gather.round() > 0) {
+    if (waiting >= Math.max(1, expected) || pause <= 0 || !gather.mayWait()) {
       deliver();
     } else {
       timers.startSingleTimer(new GatherDue(), Duration.ofMillis(pause));

@@ -29,8 +29,17 @@ public sealed interface Effect {
   /** Starts a timer. The caller passes the timeout back to the engine after {@code millis}. */
   record Schedule(Timeout timeout, long millis) implements Effect {}
 
-  /** Requests a block to propose at this height and round. */
-  record BuildBlock(long height, int round) implements Effect {}
+  /**
+   * Requests a block to propose at this height and round.
+   *
+   * @param mayWait whether the block may wait for transactions, because no earlier round has waited
+   */
+  record BuildBlock(long height, int round, boolean mayWait) implements Effect {
+    /** Requests a block at a height at which no proposer was skipped. */
+    public BuildBlock(long height, int round) {
+      this(height, round, round == 0);
+    }
+  }
 
   /**
    * Asks the caller to execute and validate a block. {@code fresh} is true if no quorum has voted

@@ -10,6 +10,7 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
@@ -31,6 +32,7 @@ final class EffectWriter {
   private final ConsensusLog log;
   private final Optional<SigningOwner> signer;
   private final boolean signsRemotely;
+  private final SilentMembers silent;
   private final List<Effect> effects = new ArrayList<>();
   private boolean unsynced;
   private boolean unsyncedOwn;
@@ -42,7 +44,12 @@ final class EffectWriter {
    */
   private boolean leaving;
 
-  EffectWriter(EngineConfig config, Engine.Storage storage, Optional<SigningOwner> signer) {
+  EffectWriter(
+      EngineConfig config,
+      Engine.Storage storage,
+      Optional<SigningOwner> signer,
+      SilentMembers silent) {
+    this.silent = silent;
     this.config = config;
     this.log = storage.log();
     this.signsRemotely = storage.signer().isPresent();
@@ -96,17 +103,23 @@ final class EffectWriter {
       remember(height, output);
       return;
     }
+    if (height.repairDeferred && !isIdle(height)) {
+      armRepair(height, height.timedRound());
+    }
     switch (output) {
       case DriverOutput.Propose o -> {
         armForOldValue(height, o);
         propose(height, o);
       }
       case DriverOutput.Cast o -> cast(height, o);
-      case DriverOutput.GetValue o -> emit(new Effect.BuildBlock(height.number, o.round()));
-      case DriverOutput.Arm o -> schedule(height, o.kind(), o.round());
+      case DriverOutput.GetValue o ->
+          emit(
+              new Effect.BuildBlock(
+                  height.number, o.round(), silent.skipsAllBefore(height, o.round())));
+      case DriverOutput.Arm o -> arm(height, new Timeout(height.number, o.round(), o.kind()));
       case DriverOutput.EnteredRound o -> {
         height.limits.reset();
-        schedule(height, TimeoutKind.REPAIR, o.round());
+        armRepair(height, o.round());
       }
       case DriverOutput.Decide o -> {
         height.decision = Optional.of(o.certificate());
@@ -118,6 +131,53 @@ final class EffectWriter {
       case DriverOutput.MissingValue o -> height.lack(o);
       case DriverOutput.QuorumForInvalid o -> throw invalid(height, o);
     }
+  }
+
+  /** Starts a timer of a round. It is zero if it would wait for a silent proposer. */
+  private void arm(HeightState height, Timeout timeout) {
+    if (waitsForProposer(height, timeout) && silent.skips(height, timeout.round())) {
+      height.cutShort = Optional.of(timeout);
+      emit(new Effect.Schedule(timeout, 0));
+    } else {
+      schedule(height, timeout.kind(), timeout.round());
+    }
+  }
+
+  /** Without a quorum of precommits for nil, others may have the proposal and decide it. */
+  private static boolean waitsForProposer(HeightState height, Timeout timeout) {
+    return timeout.kind() == TimeoutKind.PROPOSE
+        || (timeout.kind() == TimeoutKind.PRECOMMIT
+            && height.driver.votes.quorum(VoteType.PRECOMMIT, timeout.round(), Optional.empty()));
+  }
+
+  /**
+   * Takes an expired timer, and returns whether it was zero but the proposer has appeared since.
+   */
+  boolean wasCutShortInVain(HeightState height, Timeout timeout) {
+    if (!height.cutShort.equals(Optional.of(timeout))) {
+      return false;
+    }
+    height.cutShort = Optional.empty();
+    return !silent.skips(height, timeout.round());
+  }
+
+  /**
+   * Starts the repair timer. A round is not stalled while its proposer may be waiting for
+   * transactions, so the timer is then longer, and starts again with the proposal or the prevote.
+   */
+  private void armRepair(HeightState height, int round) {
+    long usual = config.timeouts().millis(TimeoutKind.REPAIR, round);
+    long idle = config.timeouts().idleMillis(round);
+    height.repairDeferred = idle > usual && isIdle(height);
+    emit(
+        new Effect.Schedule(
+            new Timeout(height.number, round, TimeoutKind.REPAIR),
+            height.repairDeferred ? idle : usual));
+  }
+
+  private static boolean isIdle(HeightState height) {
+    return height.driver.round().step() == Step.PROPOSE
+        && height.driver.proposals.of(height.timedRound()).isEmpty();
   }
 
   private static SafetyViolation invalid(HeightState height, DriverOutput.QuorumForInvalid o) {

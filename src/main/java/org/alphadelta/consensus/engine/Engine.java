@@ -59,6 +59,7 @@ public final class Engine {
   private final MessageValidator validator;
   private final NextHeightBuffer nextHeight = new NextHeightBuffer();
   private final DepartedKeys departed;
+  private final SilentMembers silent;
   private Optional<HeightState> current = Optional.empty();
   private boolean stopped;
 
@@ -78,7 +79,8 @@ public final class Engine {
     this.signer =
         keys.map(
             held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
-    this.writer = new EffectWriter(config, storage, signer);
+    this.silent = new SilentMembers(new MessageProofs(config.chain(), verifier));
+    this.writer = new EffectWriter(config, storage, signer, silent);
     this.replay = new Replay(storage.log(), signer, writer);
     this.validator = new MessageValidator(writer, config, verifier, names, signer);
     this.departed = new DepartedKeys(config.chain(), verifier);
@@ -188,6 +190,7 @@ public final class Engine {
       }
       case EngineInput.Receive in -> {
         accuseDeparted(in.message());
+        silent.received(in);
         receive(in);
       }
       case EngineInput.SeeOwn in -> {
@@ -225,6 +228,7 @@ public final class Engine {
         signer.isPresent() ? signer.get().keyFor(in.height(), in.committee()) : Optional.empty();
     Driver.Setup setup = new Driver.Setup(in.height(), in.committee(), config.proposers(), self);
     HeightState height = new HeightState(in.height(), in.committee(), Driver.of(setup));
+    silent.start(current, in);
     current = Optional.of(height);
     replay.of(height);
     validateAgain(height);
@@ -237,6 +241,9 @@ public final class Engine {
       writer.drive(height, new DriverInput.Act(false));
       query(height);
     } else {
+      if (self.isPresent() && !signer.get().isAwaited() && silent.pollOwnSilence()) {
+        query(height);
+      }
       height.pause();
       actAfterPause(height);
     }
@@ -345,6 +352,8 @@ public final class Engine {
       actAfterPause(height);
     } else if (timeout.kind() == TimeoutKind.REPAIR) {
       repair(height);
+    } else if (writer.wasCutShortInVain(height, timeout)) {
+      writer.schedule(height, timeout.kind(), timeout.round());
     } else if (height.is(HeightState.Phase.ACTING) && height.driver.awaits(timeout)) {
       writer.append(new LogEntry.Elapsed(timeout));
       writer.drive(height, new DriverInput.Elapsed(timeout));

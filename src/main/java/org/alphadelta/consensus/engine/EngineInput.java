@@ -17,8 +17,15 @@ public sealed interface EngineInput {
   /**
    * Starts consensus on this height with this committee. The block at {@code height - 1} must
    * already be executed and stored durably.
+   *
+   * @param nowMillis the monotonic clock, by which the silence of members is measured
    */
-  record StartHeight(long height, Committee committee) implements EngineInput {
+  record StartHeight(long height, Committee committee, long nowMillis) implements EngineInput {
+    /** Starts a height for a caller without a clock, to which no member ever appears silent. */
+    public StartHeight(long height, Committee committee) {
+      this(height, committee, 0);
+    }
+
     public StartHeight {
       if (height < 1 || committee.isEmpty()) {
         throw new IllegalArgumentException(

@@ -17,6 +17,7 @@ import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.consensus.round.DriverOutput;
+import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -124,6 +125,12 @@ final class HeightState {
 
   /** The certificate of this height, if the remote signer has verified one. */
   Optional<CommitCertificate> recalledCommit = Optional.empty();
+
+  /** The timer that was set to zero because of a silent proposer, until it expires. */
+  Optional<Timeout> cutShort = Optional.empty();
+
+  /** Whether the repair timer still allows for a proposer that waits for transactions. */
+  boolean repairDeferred;
 
   HeightState(long height, Committee committee, Driver driver) {
     this.number = height;

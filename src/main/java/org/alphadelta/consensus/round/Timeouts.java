@@ -78,6 +78,14 @@ public record Timeouts(
     };
   }
 
+  /**
+   * Returns how many milliseconds a round may lack a proposal before a node asks its peers for it.
+   * That leaves the answer as much time as a vote has, before the propose timeout.
+   */
+  public long idleMillis(int round) {
+    return millis(TimeoutKind.PROPOSE, round) - prevoteMillis;
+  }
+
   private long grown(long base, int round) {
     long growth = Math.min(MAX_MILLIS, growthMillis) * Math.min(round, MAX_MILLIS);
     return Math.min(MAX_MILLIS, base + growth);

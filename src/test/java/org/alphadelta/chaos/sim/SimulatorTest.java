@@ -87,6 +87,32 @@ class SimulatorTest {
         .isEqualTo(without.subList(0, before.size()));
   }
 
+  @Test
+  void anIdleChainKeepsItsPaceWhileAProposerIsDeadAndLetsItBackIn() {
+    Run run =
+        Run.of(
+                ALPHA_ONLY
+                    + """
+          network { block-interval = 1s, min-block-interval = 100ms }
+          end.height = 16, calm.height = 12
+          faults = [{ does = kill, node = v2, at.height = 2, for = 10s }]
+          """)
+            .valid();
+    List<Long> times = new ArrayList<>();
+    List<Integer> rounds = new ArrayList<>();
+    for (Entry entry : run.entries()) {
+      if (entry.event() instanceof Event.BlockStored stored && stored.node().equals("v1")) {
+        times.add(entry.millis());
+        rounds.add(stored.block().certificate().round());
+      }
+    }
+    for (int i = 4; i < 8; i++) {
+      assertThat(times.get(i) - times.get(i - 1)).isBetween(900L, 1_500L);
+    }
+    assertThat(rounds.subList(4, 8)).containsExactlyInAnyOrder(0, 0, 0, 1);
+    assertThat(rounds.subList(12, 16)).containsOnly(0);
+  }
+
   @ParameterizedTest
   @EnumSource(HostFault.class)
   void eachHostFaultFiresAndIsSurvived(HostFault fault) {

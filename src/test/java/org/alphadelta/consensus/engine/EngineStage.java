@@ -142,8 +142,12 @@ public final class EngineStage {
   }
 
   EngineStage start(long next, Committee members) {
+    return startAt(next, members, 0);
+  }
+
+  EngineStage startAt(long next, Committee members, long nowMillis) {
     height = next;
-    return on(new EngineInput.StartHeight(next, members));
+    return on(new EngineInput.StartHeight(next, members, nowMillis));
   }
 
   /** Starts height 1 and lets enough members respond to the height query that signing can start. */

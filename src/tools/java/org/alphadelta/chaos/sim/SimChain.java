@@ -268,7 +268,10 @@ final class SimChain {
     if (node.identity().isIn(head.lastBeforeSplit()) && !node.identity().isIn(head.committee())) {
       voter.get().handle(new EngineInput.StopAfter(head.split().orElseThrow()));
     } else if (isGateOpen() && !head.concluded()) {
-      voter.get().handle(new EngineInput.StartHeight(head.nextHeight(), head.committee()));
+      voter
+          .get()
+          .handle(
+              new EngineInput.StartHeight(head.nextHeight(), head.committee(), world.time.now()));
     }
   }
 

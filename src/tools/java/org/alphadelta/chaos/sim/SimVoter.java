@@ -239,7 +239,7 @@ final class SimVoter {
       return;
     }
     Effect.BuildBlock wanted = gathering.get();
-    if (wanted.round() > 0
+    if (!wanted.mayWait()
         || world.time.now() >= chain.emptyBlockDueMillis()
         || !chain.pool().candidates().isEmpty()) {
       gathering = Optional.empty();
