@@ -182,6 +182,33 @@ final class ProposalDefences {
               "actor.chain.TransactionDeliveryTest#aRelayOffersAgainUntilABlockHasTheTransaction",
               edit("actor.chain.TransactionRelay", "byPeer.forEach(this::offer);", "")),
           row(
+              "OVERDUE_SENDER_MOVES",
+              "actor.chain.GossipRoutesTest#anOverdueSenderTriesEveryMemberAndItsNewTransfersFollow",
+              edit("actor.chain.GossipRoutes", "orElse(0) + 1", "orElse(0)")),
+          row(
+              "GOVERNANCE_TO_EVERY_MEMBER",
+              "actor.chain.GossipRoutesTest#governanceGoesToEveryMember",
+              edit("actor.chain.GossipRoutes", "signed.isTransfer()", "true")),
+          row(
+              "BATCH_TAKES_TURNS",
+              "api.RestServerTest#aRemoteBatchTakesOneTurnForEachTransaction",
+              edit("api.routes.BatchSubmission", "results.size() + 1", "items.size()")),
+          row(
+              "BATCH_IS_BOUNDED",
+              "api.RestServerTest#aBatchIsBounded",
+              edit(
+                  "api.routes.BatchSubmission",
+                  "all.size() > BatchBody.MAX_TRANSACTIONS",
+                  "false")),
+          row(
+              "FORGERY_IN_A_SLICE",
+              "actor.chain.MempoolTest#aLocalBatchIsAnsweredInOrderUpToItsFirstForgery",
+              edit("actor.SignatureChecks", "valid.accumulateAndGet(i, Math::min);", "")),
+          row(
+              "LOCAL_QUOTA_IN_BYTES",
+              "ledger.pool.TransactionPoolTest#localClientsHaveABoundedQuotaOfTheirOwn",
+              edit("ledger.pool.PoolCapacity", "2 * most : local", "2 * most : 2 * most")),
+          row(
               "OFFERS_ARE_LIMITED",
               "ledger.pool.TransactionTrackerTest#aClientThatSendsAgainAndAgainStarvesNobody",
               edit("ledger.pool.TransactionTracker", "room < 0", "false")),

@@ -5,7 +5,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -22,6 +22,8 @@ import org.alphadelta.wire.PeerClass;
  * FairQueue}. The node's verifier caches valid signatures, so an actor can later verify the same
  * signature again at no cost.
  *
+ * <p>Transfers from members and local clients have further threads, one for each core.
+ *
  * <p>The queue needs no size limit. Callers acknowledge a peer's message only after it is verified,
  * and the node stops reading from a peer that has too many unacknowledged messages.
  */
@@ -37,20 +39,20 @@ public final class SignatureChecks {
     }
   }
 
-  /**
-   * The CPU budget for verifying the gossip of committee members, in percent of one core. It is
-   * enough for thousands of transactions a second.
-   */
+  /** The CPU budget for the other gossip of committee members, in percent of one core. */
   private static final int PERCENT = 40;
 
-  /** How long the idle thread waits for more work before it exits. */
-  private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  /** The share of each core that {@link #checkOnAllCores} may use. Consensus keeps the rest. */
+  private static final int PERCENT_OF_EACH_CORE = 60;
+
+  /** The number of signatures that are worth waking another thread: about 2 ms of work. */
+  static final int SLICE = 32;
+
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private final SignatureVerifier verifier;
-  private final MonotonicClock clock;
-  private final LongSupplier cpuNanos;
-  private final FairQueue<Work<?>> queue;
-  private boolean running;
+  private final CheckThreads oneCore;
+  private final CheckThreads allCores;
 
   /** Creates the service. {@code verifier} must be the node's shared, caching verifier. */
   public SignatureChecks(SignatureVerifier verifier) {
@@ -58,10 +60,12 @@ public final class SignatureChecks {
   }
 
   SignatureChecks(SignatureVerifier verifier, MonotonicClock clock, LongSupplier cpuNanos) {
-    this.cpuNanos = cpuNanos;
+    int cores = Runtime.getRuntime().availableProcessors();
     this.verifier = verifier;
-    this.clock = clock;
-    this.queue = new FairQueue<>(PERCENT, clock.nanos());
+    this.oneCore = new CheckThreads("adn-signature-checks", 1, PERCENT, clock, cpuNanos);
+    this.allCores =
+        new CheckThreads(
+            "adn-transfer-checks", cores, cores * PERCENT_OF_EACH_CORE, clock, cpuNanos);
   }
 
   /**
@@ -71,16 +75,49 @@ public final class SignatureChecks {
    * @param then receives the result on another thread, even if the peer has disconnected; it must
    *     do nothing but send a message
    */
-  public synchronized <T> void check(
+  public <T> void check(
       PeerClass from,
       String peer,
       List<T> claims,
       BiPredicate<T, SignatureVerifier> rule,
       Consumer<Checked<T>> then) {
-    queue.add(from, peer, new Work<>(List.copyOf(claims), rule, then));
-    notifyAll();
-    if (!running) {
-      start();
+    Work<T> work = new Work<>(List.copyOf(claims), rule, then);
+    oneCore.add(from, peer, () -> work.step(verifier));
+  }
+
+  /**
+   * Like {@link #check}, but verifies slices of the items side by side. Use it only for members and
+   * local clients, because items after a forged one may be verified in vain. {@code rule} must be
+   * thread-safe.
+   */
+  public <T> void checkOnAllCores(
+      String peer,
+      List<T> claims,
+      BiPredicate<T, SignatureVerifier> rule,
+      Consumer<Checked<T>> then) {
+    int slices = Math.max(1, Math.ceilDiv(claims.size(), SLICE));
+    AtomicInteger open = new AtomicInteger(slices);
+    AtomicInteger valid = new AtomicInteger(claims.size());
+    for (int slice = 0; slice < slices; slice++) {
+      int from = slice * claims.size() / slices;
+      int to = (slice + 1) * claims.size() / slices;
+      allCores.add(
+          PeerClass.MEMBER,
+          peer,
+          () -> {
+            for (int i = from; i < Math.min(to, valid.get()); i++) {
+              if (!rule.test(claims.get(i), verifier)) {
+                valid.accumulateAndGet(i, Math::min);
+              }
+            }
+            if (open.decrementAndGet() == 0) {
+              then.accept(
+                  new Checked<>(
+                      claims.subList(0, valid.get()),
+                      claims.stream().skip(valid.get()).findFirst()));
+            }
+            return false;
+          });
     }
   }
 
@@ -90,65 +127,9 @@ public final class SignatureChecks {
    * other threads ran.
    */
   static long threadCpuNanos() {
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    return threads.isCurrentThreadCpuTimeSupported() && threads.isThreadCpuTimeEnabled()
-        ? threads.getCurrentThreadCpuTime()
+    return THREADS.isCurrentThreadCpuTimeSupported() && THREADS.isThreadCpuTimeEnabled()
+        ? THREADS.getCurrentThreadCpuTime()
         : MonotonicClock.system().nanos();
-  }
-
-  private void start() {
-    running = true;
-    Thread.ofPlatform().name("adn-signature-checks").daemon().start(this::run);
-  }
-
-  private void run() {
-    try {
-      Optional<FairQueue.Turn<Work<?>>> turn = next();
-      long chargedNanos = cpuNanos.getAsLong();
-      while (turn.isPresent()) {
-        boolean more = turn.get().work().step(verifier);
-        long usedNanos = cpuNanos.getAsLong() - chargedNanos;
-        chargedNanos += usedNanos;
-        done(turn.get(), more, usedNanos);
-        turn = next();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      ended();
-    }
-  }
-
-  /** Waits for the next piece of work. Returns empty after the idle timeout. */
-  private synchronized Optional<FairQueue.Turn<Work<?>>> next() throws InterruptedException {
-    long idleFrom = clock.nanos();
-    long now = idleFrom;
-    Optional<FairQueue.Turn<Work<?>>> next = queue.next(now);
-    while (next.isEmpty() && now - idleFrom < IDLE_NANOS) {
-      long pause = queue.pauseNanos(now).orElse(IDLE_NANOS);
-      wait(pause / 1_000_000, (int) (pause % 1_000_000));
-      now = clock.nanos();
-      next = queue.next(now);
-    }
-    return next;
-  }
-
-  private synchronized void done(FairQueue.Turn<Work<?>> turn, boolean more, long usedNanos) {
-    queue.spent(turn.from(), usedNanos, clock.nanos());
-    if (more) {
-      queue.again(turn);
-    }
-  }
-
-  /**
-   * Called when the verification thread exits, normally or with an exception. Starts a new thread
-   * if work is still queued.
-   */
-  private synchronized void ended() {
-    running = false;
-    if (queue.pauseNanos(clock.nanos()).isPresent()) {
-      start();
-    }
   }
 
   /** The signatures of one message, verified one at a time so that peers interleave. */

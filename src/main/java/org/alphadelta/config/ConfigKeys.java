@@ -180,7 +180,7 @@ public final class ConfigKeys {
           "5000",
           ValueFormat.integer(1, 1_000_000),
           "Maximum number of pending transactions per chain. Further transactions are "
-              + "rejected.");
+              + "rejected. Clients on the same machine have a separate quota of twice as many.");
   public static final Setting<Duration> MEMPOOL_LIFETIME =
       Setting.of(
           "adn.mempool.expire-after",

@@ -58,6 +58,11 @@ public final class SignedTransaction implements Canonical {
     return transaction.id();
   }
 
+  /** Returns whether this is a transfer, and not a governance transaction. */
+  public boolean isTransfer() {
+    return transaction.payload() instanceof Payload.TransferPublic;
+  }
+
   /** Returns the length of {@link #canonical} in bytes. */
   public int size() {
     int known = size;

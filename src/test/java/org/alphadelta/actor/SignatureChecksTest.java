@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.governance.Actors;
@@ -125,5 +127,25 @@ class SignatureChecksTest {
     checks.check(PeerClass.STRANGER, "p", List.of(pay(0)), SignedTransaction::verify, told::add);
     waiting.countDown();
     assertThat(told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isNotNull();
+  }
+
+  @Test
+  void slicesRunSideBySideAndTheFirstForgeryCounts() {
+    int threads = Math.min(2, Runtime.getRuntime().availableProcessors());
+    CountDownLatch together = new CountDownLatch(threads);
+    List<Integer> claims = IntStream.range(0, 3 * SignatureChecks.SLICE).boxed().toList();
+    int forged = SignatureChecks.SLICE + 5;
+    CompletableFuture<SignatureChecks.Checked<Integer>> result = new CompletableFuture<>();
+    checks.checkOnAllCores(
+        "member",
+        claims,
+        (claim, with) -> {
+          together.countDown();
+          return Uninterruptibles.awaitUninterruptibly(together, ActorSystemRun.PATIENCE)
+              && claim < forged;
+        },
+        result::complete);
+    assertThat(result.join())
+        .isEqualTo(new SignatureChecks.Checked<>(claims.subList(0, forged), Optional.of(forged)));
   }
 }

@@ -206,6 +206,11 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
+  public CompletionStage<List<CommandResult>> broadcastLocal(List<SignedTransaction> transactions) {
+    return broadcast(transactions.getFirst(), true).thenApply(List::of);
+  }
+
+  @Override
   public CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction) {
     return CompletableFuture.completedFuture(
         fates.stream().filter(fate -> fate.id().equals(transaction)).findFirst());

@@ -16,12 +16,18 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.http.BindFailure;
+import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.routes.BatchBody;
+import org.alphadelta.api.routes.ChainRoutes;
+import org.alphadelta.api.routes.NodeClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
@@ -319,6 +325,62 @@ class RestServerTest {
       assertThat(LoopbackServers.json(answer).path("id").asText()).isEqualTo(transfer.id().hex());
     }
     assertThat(servers.node.commands).hasSize(2).containsOnly("broadcast " + transfer.id());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"X-Other, broadcast", "X-Forwarded-For, remote broadcast"})
+  void aBatchHasAResultForEachTransactionInOrder(String header, String command) {
+    String hex = world.transfer.canonical().hex();
+    String json = "{\"transactions\":[\"" + hex + "\",\"00\",\"" + hex + "\"]}";
+    HttpResponse<String> answer =
+        servers.send(
+            HttpRequest.newBuilder(servers.open.resolve("/network/transaction/batch"))
+                .header("Content-Type", "application/json")
+                .header(header, "192.0.2.1")
+                .POST(HttpRequest.BodyPublishers.ofString(json)));
+    String id = world.transfer.id().hex();
+    assertThat(LoopbackServers.json(answer).findValuesAsText("id")).containsExactly(id, "null", id);
+    assertThat(LoopbackServers.json(answer).at("/results/1/problem/status").asInt()).isEqualTo(400);
+    assertThat(servers.node.commands).hasSize(2).containsOnly(command + " " + world.transfer.id());
+  }
+
+  @Test
+  void aBatchIsBounded() {
+    String target = "/network/transaction/batch";
+    String binary = "application/octet-stream";
+    byte[] full =
+        BatchBody.encode(Collections.nCopies(BatchBody.MAX_TRANSACTIONS, world.transfer)).toArray();
+    for (int length : new int[] {0, 3, full.length - 1, full.length + Integer.BYTES}) {
+      problem(
+          servers.post(target, binary, Arrays.copyOf(full, length)), 400, "malformed-transactions");
+    }
+    problem(servers.post(target, binary, new byte[100_000]), 413, "body-too-large");
+    assertThat(servers.node.commands).isEmpty();
+    assertThat(LoopbackServers.json(servers.post(target, binary, full)).path("results"))
+        .hasSize(BatchBody.MAX_TRANSACTIONS);
+  }
+
+  @Test
+  void aRemoteBatchTakesOneTurnForEachTransaction() {
+    Operation.Handler route =
+        new ChainRoutes(new NodeClient(servers.node))
+            .endpoints().stream()
+                .filter(one -> one.template().endsWith("/batch"))
+                .findFirst()
+                .orElseThrow()
+                .handler();
+    Call call =
+        new Call(
+            "POST",
+            List.of(),
+            Map.of("network", "network"),
+            Map.of(),
+            "application/octet-stream",
+            BatchBody.encode(List.of(world.transfer, world.transfer)),
+            Optional.empty(),
+            false);
+    assertThat(route.handle(call)).isCompletedWithValue(Operation.InTurns.UNFINISHED);
+    assertThat(servers.node.commands).hasSize(1);
   }
 
   @Test

@@ -152,6 +152,9 @@ final class Clients implements AutoCloseable {
     try (entry) {
       while (true) {
         List<SignedTransaction> due = new ArrayList<>(List.of(queue.take()));
+        if (entry.linger().isPositive() && queue.size() < entry.most() - 1) {
+          Thread.sleep(entry.linger());
+        }
         queue.drainTo(due, entry.most() - 1);
         entry.send(due).forEach(this::refused);
       }

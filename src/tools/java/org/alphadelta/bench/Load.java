@@ -11,7 +11,7 @@ import org.alphadelta.core.Digits;
  */
 record Load(int window, Via via, int bytes) {
   private static final int MOST_WINDOW = 50_000;
-  private static final Pattern FORM = Pattern.compile("([0-9]{1,9}),(rest|p2p),([0-9]{1,9})");
+  private static final Pattern FORM = Pattern.compile("([0-9]{1,9}),(rest|batch|p2p),([0-9]{1,9})");
 
   /** Parses text such as {@code 1000,p2p,256}. Throws a usage error if it is malformed. */
   static Load parse(String text) {

@@ -227,6 +227,7 @@ record LoadedNetwork(
       List<SubmitChannel> own = new ArrayList<>();
       switch (via) {
         case P2P -> own.add(new PeerSubmitChannel(dial(member)));
+        case BATCH -> own.add(new BatchSubmitChannel(new RestConnection(member.restPort())));
         case REST -> {
           while (own.size() < connections) {
             own.add(new RestSubmitChannel(new RestConnection(member.restPort()), statuses));

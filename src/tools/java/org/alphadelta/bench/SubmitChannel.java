@@ -1,6 +1,7 @@
 package org.alphadelta.bench;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -8,6 +9,11 @@ import org.alphadelta.ledger.SignedTransaction;
 interface SubmitChannel extends AutoCloseable {
   /** Returns the maximum number of transactions per call of {@link #send}. */
   int most();
+
+  /** Returns how long to wait for further transactions before sending fewer than the maximum. */
+  default Duration linger() {
+    return Duration.ZERO;
+  }
 
   /**
    * Sends transactions and returns those that the node is known to have refused.

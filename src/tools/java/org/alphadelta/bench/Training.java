@@ -35,11 +35,12 @@ final class Training {
 
   private static final int SENDERS = 1_000;
   private static final int ACCOUNTS = 10_000;
-  private static final int SECONDS_PER_LOAD = 7;
+  private static final int SECONDS_PER_LOAD = 6;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final List<Load> LOADS =
       List.of(
           new Load(50, Via.REST, FloorBench.TRANSACTION_BYTES),
+          new Load(200, Via.BATCH, FloorBench.TRANSACTION_BYTES),
           new Load(SENDERS, Via.P2P, FloorBench.TRANSACTION_BYTES),
           new Load(1, Via.REST, FloorBench.TRANSACTION_BYTES));
 

@@ -5,6 +5,7 @@ import org.alphadelta.core.Labeled;
 /** The protocol over which clients submit transfers. */
 enum Via implements Labeled {
   REST,
+  BATCH,
   P2P;
 
   @Override

@@ -23,6 +23,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
@@ -33,6 +34,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.pool.CompactBlock;
 import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.ledger.pool.GossipPace;
 import org.alphadelta.ledger.pool.PartialBlock;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
@@ -139,11 +141,14 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** A peer has connected. The listener receives a {@link Backlog} if transactions are pending. */
   record AskBacklog(String peer) implements Command {}
 
-  /** Transactions to gossip. */
+  /** Transactions to gossip, and who can propose them. */
   sealed interface News extends LocalMessage {}
 
+  /** The committee of the next block. It is sent at the start, and whenever it changes. */
+  record Proposers(Committee committee) implements News {}
+
   /** The first pending transactions, for a peer that has just connected. */
-  record Backlog(String peer, List<SignedTransaction> transactions) implements News {}
+  record Backlog(String peer, List<TransactionTracker.Offer> offers) implements News {}
 
   /** Transactions that still wait, and may have been lost on their way to the proposers. */
   record Overdue(List<TransactionTracker.Offer> offers) implements News {}
@@ -151,11 +156,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /**
    * Reports transactions that were just added to the mempool.
    *
-   * @param alone whether the mempool was empty before they arrived
-   * @param blockTime the time between the last two blocks
+   * @param urgent whether they must not wait for the end of the interval
+   * @param interval the time between two gossip messages ({@link GossipPace})
    */
   record Fresh(
-      List<SignedTransaction> transactions, Source source, boolean alone, Duration blockTime)
+      List<SignedTransaction> transactions, Source source, boolean urgent, Duration interval)
       implements News {}
 
   /** Sets how long the proposer waits after a block before it builds an empty block. */
@@ -289,7 +294,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
               new Matched(
                   PartialBlock.of(compact, pool.map(PendingTransactions::all).orElse(List.of()))));
       case Advanced advanced -> advanced(advanced);
-      case Listen listen -> listener = Optional.of(listen.listener());
+      case Listen listen -> {
+        listener = Optional.of(listen.listener());
+        next.ifPresent(block -> listen.listener().tell(new Proposers(block.committee())));
+      }
       case SetEmptyBlockInterval(Duration duration) -> {
         emptyBlockInterval = duration;
         gathering.ifPresent(this::gather);
@@ -312,7 +320,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private void backlog(PendingTransactions held, String peer) {
-    List<SignedTransaction> first = held.candidates().stream().limit(MAX_BACKLOG).toList();
+    List<TransactionTracker.Offer> first =
+        held.candidates().stream().limit(MAX_BACKLOG).map(held::asOffer).toList();
     if (!first.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Backlog(peer, first)));
     }
@@ -333,7 +342,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private List<Check> screen(Batch batch) {
     List<Check> checks = pool.isEmpty() ? List.of() : pool.get().screen(batch);
     int waiting = pool.map(PendingTransactions::size).orElse(0) - passedOver;
-    if (!batch.source().equals(PORT)
+    if (!isPort(batch.source())
         || waiting < CONGESTED
         || clock.millis() - waitingSinceMillis <= CONGESTED_AFTER.toMillis()) {
       return checks;
@@ -346,14 +355,14 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     return IntStream.range(0, checks.size())
         .mapToObj(
             i ->
-                checks.get(i) instanceof Check.Applies && isTransfer(batch.transactions().get(i))
+                checks.get(i) instanceof Check.Applies && batch.transactions().get(i).isTransfer()
                     ? overloaded
                     : checks.get(i))
         .toList();
   }
 
-  private static boolean isTransfer(SignedTransaction signed) {
-    return signed.transaction().payload() instanceof Payload.TransferPublic;
+  static boolean isPort(Source source) {
+    return source.equals(PORT) || source.equals(Source.LOCAL);
   }
 
   /**
@@ -421,26 +430,41 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private List<Check> add(Batch batch) {
-    List<Check> checks = new ArrayList<>();
+    List<Check> checks = pool.orElseThrow().add(batch);
     List<SignedTransaction> fresh = new ArrayList<>();
-    for (SignedTransaction transaction : batch.transactions()) {
-      Check check = pool.orElseThrow().add(transaction, batch.source());
-      checks.add(check);
-      if (check instanceof Check.Applies) {
-        fresh.add(transaction);
+    for (int i = 0; i < checks.size(); i++) {
+      if (checks.get(i) instanceof Check.Applies) {
+        fresh.add(batch.transactions().get(i));
       }
     }
     if (!fresh.isEmpty()) {
-      if (!batch.source().member() || batch.source().equals(OWN)) {
-        recent.add(fresh, TransactionRelay.MAX_GOSSIP_INTERVAL, clock.millis());
-      }
       boolean alone = pool.orElseThrow().size() == fresh.size();
       waitingSinceMillis =
           alone ? Math.max(clock.millis(), waitingSinceMillis) : waitingSinceMillis;
-      listener.ifPresent(to -> to.tell(new Fresh(fresh, batch.source(), alone, blockTime)));
+      announce(fresh, batch.source(), alone);
       gathering.ifPresent(this::gather);
     }
     return checks;
+  }
+
+  /**
+   * Hands new transactions to the relay. If they are {@code alone} in the mempool, a proposer may
+   * be waiting for them. That cannot be so with a minimum block interval: the relay holds them only
+   * after it has just sent others, and the block that took those has started a longer pause.
+   */
+  private void announce(List<SignedTransaction> fresh, Source source, boolean alone) {
+    BlockContext block = next.orElseThrow();
+    Duration pause =
+        Duration.ofMillis(
+            ChainSettings.minBlockIntervalMillis(block.chain().kind(), block.parameters()));
+    Duration interval = GossipPace.interval(pause, blockTime);
+    if (!source.member() || source.equals(OWN)) {
+      recent.add(fresh, interval, clock.millis());
+    }
+    boolean urgent =
+        (alone && pause.compareTo(interval) < 0)
+            || !fresh.stream().allMatch(SignedTransaction::isTransfer);
+    listener.ifPresent(to -> to.tell(new Fresh(fresh, source, urgent, interval)));
   }
 
   private void gather(Gather gather) {
@@ -494,6 +518,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
     // After a restart, skip the wait: the other validators' propose timers are already running.
     boolean resumed = next.isEmpty() && advanced.next().height() > 1;
+    Committee committee = advanced.next().committee();
+    if (next.filter(before -> before.committee().equals(committee)).isEmpty()) {
+      listener.ifPresent(to -> to.tell(new Proposers(committee)));
+    }
     next = Optional.of(advanced.next());
     state = Optional.of(advanced.state());
     blockTime = Duration.ofMillis(clock.millis() - advancedAtMillis);

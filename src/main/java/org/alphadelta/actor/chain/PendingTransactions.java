@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
@@ -76,7 +77,7 @@ final class PendingTransactions implements AutoCloseable {
 
   /** Counts a rejection. The public port counts its own, because it has further reasons. */
   private Check counted(Check check, Source source) {
-    if (check instanceof Check.Refused(Rejection reason) && !source.equals(Mempool.PORT)) {
+    if (check instanceof Check.Refused(Rejection reason) && !Mempool.isPort(source)) {
       metrics.rejected(kind, isClient(source) ? Origin.CLIENT : Origin.PEER, reason.code());
     }
     return check;
@@ -84,7 +85,8 @@ final class PendingTransactions implements AutoCloseable {
 
   private void restore(TransactionFate.Pending before, ChainState state, Predicate<PublicKey> own) {
     Transaction transaction = before.transaction().transaction();
-    Source source = own.test(transaction.sender()) ? Mempool.OWN : Mempool.PORT;
+    Source source =
+        own.test(transaction.sender()) ? Mempool.OWN : withRoomFor(before.transaction());
     Check check = pool.add(before.transaction(), source, verifier);
     if (check instanceof Check.Applies) {
       tracker.restored(before, source, clock.millis());
@@ -95,6 +97,14 @@ final class PendingTransactions implements AutoCloseable {
       tracker.restored(dropped, clock.millis());
       unsaved.add(dropped);
     }
+  }
+
+  /** The file does not say under which quota a transaction was accepted. */
+  private Source withRoomFor(SignedTransaction signed) {
+    return Stream.of(Mempool.PORT, Source.LOCAL)
+        .filter(source -> pool.check(signed, source) instanceof Check.Applies)
+        .findFirst()
+        .orElse(Mempool.OWN);
   }
 
   int size() {
@@ -118,8 +128,15 @@ final class PendingTransactions implements AutoCloseable {
     return checks;
   }
 
-  /** Adds a transaction. One that this node has signed itself gets its costly checks here. */
-  Check add(SignedTransaction signed, Source source) {
+  /** Adds transactions. One that this node has signed itself gets its costly checks here. */
+  List<Check> add(Mempool.Batch batch) {
+    List<Check> checks = new ArrayList<>();
+    batch.transactions().forEach(signed -> checks.add(add(signed, batch.source())));
+    save();
+    return checks;
+  }
+
+  private Check add(SignedTransaction signed, Source source) {
     long now = clock.millis();
     if (!isClient(source) && tracker.hasJustExpired(signed, now)) {
       return counted(new Check.Refused(DropReasons.EXPIRED), source);
@@ -130,23 +147,25 @@ final class PendingTransactions implements AutoCloseable {
             : pool.addVerified(signed, source);
     if (check instanceof Check.Applies) {
       tracker.added(signed, source, now);
-      size.set(pool.size());
     }
     if (isClient(source) && !(check instanceof Check.Refused)) {
       tracker.submitted(signed, check instanceof Check.Known, now);
-      save();
     }
     return counted(check, source);
   }
 
   private static boolean isClient(Source source) {
-    return source.equals(Mempool.PORT) || source.equals(Mempool.OWN);
+    return Mempool.isPort(source) || source.equals(Mempool.OWN);
   }
 
   List<SignedTransaction> candidates() {
     List<SignedTransaction> candidates = pool.candidates();
     save();
     return candidates;
+  }
+
+  TransactionTracker.Offer asOffer(SignedTransaction signed) {
+    return tracker.asOffer(signed);
   }
 
   void advance(ChainState state, BlockContext next, List<SignedTransaction> included) {

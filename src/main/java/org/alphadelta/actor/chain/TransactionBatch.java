@@ -1,9 +1,11 @@
 package org.alphadelta.actor.chain;
 
-import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Rejection;
@@ -23,8 +25,8 @@ sealed interface TransactionBatch {
 
   /**
    * Returns the name of the queue in which this batch waits. There is one queue per gossiping peer,
-   * and one per sender for transactions from the HTTP port. Batches in the same queue are handled
-   * one at a time.
+   * and one per first sender for transactions from the HTTP port. Batches in the same queue are
+   * handled one at a time.
    */
   String queue();
 
@@ -32,14 +34,17 @@ sealed interface TransactionBatch {
 
   PeerClass from();
 
+  /** Returns whether the batch holds only transfers, from a member or a local client. */
+  default boolean mayUseAllCores() {
+    return (from() == PeerClass.MEMBER || source().equals(Source.LOCAL))
+        && transactions().stream().allMatch(SignedTransaction::isTransfer);
+  }
+
   /**
    * Tells the submitter whether the mempool accepted each transaction. {@code results} is empty if
    * the chain is not open.
    */
-  void answer(List<Check> results);
-
-  /** Reports a transaction that is invalid in every chain state, such as a forged one. */
-  void invalid(Rejection reason);
+  void answer(Supplier<List<Check>> results);
 
   /** Called by the {@link TransactionRelay} when it has finished with this batch. */
   void done();
@@ -86,14 +91,13 @@ sealed interface TransactionBatch {
     }
 
     @Override
-    public void answer(List<Check> results) {}
+    public void answer(Supplier<List<Check>> results) {}
 
     /**
-     * Disconnects the peer that gossiped such a transaction. Honest nodes verify transactions
-     * before they forward them.
+     * Disconnects the peer that gossiped a transaction that is invalid in every chain state. Honest
+     * nodes verify transactions before they forward them.
      */
-    @Override
-    public void invalid(Rejection reason) {
+    void invalid(Rejection reason) {
       connection().close(GoodbyeReason.MISBEHAVED, reason.sentence());
     }
 
@@ -103,27 +107,24 @@ sealed interface TransactionBatch {
     }
   }
 
-  /** A transaction submitted through the public HTTP port. */
-  record Submitted(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
+  /** At least one transaction from the public HTTP port. */
+  record Submitted(
+      List<SignedTransaction> transactions, boolean isLocal, Consumer<List<CommandResult>> reply)
       implements TransactionBatch {
-    @Override
-    public List<SignedTransaction> transactions() {
-      return List.of(transaction);
-    }
 
     @Override
     public String queue() {
-      return (isLocal ? "local " : "port ") + transaction.transaction().sender().hex();
+      return (isLocal ? "local " : "port ") + transactions.getFirst().transaction().sender().hex();
     }
 
     @Override
     public Source source() {
-      return Mempool.PORT;
+      return isLocal ? Source.LOCAL : Mempool.PORT;
     }
 
     /**
-     * The operator's own programs share the CPU budget of the peers that the operator configured,
-     * so that untrusted peers and clients cannot delay them.
+     * Governance transactions of the operator's own programs share the CPU budget of the peers that
+     * the operator configured, so that untrusted peers and clients cannot delay them.
      */
     @Override
     public PeerClass from() {
@@ -131,16 +132,16 @@ sealed interface TransactionBatch {
     }
 
     @Override
-    public void answer(List<Check> results) {
-      replyTo.tell(
-          results.isEmpty()
-              ? CommandResult.notReady("The chain is not open on this node yet. Try again later.")
-              : Mempool.result(transaction, results.getFirst()));
-    }
-
-    @Override
-    public void invalid(Rejection reason) {
-      replyTo.tell(new CommandResult.Refused(reason));
+    public void answer(Supplier<List<Check>> results) {
+      List<Check> checks = results.get();
+      reply.accept(
+          checks.isEmpty()
+              ? List.of(
+                  CommandResult.notReady(
+                      "The chain is not open on this node yet. Try again later."))
+              : IntStream.range(0, checks.size())
+                  .mapToObj(i -> Mempool.result(transactions.get(i), checks.get(i)))
+                  .toList());
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
@@ -25,19 +28,22 @@ import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TransactionRules;
+import org.alphadelta.ledger.pool.CostlyCheck;
+import org.alphadelta.ledger.pool.GossipPace;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.ledger.pool.TransactionTracker;
 import org.alphadelta.metrics.MempoolMetrics;
 import org.alphadelta.wire.Limits;
-import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 
 /**
  * Passes transactions from peers and from the public HTTP port to the {@link Mempool}, and gossips
- * newly accepted transactions. It gossips them again while they wait, and to each new peer.
+ * newly accepted transactions. It gossips them again while they wait, and to each new peer. {@link
+ * GossipRoutes} chooses the recipients.
  *
  * <p>Each batch goes through three steps. First the mempool screens it, which means running the
  * cheap checks. Then {@link SignatureChecks} runs the {@link CostlyCheck}s of the transactions that
@@ -62,6 +68,15 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
       implements Command {}
 
+  /**
+   * Submits a local client's transactions. The reply has their results in order. It ends after the
+   * first one that fails a costly check, because the later ones were screened as if that one were
+   * valid.
+   */
+  public record SubmitLocal(
+      List<SignedTransaction> transactions, ActorRef<List<CommandResult>> replyTo)
+      implements Command {}
+
   record Event(PeerConnection.Event event) implements Command {}
 
   private record Screened(Mempool.Screened result) implements Command {}
@@ -75,18 +90,6 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private record Offered(PeerConnection peer) implements Command {}
 
   private record GossipDue() implements Command {}
-
-  /**
-   * New transactions are collected for an interval and then gossiped in one message. The interval
-   * is the time between the last two blocks, divided by this number. A fast chain then does not
-   * wait for gossip, and a busy one does not pay for many small messages. A transaction is gossiped
-   * immediately if nothing was gossiped recently or the mempool was empty, because a proposer may
-   * be waiting for it.
-   */
-  private static final int GOSSIPS_PER_BLOCK = 8;
-
-  static final Duration MIN_GOSSIP_INTERVAL = Duration.ofMillis(4);
-  static final Duration MAX_GOSSIP_INTERVAL = Duration.ofMillis(20);
 
   /** Runs a task after a delay. */
   interface Timer {
@@ -120,11 +123,13 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** The batches that were sent to the mempool for its preliminary check and have no result yet. */
   private final List<TransactionBatch> asked = new ArrayList<>();
 
+  private final GossipRoutes routes;
+
   /**
-   * The new transactions that have not been gossiped yet, grouped by the peer or port that they
-   * came from.
+   * The new transactions that wait for the end of the interval, in order of arrival. They do not
+   * wait if nothing was gossiped recently, if one is urgent, or if they fill a message.
    */
-  private final Map<Source, List<SignedTransaction>> fresh = new LinkedHashMap<>();
+  private final Map<PeerConnection, List<SignedTransaction>> fresh = new LinkedHashMap<>();
 
   /** The peers that have not read their last repeated offer. They get no other until they have. */
   private final Set<PeerConnection> unread = new HashSet<>();
@@ -132,7 +137,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** Whether a {@link GossipDue} is on its way. */
   private boolean collecting;
 
-  private Duration gossipInterval = MIN_GOSSIP_INTERVAL;
+  private Duration gossipInterval = GossipPace.MIN_INTERVAL;
 
   static Behavior<Command> create(
       ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node, Timer timer) {
@@ -151,6 +156,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     this.checks = node.checks();
     this.metrics = node.metrics().mempool();
     this.timer = timer;
+    this.routes = new GossipRoutes(node.keys().isPresent(), connections.values());
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
     mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
   }
@@ -159,7 +165,11 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Submit(SignedTransaction transaction, boolean isLocal, var replyTo) ->
-          take(new TransactionBatch.Submitted(transaction, isLocal, replyTo));
+          take(
+              new TransactionBatch.Submitted(
+                  List.of(transaction), isLocal, results -> replyTo.tell(results.getFirst())));
+      case SubmitLocal(List<SignedTransaction> transactions, var replyTo) ->
+          take(new TransactionBatch.Submitted(transactions, true, replyTo::tell));
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> screened(result.checks());
       case Handled(TransactionBatch batch) -> done(batch);
@@ -178,13 +188,14 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     switch (event) {
       case PeerConnection.Opened opened -> {
         connections.put(connection.name(), connection);
-        if (receivesGossip(connection)) {
+        if (GossipRoutes.receivesGossip(connection)) {
           mempool.tell(new Mempool.AskBacklog(connection.name()));
         }
       }
       case PeerConnection.Closed closed -> {
         connections.remove(connection.name(), connection);
         unread.remove(connection);
+        fresh.remove(connection);
         Optional.ofNullable(queues.get(connection.name())).ifPresent(TransactionRelay::keepFirst);
       }
       case PeerConnection.Received received -> {
@@ -214,12 +225,12 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     }
   }
 
-  /** Reports a transaction that can never be valid. It may be called on any thread. */
+  /** Reports a gossiped transaction that can never be valid. It may be called on any thread. */
   private void invalid(TransactionBatch batch, Rejection reason) {
-    if (batch instanceof TransactionBatch.Gossiped) {
+    if (batch instanceof TransactionBatch.Gossiped gossiped) {
       metrics.rejected(chain.kind(), MempoolMetrics.Origin.PEER, reason.code());
+      gossiped.invalid(reason);
     }
-    batch.invalid(reason);
   }
 
   /** Drops the queued batches of a disconnected peer, except the batch that is in progress. */
@@ -286,42 +297,38 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private void screened(TransactionBatch batch, List<Check> results) {
     BatchVerification verification = new BatchVerification(batch, results);
     if (verification.steps().isEmpty()) {
-      batch.answer(results);
+      batch.answer(() -> verification.results(0, List.of()));
       done(batch);
       return;
     }
     ActorRef<Command> self = getContext().getSelf();
-    checks.check(
-        batch.from(),
-        batch.queue(),
-        verification.steps(),
-        verification::passes,
-        result -> {
-          verification.failure().ifPresent(reason -> invalid(batch, reason));
-          add(batch, verification.valid(result.valid().size()), mempool, self);
-        });
+    Consumer<SignatureChecks.Checked<CostlyCheck>> then =
+        result -> add(batch, verification, result.valid().size(), self);
+    if (batch.mayUseAllCores()) {
+      checks.checkOnAllCores(batch.queue(), verification.steps(), verification::passes, then);
+    } else {
+      checks.check(batch.from(), batch.queue(), verification.steps(), verification::passes, then);
+    }
   }
 
   /**
-   * Passes the valid transactions to the mempool. This runs on the signature verification thread
+   * Passes the valid transactions to the mempool. This runs on a signature verification thread
    * instead of in the actor, which saves a thread switch.
    */
-  private static void add(
-      TransactionBatch batch,
-      List<SignedTransaction> valid,
-      ActorRef<Mempool.Command> mempool,
-      ActorRef<Command> relay) {
+  private void add(
+      TransactionBatch batch, BatchVerification verification, int passed, ActorRef<Command> self) {
+    verification.failure(passed).ifPresent(reason -> invalid(batch, reason));
+    Consumer<List<Check>> finish =
+        added -> {
+          self.tell(new Handled(batch));
+          batch.answer(() -> verification.results(passed, added));
+        };
+    List<SignedTransaction> valid = verification.valid(passed);
     if (valid.isEmpty()) {
-      relay.tell(new Handled(batch));
-      return;
+      finish.accept(List.of());
+    } else {
+      mempool.tell(new Mempool.Add(new Mempool.Batch(valid, batch.source()), finish));
     }
-    mempool.tell(
-        new Mempool.Add(
-            new Mempool.Batch(valid, batch.source()),
-            results -> {
-              relay.tell(new Handled(batch));
-              batch.answer(results);
-            }));
   }
 
   /** Finishes a batch of transactions and starts the next queued batch from the same sender. */
@@ -341,22 +348,38 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private void onNews(Mempool.News news) {
     switch (news) {
       case Mempool.Fresh added -> collect(added);
-      case Mempool.Backlog(String peer, List<SignedTransaction> transactions) ->
-          Optional.ofNullable(connections.get(peer)).ifPresent(to -> offer(to, transactions));
+      case Mempool.Proposers(Committee committee) -> routes.proposers(committee);
+      case Mempool.Backlog(String peer, List<TransactionTracker.Offer> offers) ->
+          Optional.ofNullable(connections.get(peer)).ifPresent(to -> offerBacklog(to, offers));
       case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> offerAgain(offers);
     }
   }
 
+  /** Sends a new peer the pending transactions that it would get if they were new. */
+  private void offerBacklog(PeerConnection peer, List<TransactionTracker.Offer> offers) {
+    Map<Source, Function<SignedTransaction, List<PeerConnection>>> bySource = new HashMap<>();
+    List<SignedTransaction> missed = new ArrayList<>();
+    for (TransactionTracker.Offer offer : offers) {
+      var route = bySource.computeIfAbsent(offer.from().orElse(Mempool.PORT), routes::fresh);
+      offer.transactions().stream()
+          .filter(signed -> route.apply(signed).contains(peer))
+          .forEach(missed::add);
+    }
+    if (!missed.isEmpty()) {
+      offer(peer, missed);
+    }
+  }
+
   /**
-   * Gossips overdue transactions to the peers that get new ones. If there is no such peer, an
-   * untrusted peer may be the only way to the committee.
+   * Gossips overdue transactions. If they have no route, an untrusted peer may be the only way to
+   * the committee.
    */
   private void offerAgain(List<TransactionTracker.Offer> offers) {
     Optional<PeerConnection> lastResort = anyUntrusted();
     Map<PeerConnection, List<SignedTransaction>> byPeer = new LinkedHashMap<>();
     for (TransactionTracker.Offer offer : offers) {
       Source source = offer.from().orElse(Mempool.PORT);
-      List<PeerConnection> peers = listeners(source);
+      List<PeerConnection> peers = routes.overdue(source, offer.transactions());
       if (peers.isEmpty() && !source.member()) {
         peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
       }
@@ -370,7 +393,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** Picks at random, because a rotation could give one sender the same peer every time. */
   private Optional<PeerConnection> anyUntrusted() {
     List<PeerConnection> untrusted =
-        connections.values().stream().filter(peer -> !receivesGossip(peer)).toList();
+        connections.values().stream().filter(peer -> !GossipRoutes.receivesGossip(peer)).toList();
     return untrusted.isEmpty()
         ? Optional.empty()
         : Optional.of(untrusted.get(ThreadLocalRandom.current().nextInt(untrusted.size())));
@@ -385,16 +408,17 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   private void collect(Mempool.Fresh news) {
-    if (!listeners(news.source()).isEmpty()) {
-      fresh.computeIfAbsent(news.source(), key -> new ArrayList<>()).addAll(news.transactions());
+    var route = routes.fresh(news.source());
+    boolean full = false;
+    for (SignedTransaction signed : news.transactions()) {
+      for (PeerConnection peer : route.apply(signed)) {
+        List<SignedTransaction> waiting = fresh.computeIfAbsent(peer, key -> new ArrayList<>());
+        waiting.add(signed);
+        full |= waiting.size() >= Limits.MAX_GOSSIPED_TRANSACTIONS;
+      }
     }
-    gossipInterval =
-        Duration.ofMillis(
-            Math.clamp(
-                news.blockTime().toMillis() / GOSSIPS_PER_BLOCK,
-                MIN_GOSSIP_INTERVAL.toMillis(),
-                MAX_GOSSIP_INTERVAL.toMillis()));
-    if (news.alone() || !collecting) {
+    gossipInterval = news.interval();
+    if (news.urgent() || full || !collecting) {
       gossipFresh();
     }
   }
@@ -408,34 +432,13 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       ActorRef<Command> self = getContext().getSelf();
       timer.after(gossipInterval, () -> self.tell(new GossipDue()));
     }
+    Map<List<SignedTransaction>, List<PeerConnection>> alike = new LinkedHashMap<>();
     fresh.forEach(
-        (source, transactions) -> {
-          List<PeerConnection> others = listeners(source);
-          TransactionGossip.batches(transactions)
-              .forEach(batch -> PeerConnection.broadcast(others, batch));
-        });
+        (peer, waiting) -> alike.computeIfAbsent(waiting, key -> new ArrayList<>()).add(peer));
+    alike.forEach(
+        (waiting, peers) ->
+            TransactionGossip.batches(waiting)
+                .forEach(batch -> PeerConnection.broadcast(peers, batch)));
     fresh.clear();
-  }
-
-  /**
-   * Returns whether transactions are gossiped to this peer. Untrusted peers get no gossip, because
-   * they never propose blocks. They would also forward each transaction back to all validators.
-   * That would use up the validators' CPU budget for untrusted peers, which joining nodes need.
-   */
-  private static boolean receivesGossip(PeerConnection peer) {
-    return peer.peerClass() != PeerClass.STRANGER;
-  }
-
-  /**
-   * Returns the peers to which transactions from {@code source} are gossiped. Transactions from
-   * another committee member are not forwarded to the rest of the committee. That member gossips
-   * them to the committee itself, and can also propose them.
-   */
-  private List<PeerConnection> listeners(Source source) {
-    boolean ofOtherMember = source.member() && !source.equals(Mempool.OWN);
-    return connections.values().stream()
-        .filter(peer -> receivesGossip(peer) && !peer.name().equals(source.name()))
-        .filter(peer -> !ofOtherMember || peer.peerClass() != PeerClass.MEMBER)
-        .toList();
   }
 }

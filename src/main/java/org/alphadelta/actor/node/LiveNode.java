@@ -122,6 +122,17 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
+  public CompletionStage<List<CommandResult>> broadcastLocal(List<SignedTransaction> transactions) {
+    ChainId chain = transactions.getFirst().transaction().chain();
+    List<SignedTransaction> ofChain =
+        transactions.stream().takeWhile(one -> one.transaction().chain().equals(chain)).toList();
+    Optional<ActorRef<TransactionRelay.Command>> relay = services.relays().of(chain);
+    return relay.isPresent()
+        ? ask(relay.get(), replyTo -> new TransactionRelay.SubmitLocal(ofChain, replyTo))
+        : broadcast(transactions.getFirst(), true).thenApply(List::of);
+  }
+
+  @Override
   public CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction) {
     CompletionStage<Optional<TransactionFate>> found =
         CompletableFuture.completedFuture(Optional.empty());

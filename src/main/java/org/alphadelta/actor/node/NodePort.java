@@ -72,6 +72,12 @@ public interface NodePort extends ValidatorPort {
   CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal);
 
   /**
+   * Submits a local client's transactions together. Returns the results of the first ones, at least
+   * one. The caller must submit the others again.
+   */
+  CompletionStage<List<CommandResult>> broadcastLocal(List<SignedTransaction> transactions);
+
+  /**
    * Returns whether a transaction is pending or dropped on this node, or empty if it is neither.
    * Chains from before an upgrade are searched too.
    */

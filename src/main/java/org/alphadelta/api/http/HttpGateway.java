@@ -234,10 +234,21 @@ public final class HttpGateway {
     try {
       return waiting > MOST_SUBMITTED
           ? overloaded(MOST_SUBMITTED)
-          : withinShare(operation, whole, exchange);
+          : inTurns(operation.forOneRequest(), whole, exchange);
     } finally {
       submitted.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
     }
+  }
+
+  private Answer inTurns(Operation operation, Call whole, Exchange exchange)
+      throws IOException, InterruptedException {
+    Answer answer = withinShare(operation, whole, exchange);
+    while (answer.equals(Operation.InTurns.UNFINISHED)) {
+      exchange.connection().now(Activity.QUEUED);
+      awaitReading(exchange.connection().client());
+      answer = withinShare(operation, whole, exchange);
+    }
+    return answer;
   }
 
   private static Answer overloaded(int pending) {

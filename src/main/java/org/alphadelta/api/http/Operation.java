@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.alphadelta.core.Bytes;
 
 /**
  * One HTTP route: method, path template, description and handler. Both request routing and the
@@ -69,6 +71,21 @@ public record Operation(
     CompletionStage<Answer> handle(Call call);
   }
 
+  /**
+   * Handles a request that stands for many. Each request gets a new handler, which is called until
+   * it answers something other than {@link #UNFINISHED}. Each call waits and pays like a request of
+   * its own.
+   */
+  public record InTurns(Supplier<Handler> perRequest) implements Handler {
+    public static final Answer UNFINISHED = Answer.of(Status.ACCEPTED, "", Bytes.EMPTY);
+
+    /** Takes the first turn only. */
+    @Override
+    public CompletionStage<Answer> handle(Call call) {
+      return perRequest.get().handle(call);
+    }
+  }
+
   public Operation {
     queries = List.copyOf(queries);
   }
@@ -99,6 +116,22 @@ public record Operation(
   public Operation producing(String type) {
     return with(
         new Contract(contract.id(), contract.request(), contract.responses(), Optional.of(type)));
+  }
+
+  /** Returns the operation to call in all turns of one request. */
+  Operation forOneRequest() {
+    return handler instanceof InTurns turns
+        ? new Operation(
+            method,
+            template,
+            summary,
+            queries,
+            body,
+            isVital,
+            isOpenToFiles,
+            turns.perRequest().get(),
+            contract)
+        : this;
   }
 
   private Operation with(Contract changed) {

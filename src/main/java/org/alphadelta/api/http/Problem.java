@@ -57,10 +57,13 @@ public record Problem(
   }
 
   public Answer answer() {
+    return Answer.of(status, Answer.PROBLEM_JSON, Json.write(json()));
+  }
+
+  public ProblemJson json() {
     String type = "urn:adn:problem:" + code;
-    var json =
-        new ProblemJson(type, status.title(), status.code(), detail, code, actual, expected, hint);
-    return Answer.of(status, Answer.PROBLEM_JSON, Json.write(json));
+    return new ProblemJson(
+        type, status.title(), status.code(), detail, code, actual, expected, hint);
   }
 
   /**

@@ -71,6 +71,8 @@ public final class Json {
           "64 hexadecimal digits",
           Bytes.class,
           "hexadecimal digits",
+          List.class,
+          "a list of valid items",
           long.class,
           "a whole number");
 

@@ -1,5 +1,6 @@
 package org.alphadelta.api.json;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -10,6 +11,15 @@ import org.alphadelta.governance.Ballot;
 public interface RequestApi {
   /** Submits a signed transaction in its canonical encoding. */
   record BroadcastRequestJson(Bytes transaction) {}
+
+  /** Submits several signed transactions, each in its canonical encoding. */
+  record BatchRequestJson(List<Bytes> transactions) {}
+
+  /** The response to a batch: one result for each transaction, in the order of the request. */
+  record BatchJson(List<BatchResultJson> results) {}
+
+  /** Either the id of an accepted transaction, or the reason why it was refused. */
+  record BatchResultJson(Optional<Hash> id, Optional<ProblemJson> problem) {}
 
   /** Asks the node to sign and submit a vote. */
   record VoteRequestJson(Hash proposal, Ballot ballot) {}

@@ -22,6 +22,8 @@ import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
+import org.alphadelta.api.json.RequestApi.BatchJson;
+import org.alphadelta.api.json.RequestApi.BatchRequestJson;
 import org.alphadelta.api.json.RequestApi.BroadcastRequestJson;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.core.Bytes;
@@ -83,7 +85,14 @@ public record ChainRoutes(NodeClient client) {
                 new Operation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
                 this::broadcast)
             .named("broadcastTransaction", AcceptedJson.class)
-            .accepting(BroadcastRequestJson.class));
+            .accepting(BroadcastRequestJson.class),
+        Operation.post(
+                "/{network}/transaction/batch",
+                "Submit up to 100 signed transactions, and get a result for each",
+                new Operation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
+                new Operation.InTurns(() -> new BatchSubmission(client)))
+            .named("broadcastBatch", BatchJson.class)
+            .accepting(BatchRequestJson.class));
   }
 
   private CompletionStage<Answer> block(Call call) {

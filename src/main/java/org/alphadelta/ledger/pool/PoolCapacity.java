@@ -15,13 +15,22 @@ import org.jspecify.annotations.Nullable;
  * are also limited by the peer or local HTTP port that delivered them. All such sources outside the
  * committee may together fill three quarters of the transfer quota, and a single one at most half.
  * Every sending account also has its own limit.
+ *
+ * <p>Local clients have a separate quota of twice as many transfers, which by default fills a
+ * block. It also limits their bytes, so that long memos cannot double the heap that the mempool
+ * needs.
  */
 final class PoolCapacity {
   static final int MAX_PER_SENDER = 1_000;
   static final int MAX_GOVERNANCE_PER_SENDER = 20;
   static final int MAX_GOVERNANCE = 4 * Committee.MAX_MEMBERS;
 
+  /** The average size in bytes up to which local clients can use their whole quota. */
+  static final int LOCAL_TRANSFER_BYTES = 256;
+
   private final int most;
+  private int local;
+  private long localBytes;
   private final Map<String, Integer> transfersBySource = new LinkedHashMap<>();
   private int transfers;
   private int transfersOfOthers;
@@ -53,6 +62,10 @@ final class PoolCapacity {
                       MAX_GOVERNANCE_PER_SENDER))
           .or(() -> full("governance transactions", governance, MAX_GOVERNANCE));
     }
+    if (source.equals(TransactionPool.Source.LOCAL)) {
+      int room = localBytes < 2L * most * LOCAL_TRANSFER_BYTES ? 2 * most : local;
+      return ofSender.or(() -> full("transfers from local clients", local, room));
+    }
     Optional<Rejection> found = ofSender.or(() -> full("transfers", transfers, most));
     return source.member()
         ? found
@@ -68,7 +81,7 @@ final class PoolCapacity {
   }
 
   int taken() {
-    return transfers + governance;
+    return transfers + local + governance;
   }
 
   void added(PooledTransaction one) {
@@ -82,6 +95,11 @@ final class PoolCapacity {
   private void count(PooledTransaction one, int by) {
     if (one.governs()) {
       governance += by;
+      return;
+    }
+    if (one.source().equals(TransactionPool.Source.LOCAL)) {
+      local += by;
+      localBytes += (long) by * one.size();
       return;
     }
     transfers += by;

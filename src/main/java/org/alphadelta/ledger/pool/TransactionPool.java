@@ -45,7 +45,10 @@ public final class TransactionPool {
    * is not subject to the lower mempool limits for sources outside the committee (see {@link
    * PoolCapacity}).
    */
-  public record Source(String name, boolean member) {}
+  public record Source(String name, boolean member) {
+    /** The clients on the node's own machine, which have a quota of their own. */
+    public static final Source LOCAL = new Source("local", false);
+  }
 
   /** The result of checking whether a transaction may enter the mempool. */
   public sealed interface Check {

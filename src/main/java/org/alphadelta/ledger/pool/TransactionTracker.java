@@ -51,7 +51,7 @@ public final class TransactionTracker {
   /**
    * The first pending transactions of one sender, in order.
    *
-   * @param from the peer that delivered them all, or empty if every peer should get them
+   * @param from the peer that delivered them all, or a member if only members did; otherwise empty
    */
   public record Offer(List<SignedTransaction> transactions, Optional<Source> from) {}
 
@@ -248,10 +248,25 @@ public final class TransactionTracker {
     Entry first = entries.getFirst();
     first.pause = Math.min(2 * first.pause, MAX_PAUSE_MILLIS);
     entries.forEach(entry -> entry.offerAt = now + entry.pause);
-    boolean ofOnePeer = entries.stream().allMatch(e -> !e.local && e.source.equals(first.source));
+    boolean ofPeers =
+        entries.stream()
+            .allMatch(
+                e ->
+                    !e.local
+                        && (e.source.equals(first.source)
+                            || (e.source.member() && first.source.member())));
     return new Offer(
         entries.stream().map(entry -> entry.signed).toList(),
-        ofOnePeer ? Optional.of(first.source) : Optional.empty());
+        ofPeers ? Optional.of(first.source) : Optional.empty());
+  }
+
+  /** Returns a pending transaction as an offer to a new peer. Its schedule does not change. */
+  public Offer asOffer(SignedTransaction signed) {
+    return new Offer(
+        List.of(signed),
+        Optional.ofNullable(pending.get(signed.id()))
+            .filter(entry -> !entry.local)
+            .map(entry -> entry.source));
   }
 
   private static Entry first(TreeMap<Long, Entry> queue) {

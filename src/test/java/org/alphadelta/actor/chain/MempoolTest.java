@@ -35,7 +35,9 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.GossipPace;
 import org.alphadelta.ledger.pool.TransactionPool;
+import org.alphadelta.ledger.pool.TransactionTracker;
 import org.alphadelta.metrics.Scrape;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
@@ -124,7 +126,7 @@ class MempoolTest extends ActorSystemTest {
   /** Waits until the relay has handled all earlier messages and gossiped the new transactions. */
   private void settle() {
     add(pay(2, 99));
-    life.time.timePasses(TransactionRelay.MAX_GOSSIP_INTERVAL);
+    life.time.timePasses(GossipPace.MAX_INTERVAL);
   }
 
   /** Starts another relay, whose mempool is a probe. */
@@ -346,8 +348,10 @@ class MempoolTest extends ActorSystemTest {
   @ParameterizedTest
   @CsvSource({"true, PINNED", "false, STRANGER"})
   void onlyRemoteClientsShareTheBudgetOfUntrustedPeers(boolean isLocal, PeerClass budget) {
-    assertThat(new TransactionBatch.Submitted(pay(2, 0), isLocal, sender.getRef()).from())
-        .isEqualTo(budget);
+    var batch = new TransactionBatch.Submitted(List.of(pay(2, 0)), isLocal, results -> {});
+    assertThat(batch.from()).isEqualTo(budget);
+    assertThat(batch.mayUseAllCores()).isEqualTo(isLocal);
+    assertThat(batch.source()).isEqualTo(isLocal ? TransactionPool.Source.LOCAL : Mempool.PORT);
   }
 
   /** A proposer may be waiting for the first transaction. */
@@ -359,7 +363,7 @@ class MempoolTest extends ActorSystemTest {
     add(pay(2, 1));
     add(pay(3, 0));
     peer.hearsNothing();
-    life.time.timePasses(TransactionRelay.MAX_GOSSIP_INTERVAL);
+    life.time.timePasses(GossipPace.MAX_INTERVAL);
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1), pay(3, 0)));
   }
 
@@ -410,7 +414,9 @@ class MempoolTest extends ActorSystemTest {
     ActorRef<Mempool.News> listener = pool.expectMessageClass(Mempool.Listen.class).listener();
     FakePeer newcomer = peer("newcomer");
     listener.tell(
-        new Mempool.Backlog(pool.expectMessageClass(Mempool.AskBacklog.class).peer(), proposals));
+        new Mempool.Backlog(
+            pool.expectMessageClass(Mempool.AskBacklog.class).peer(),
+            List.of(new TransactionTracker.Offer(proposals, Optional.empty()))));
     List<SignedTransaction> heard = new ArrayList<>();
     while (heard.size() < proposals.size()) {
       TransactionGossip part = newcomer.hears(TransactionGossip.class);
@@ -440,6 +446,7 @@ class MempoolTest extends ActorSystemTest {
     nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
     assertThat(add(pay(3, 1))).isEqualTo("mempool-full");
     assertThat(add(pay(3, 0))).as("it waits already").isEqualTo("accepted");
+    assertThat(addAll(pay(3, 1), pay(3, 1))).containsExactly("mempool-full", "mempool-full");
     assertThat(add(pay(3, 9))).as("no use trying again").isEqualTo("wrong-sequence");
     Payload proposal =
         new Payload.SubmitProposal(
@@ -454,15 +461,80 @@ class MempoolTest extends ActorSystemTest {
     assertThat(add(pay(3, 2))).as("the next block is late too").isEqualTo("mempool-full");
   }
 
-  @Test
-  void aBlockIsNotLateDuringTheMinimumBlockInterval() {
-    chains.alphaBlock();
+  private void blockWithPause(SignedTransaction... included) {
+    chains.alphaBlock(included);
     BlockContext next = chains.alpha.next(Optional.empty());
     ChainParameters slow = new ChainParameters(2_000, 5, 20, 2, 100, 3, 1, 1_900, 0, 0);
     BlockContext paused =
         new BlockContext(
             next.chain(), slow, 0, next.committee(), next.height(), next.previous(), next.anchor());
-    mempool.tell(new Mempool.Advanced(chains.alpha.state(), paused, List.of()));
+    mempool.tell(new Mempool.Advanced(chains.alpha.state(), paused, List.of(included)));
+  }
+
+  @Test
+  void duringTheMinimumBlockIntervalOnlyGovernanceIsUrgent() {
+    FakePeer peer = peer("peer");
+    add(pay(2, 0));
+    peer.hears(TransactionGossip.class);
+    blockWithPause(pay(2, 0));
+    add(pay(2, 1));
+    Payload proposal =
+        new Payload.SubmitProposal(
+            TermsBuilder.from(chains.alpha.chain(), Actors.committee(4, 0)).activation(40).build());
+    SignedTransaction signed = TestChains.sign(chains.alpha, Actors.pair(1), proposal);
+    assertThat(add(signed)).isEqualTo("accepted");
+    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1), signed));
+  }
+
+  @Test
+  void aNewMemberGetsOnlyTheBacklogThatEnteredHere() {
+    peer("from", PeerClass.MEMBER).says(gossip(pay(2, 0)));
+    add(pay(3, 0));
+    awaitWaiting(2);
+    assertThat(peer("new", PeerClass.MEMBER).hears(TransactionGossip.class))
+        .isEqualTo(gossip(pay(3, 0)));
+  }
+
+  private List<String> addAll(SignedTransaction... transactions) {
+    TestProbe<List<CommandResult>> client = life.probe();
+    relay.tell(new TransactionRelay.SubmitLocal(List.of(transactions), client.getRef()));
+    return client.receiveMessage().stream()
+        .map(
+            result -> result instanceof CommandResult.Refused refused ? refused.code() : "accepted")
+        .toList();
+  }
+
+  @Test
+  void aLocalBatchIsAnsweredInOrderUpToItsFirstForgery() {
+    assertThat(addAll(pay(2, 0), pay(2, 5), pay(2, 0), unsigned(pay(2, 1)), pay(2, 1)))
+        .containsExactly("accepted", "wrong-sequence", "accepted", "bad-signature");
+    assertThat(gathered(1)).containsExactly(pay(2, 0));
+  }
+
+  @Test
+  void aRestartKeepsMoreLocalTransfersThanThePortMayHold() {
+    var small =
+        new ChainEnvironment(
+            environment.node(), Pairs.settings(Actors.v(1), 2, environment.clock(), nanos::get));
+    Runnable restart =
+        () -> {
+          life.kit.stop(mempool);
+          mempool = life.kit.spawn(Mempool.create(small, INTERVAL));
+          advance();
+        };
+    restart.run();
+    relay =
+        life.kit.spawn(
+            TransactionRelay.create(chains.alpha.chain(), mempool, small.node(), life::after));
+    assertThat(addAll(pay(2, 0), pay(2, 1), pay(2, 2), pay(2, 3))).containsOnly("accepted");
+    assertThat(add(pay(3, 0))).isEqualTo("accepted");
+    restart.run();
+    assertThat(gathered(1)).hasSize(5);
+  }
+
+  @Test
+  void aBlockIsNotLateDuringTheMinimumBlockInterval() {
+    blockWithPause();
     aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
 
     nanos.addAndGet(Mempool.CONGESTED_AFTER.plusMillis(1_900).toNanos());
@@ -604,14 +676,16 @@ class MempoolTest extends ActorSystemTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 4", "80, 10", "1000, 20"})
-  void collectsGossipForLongerOnASlowerChain(long blockMillis, long intervalMillis) {
+  @CsvSource({"0, 0, 4", "0, 80, 10", "0, 2000, 20", "1600, 0, 200", "9000, 9000, 250"})
+  void collectsGossipForLongerOnASlowerChain(
+      long minMillis, long blockMillis, long intervalMillis) {
     ActorRef<Mempool.News> news =
         relayToProbe().expectMessageClass(Mempool.Listen.class).listener();
     FakePeer peer = peer("peer");
-    Duration blockTime = Duration.ofMillis(blockMillis);
-    news.tell(new Mempool.Fresh(List.of(pay(2, 0)), Mempool.PORT, false, blockTime));
-    news.tell(new Mempool.Fresh(List.of(pay(2, 1)), Mempool.PORT, false, blockTime));
+    Duration interval =
+        GossipPace.interval(Duration.ofMillis(minMillis), Duration.ofMillis(blockMillis));
+    news.tell(new Mempool.Fresh(List.of(pay(2, 0)), Mempool.PORT, false, interval));
+    news.tell(new Mempool.Fresh(List.of(pay(2, 1)), Mempool.PORT, false, interval));
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
     life.time.timePasses(Duration.ofMillis(intervalMillis - 1));
     peer.hearsNothing();

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -223,6 +224,21 @@ class TransactionPoolTest {
     block(pay(2, 0, 850));
     assertThat(pool.candidates()).as("149 are left").containsExactly(pay(2, 1, 100));
     assertThat(add(pay(2, 2, 47))).isEqualTo("applies");
+  }
+
+  @Test
+  void localClientsHaveABoundedQuotaOfTheirOwn() {
+    TransactionPool.Source local = TransactionPool.Source.LOCAL;
+    pool = pool(1);
+    assertThat(add(pay(1, 0, 1), local)).isEqualTo("applies");
+    assertThat(add(pay(1, 1, 1), local)).isEqualTo("applies");
+    assertThat(add(pay(1, 2, 1), local)).isEqualTo("mempool-full");
+    assertThat(add(pay(2, 0, 1), MEMBER)).isEqualTo("applies");
+    block(pay(1, 0, 1), pay(1, 1, 1));
+    Payload large = new Payload.TransferPublic(Actors.v(2), 1, Bytes.of(new byte[400]));
+    assertThat(add(TestChains.sign(chains.alpha, Actors.pair(1), large), local))
+        .isEqualTo("applies");
+    assertThat(add(pay(1, 3, 1), local)).as("too many bytes").isEqualTo("mempool-full");
   }
 
   @Test

@@ -60,6 +60,7 @@ public final class Attacks {
             .and(ExtremeAnchor::new)
             .and(LateStop::new)
             .and(LyingAlpha::new)
+            .and(SwallowTransfers::new)
             .and(() -> new RetiredKeys(new HashMap<>()))
             .and(Behaviors.changes());
     for (FloodKind kind : FloodKind.values()) {

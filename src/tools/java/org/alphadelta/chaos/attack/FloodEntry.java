@@ -46,6 +46,8 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
               "Funds an account, and gossips its transfers with sequence numbers far in the future.");
       case UNSIGNED_PROPOSALS ->
           anybody(kind, "Gossips upgrade proposals in an honest validator's name.");
+      case FORGED_BATCHES ->
+          member(kind, "Posts full batches of forged transfers to the public HTTP port.");
       case UNSIGNED_PROPOSALS_REST ->
           anybody(
               kind,

@@ -96,7 +96,8 @@ final class FloodAttacks {
               FrameKind.GOODBYE,
               0);
       case UNSIGNED_PROPOSALS_REST ->
-          FloodConnections.forgedBroadcasts(governance(working).unsigned());
+          FloodConnections.forgedPosts("broadcast", governance(working).unsigned().canonical());
+      case FORGED_BATCHES -> FloodConnections.forgedPosts("batch", transactions.forgedBatch());
       case MEMBER_PROPOSALS ->
           new FloodFrames(governance(working).proposals(), FrameKind.GOODBYE, 0);
       case VOTE_CHANGES ->

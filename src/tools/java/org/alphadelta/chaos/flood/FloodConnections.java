@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
@@ -216,14 +216,16 @@ final class FloodConnections {
   }
 
   /**
-   * Returns an attack that posts a forged transaction to the public HTTP port over and over. The
-   * attack counts the responses that refuse its signature.
+   * Returns an attack that posts forged transactions to a route of the public HTTP port over and
+   * over. The attack counts the refused signatures.
    */
-  static FloodAttack forgedBroadcasts(SignedTransaction forged) {
-    byte[] body = forged.canonical().toArray();
+  static FloodAttack forgedPosts(String route, Bytes forged) {
+    byte[] body = forged.toArray();
     byte[] head =
         ascii(
-            "POST /network/transaction/broadcast HTTP/1.0\r\nContent-Type: application/octet-stream\r\nContent-Length: "
+            "POST /network/transaction/"
+                + route
+                + " HTTP/1.0\r\nContent-Type: application/octet-stream\r\nContent-Length: "
                 + body.length
                 + "\r\n\r\n");
     return session -> {
@@ -233,7 +235,7 @@ final class FloodConnections {
         socket.getOutputStream().write(body);
         String response =
             new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        session.handled(response.contains("bad-signature") ? 1 : 0);
+        session.handled(response.split("problem:bad-signature", -1).length - 1);
       }
     };
   }

@@ -73,6 +73,11 @@ public enum FloodKind {
    */
   UNSIGNED_PROPOSALS_REST(Network.WITHOUT_FOURTH, 2, 0, 5),
   /**
+   * Full batches of forged transfers, posted to the public HTTP port. The test counts the refused
+   * signatures.
+   */
+  FORGED_BATCHES(Network.WHOLE, 2, 0, 20),
+  /**
    * A flood of address announcements for nodes that do not exist, with both valid and forged
    * signatures. The test counts the announcements that the attacked nodes have read.
    */
@@ -214,7 +219,10 @@ public enum FloodKind {
   }
 
   public boolean attacksPublicPort() {
-    return this == SLOW_REST || this == REST_REQUESTS || this == UNSIGNED_PROPOSALS_REST;
+    return this == SLOW_REST
+        || this == REST_REQUESTS
+        || this == UNSIGNED_PROPOSALS_REST
+        || this == FORGED_BATCHES;
   }
 
   int untrustedPeers() {

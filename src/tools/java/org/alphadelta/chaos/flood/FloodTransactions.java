@@ -4,15 +4,18 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.alphadelta.api.routes.BatchBody;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -65,6 +68,18 @@ final class FloodTransactions {
   /** Returns transfers that are valid except for their signatures. */
   List<FloodBatch> badSignatures() {
     return batches(transfers(next(), 0, Limits.MAX_GOSSIPED_TRANSACTIONS), true);
+  }
+
+  /** Returns a body for the batch route, in which each transfer costs a signature check. */
+  Bytes forgedBatch() {
+    Signer from = funded ? next() : target.key();
+    long sequence = funded ? 0 : target.nextSequence().getAsLong();
+    Payload payment = new Payload.TransferPublic(accounts.getFirst().publicKey(), 1);
+    var forged =
+        new SignedTransaction(
+            target.sign(from, sequence, payment).transaction(),
+            target.sign(from, sequence + 1, payment).signature());
+    return BatchBody.encode(Collections.nCopies(BatchBody.MAX_TRANSACTIONS, forged));
   }
 
   /** Returns valid transfers from one account, in sequence order. */

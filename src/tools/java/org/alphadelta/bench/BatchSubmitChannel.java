@@ -1,0 +1,59 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RequestApi.BatchJson;
+import org.alphadelta.api.routes.BatchBody;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.wire.PeerMessage.TransactionGossip;
+
+/** Submits many transactions per HTTP request. */
+record BatchSubmitChannel(RestConnection connection) implements SubmitChannel {
+  private static final String PATH = "/network/transaction/batch";
+  private static final int ACCEPTED = 202;
+
+  @Override
+  public int most() {
+    return BatchBody.MAX_TRANSACTIONS;
+  }
+
+  @Override
+  public Duration linger() {
+    return Duration.ofMillis(1);
+  }
+
+  @Override
+  public List<SignedTransaction> send(List<SignedTransaction> transactions) throws IOException {
+    List<SignedTransaction> refused = new ArrayList<>();
+    // Transactions that fit into a gossip message also fit into a request.
+    for (TransactionGossip part : TransactionGossip.batches(transactions)) {
+      refused.addAll(post(part.transactions()));
+    }
+    return refused;
+  }
+
+  private List<SignedTransaction> post(List<SignedTransaction> transactions) throws IOException {
+    RestConnection.Response response = connection.post(PATH, BatchBody.encode(transactions));
+    if (response.status() != ACCEPTED) {
+      return transactions;
+    }
+    String text = response.body().utf8();
+    if (!text.contains("urn:adn:problem")) {
+      return List.of(); // Parsing would take CPU time from the nodes.
+    }
+    BatchJson batch = Json.read(text, BatchJson.class);
+    return IntStream.range(0, transactions.size())
+        .filter(i -> batch.results().get(i).problem().isPresent())
+        .mapToObj(transactions::get)
+        .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    connection.close();
+  }
+}
