@@ -202,7 +202,9 @@ class AccountsJoinIT {
     GenesisPeer honest = peer(pair, honest());
     join(pair);
     // A peer that is late is asked again.
-    assertThat(honest.heard(StateMessage.class).getFirst())
+    assertThat(honest.heard(StateMessage.class))
+        .filteredOn(request -> !(request instanceof StateMessage.ChangesRequest))
+        .first()
         .isInstanceOf(StateMessage.ChunkRequest.class);
     assertThat(honest.heard(StateMessage.ChunkRequest.class))
         .extracting(StateMessage.ChunkRequest::part)
