@@ -26,6 +26,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             ProofDefences.ROWS,
             WalletDefences.ROWS,
             TokenDefences.ROWS,
+            CompactDefences.ROWS,
             TunnelDefences.ROWS,
             PaceDefences.ROWS,
             SpecDefences.VOTING_ROWS,

@@ -21,6 +21,7 @@ import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.NoPeers;
 import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.message.BlockProposal;
@@ -42,7 +43,10 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.PartialBlock;
+import org.alphadelta.ledger.pool.SampleBlocks;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.metrics.RoundTimer;
 import org.alphadelta.metrics.Scrape;
@@ -51,6 +55,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
@@ -221,6 +226,37 @@ class ConsensusTest extends ActorSystemTest {
     assertThat(proposedBlock(knowing)).isPresent();
     assertThat(proposedBlock(undecided)).isEmpty();
     behind.hearsNothing();
+  }
+
+  @Test
+  void rebuildsACompactProposalAndServesItsTransactionsAtTheNextHeight() {
+    long height = Proposers.ROTATING.proposer(1, 0, FOUR).equals(Actors.v(1)) ? 2 : 1;
+    KeyPair key = Actors.pair(Proposers.ROTATING.proposer(height, 0, FOUR));
+    List<SignedTransaction> all = SampleBlocks.transfers(3);
+    Block block = SampleBlocks.block(height, key.publicKey(), all);
+    List<FakePeer> others = Stream.of(2, 3, 4).map(i -> member(i).connects()).toList();
+    FakePeer proposer =
+        others.stream()
+            .filter(peer -> peer.connection.keys().contains(key.publicKey()))
+            .findFirst()
+            .orElseThrow();
+    consensus.tell(new Consensus.Start(height, FOUR));
+    var nothing = new ConsensusMessage.HeightAnswer(height, List.of(), List.of(), List.of());
+    others.forEach(peer -> peer.says(new PeerMessage.ConsensusFrame(ChainKind.ALPHA, nothing)));
+
+    var proposal = new Forger(PAIR.id().chain(ChainKind.ALPHA), key).proposal(0, block);
+    proposer.says(new CompactMessage.CompactBody(ChainKind.ALPHA, SampleBlocks.compact(block)));
+    proposer.says(new PeerMessage.ConsensusFrame(ChainKind.ALPHA, proposal.withoutBody()));
+    Mempool.Match match = mempool.expectMessageClass(Mempool.Match.class);
+    match.replyTo().tell(new Mempool.Matched(PartialBlock.of(match.compact(), all.subList(0, 2))));
+    var request = proposer.hears(CompactMessage.MissingRequest.class);
+    proposer.says(request.answer(all));
+    assertThat(ledger.expectMessageClass(ChainLedger.Validate.class).candidate().body())
+        .isEqualTo(block.canonical());
+
+    consensus.tell(new Consensus.Start(height + 1, FOUR));
+    assertThat(proposer.says(request).hears(CompactMessage.MissingResponse.class).transactions())
+        .containsExactly(all.getLast());
   }
 
   private static Optional<Bytes> proposedBlock(FakePeer peer) {

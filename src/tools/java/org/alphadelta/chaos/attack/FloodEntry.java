@@ -69,6 +69,11 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
       case MUTATED_FRAMES ->
           anybody(kind, "Sends valid frames in which a few random bytes are changed.");
       case PROPOSALS -> anybody(kind, "Sends block proposals with 1 MiB of random content.");
+      case COMPACT_BODIES -> member(kind, "Sends compact blocks with 10,000 random short ids.");
+      case MISSING_REQUESTS ->
+          member(kind, "Requests the transactions of an unknown block without pause.");
+      case MISSING_RESPONSES ->
+          member(kind, "Supplies a block's transactions that nobody has requested.");
       case FULL_BLOCKS ->
           member(
               kind, "Proposes a second, valid block of 10,000 transfers whenever it is its turn.");

@@ -49,7 +49,9 @@ public final class Behaviors {
         .and(Mutate::new)
         .and(BadBlocks.InvalidBlock::new)
         .and(BadBlocks.TimeLiar::new)
-        .and(BadSync::new);
+        .and(BadSync::new)
+        .and(BadCompact::new)
+        .and(SilentHolder::new);
   }
 
   /** Returns the attacks on changes of the committee. They run only in the simulator. */

@@ -107,6 +107,9 @@ final class FloodAttacks {
       case UNTRUSTED_ATTESTATIONS ->
           FloodFrames.unsolicited(statements.attestations(target.impersonated()));
       case PROPOSALS -> FloodFrames.unsolicited(statements.proposals(target.key(), working));
+      case COMPACT_BODIES -> new FloodCompact(target, working).bodies();
+      case MISSING_REQUESTS -> new FloodCompact(target, working).requests();
+      case MISSING_RESPONSES -> new FloodCompact(target, working).responses();
       case FULL_BLOCKS -> new FloodBlocks(fullBlocks.get());
       case SIZE_LIAR -> FloodDeadlines.oversizedFrames();
       case SLOW_LORIS -> FloodDeadlines.endlessFrames();

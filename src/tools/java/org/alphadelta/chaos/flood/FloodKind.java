@@ -138,6 +138,12 @@ public enum FloodKind {
    * counts the proposals that the nodes have read.
    */
   PROPOSALS(Network.WITHOUT_FOURTH, 2, 1, 1),
+  /** A flood of compact blocks with 10,000 random ids. The test counts those that were read. */
+  COMPACT_BODIES(Network.WITHOUT_FOURTH, 1, 1, 1),
+  /** A flood of requests for a block's transactions. The test counts those that were read. */
+  MISSING_REQUESTS(Network.WITHOUT_FOURTH, 1, 1, 20),
+  /** A flood of a block's transactions that nobody requested. The test counts the frames read. */
+  MISSING_RESPONSES(Network.WITHOUT_FOURTH, 1, 1, 1),
   /**
    * A Byzantine validator proposes a valid block of maximum size whenever it is the proposer. The
    * test counts the transfers in these blocks.
