@@ -2,7 +2,9 @@ package org.alphadelta.chaos.sim;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Anchor;
@@ -24,6 +26,11 @@ final class ChainHome {
   private final Path directory;
   private final Path blocksFile;
   private long height;
+
+  /**
+   * The disks of a cluster's machines, by the heights that they brought along when they took over.
+   */
+  private final Map<Long, NodeHome> brought = new HashMap<>();
 
   ChainHome(SimNode node, ChainName name, ChainId chain) {
     this.node = node;
@@ -51,6 +58,14 @@ final class ChainHome {
 
   ChainId chain() {
     return chain;
+  }
+
+  void brought(long blockHeight) {
+    brought.put(blockHeight, node.home());
+  }
+
+  boolean wasBroughtByAnotherMachine(long blockHeight) {
+    return !brought.getOrDefault(blockHeight, node.home()).equals(node.home());
   }
 
   /** Returns the height up to which the history says that the node has stored this chain. */

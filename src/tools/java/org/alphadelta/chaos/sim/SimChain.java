@@ -97,12 +97,26 @@ final class SimChain {
           node.remoteSigner().isPresent()
               ? new Event.NodeRebuilt(node.name())
               : new Event.DiskDamaged(node.name()));
+    } else if (head().height() < home.height() && lacksStandbyBlock()) {
+      world.record(new Event.SnapshotInstalled(node.name(), name, head().height(), head().hash()));
     }
+  }
+
+  /**
+   * A block that a machine has fetched as a standby is not in the database, so the next machine may
+   * start below it. No disk has lost it. A Delta block in the database may wait for such a block.
+   */
+  private boolean lacksStandbyBlock() {
+    long next = head().nextHeight();
+    return home.shared().block(head().chain(), next).isPresent()
+        ? alpha.filter(SimChain::lacksStandbyBlock).isPresent()
+        : home.wasBroughtByAnotherMachine(next);
   }
 
   private void restore(CertifiedBlock block) {
     ledger.restore(block);
     if (head().height() > home.height()) {
+      home.brought(head().height());
       recordStored(block);
     }
   }
