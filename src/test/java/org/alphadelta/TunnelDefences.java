@@ -65,20 +65,29 @@ final class TunnelDefences {
               RULES,
               edit("actor.tunnel.TunnelPlan", "nowMillis >= deadlineMillis", "false")),
           row(
+              "TUNNEL_REOPENED",
+              SOCKETS
+                  + "#validatorsInALineExchangeABlockAsMembersUntilADirectLinkReplacesTheTunnel",
+              edit("actor.peer.ConnectionSlots", "|| reopened", "")),
+          row(
+              "TUNNEL_ROUND_TRIP",
+              SOCKETS + "#aTunnelThatIsSlowButNeverSilentIsReplacedAtBothEnds",
+              edit("actor.peer.Peer", "trip.isOverdue()", "false")),
+          row(
               "TUNNEL_SENTRY_CONSENT",
-              SOCKETS,
+              SOCKETS + "#aNamedNodeSharesTheBudgetOnlyIfItAgreesAndNeverReachesConsensus",
               edit("actor.peer.PeerConnection", ".filter(routes().guarded()::contains)", "")),
           row(
               "TUNNEL_SENTRY_NO_CONSENSUS",
-              SOCKETS,
+              SOCKETS + "#aNamedNodeSharesTheBudgetOnlyIfItAgreesAndNeverReachesConsensus",
               edit("actor.peer.MessageRouter", "from.peerClass()", "holder.get().peerClass()")),
           row(
               "TUNNEL_PRIVATE_ADDRESS",
-              SOCKETS,
+              SOCKETS + "#privateValidatorsMeetThroughTheirSentriesAndSurviveTheLossOfOne",
               edit("actor.peer.PeerSettings", "!sentries.isPrivate()", "true")),
           row(
               "TUNNEL_PRIVATE_DIALS",
-              SOCKETS,
+              SOCKETS + "#privateValidatorsMeetThroughTheirSentriesAndSurviveTheLossOfOne",
               edit("actor.peer.DialPlan", "!settings.sentries().isPrivate()", "true")));
 
   private TunnelDefences() {}

@@ -90,7 +90,7 @@ final class NodeFacts {
             .filter(PeerConnection::isDetour)
             .flatMap(peer -> peer.keys().stream())
             .collect(Collectors.toSet()),
-        sentries(connections.all()));
+        isArchive() ? Facts.Sentries.FINE : sentries(connections.all()));
   }
 
   private Facts.Sentries sentries(List<PeerConnection> connections) {
@@ -99,7 +99,7 @@ final class NodeFacts {
     for (PublicKey sentry : new TreeSet<>(setup.peers().sentries().sentries())) {
       List<PeerConnection> links =
           connections.stream().filter(peer -> peer.nodeKey().equals(sentry)).toList();
-      if (links.isEmpty()) {
+      if (links.isEmpty() || links.stream().anyMatch(PeerConnection::isLost)) {
         absent.add(sentry);
       } else if (links.stream().allMatch(peer -> peer.routes().near().isEmpty())) {
         unaware.add(sentry);
@@ -176,10 +176,18 @@ final class NodeFacts {
             setup.chains().heights().lag(head.chain()));
   }
 
+  /**
+   * An archive has its validator's configuration, but a node key that no sentry knows. A sentry
+   * that stays on the old chains is no archive.
+   */
+  private boolean isArchive() {
+    return setup.environment().validator().isEmpty()
+        && !setup.follow().follows()
+        && setup.peers().sentries().privatePeers().isEmpty();
+  }
+
   Freshness freshness(ChainPair.Advanced chain) {
-    return setup.environment().validator().isEmpty() && !setup.follow().follows()
-        ? chain.freshness().inArchive()
-        : chain.freshness();
+    return isArchive() ? chain.freshness().inArchive() : chain.freshness();
   }
 
   Facts.Changes changes(ChainPair.Advanced alpha) {

@@ -252,9 +252,14 @@ record ConnectionSlots(PublicKey self, int limit) {
    * <p>If both nodes dialed, both keep the connection from the node with the smaller node key.
    * Otherwise a working connection stays, so that two machines with one node key, or two addresses
    * of one node, do not evict each other in turn.
+   *
+   * <p>A node's new tunnel always replaces its earlier one. The relay of that one can hide its end,
+   * and keep it from falling silent with data that it has held back.
    */
   private boolean replaces(PeerConnection newer, PeerConnection older) {
+    boolean reopened = newer.isTunnel() && older.isTunnel() && newer.inbound() == older.inbound();
     return older.standing().silence().isSuspect()
+        || reopened
         || (newer.isTunnel() == older.isTunnel()
             ? isPreferred(newer) && !isPreferred(older)
             : older.isTunnel());

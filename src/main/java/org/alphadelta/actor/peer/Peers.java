@@ -260,7 +260,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     switch (command) {
       case Serve serve -> serve(serve);
       case Follow(GenesisPairId pair, Members members) -> follow(pair, members);
-      case Bootstrap search -> served.search(search.to());
+      case Bootstrap search -> search(search.to());
       case ServeGenesis serve -> {
         refusals = serve.refusals();
         served.genesisStore(serve.store());
@@ -377,6 +377,19 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     Optional<PublicKey> node = book.nodeAt(address);
     return connections().stream()
         .anyMatch(c -> !c.isLost() && !c.isTunnel() && node.equals(Optional.of(c.nodeKey())));
+  }
+
+  /**
+   * A sentry cannot dial its validator, which may be its only source for the genesis of an upgrade.
+   */
+  private void search(Optional<Recipient<?>> to) {
+    boolean begins = to.isPresent() && !served.isSearching();
+    served.search(to);
+    if (begins) {
+      connections().stream()
+          .filter(PeerConnection::isPrivatePeer)
+          .forEach(peer -> introduce(peer, List.of(to.orElseThrow())));
+    }
   }
 
   private void serve(Serve serve) {

@@ -224,7 +224,7 @@ final class ServedPairs {
     List<Recipient<?>> recipients = new ArrayList<>();
     Optional<Peers.Serve> serve = connection.pair().map(served::get);
     serve.ifPresent(s -> recipients.addAll(s.recipients()));
-    if (serve.isEmpty() && !connection.inbound()) {
+    if ((serve.isEmpty() && !connection.inbound()) || connection.isPrivatePeer()) {
       search.ifPresent(recipients::add);
     }
     genesisStore.ifPresent(recipients::add);

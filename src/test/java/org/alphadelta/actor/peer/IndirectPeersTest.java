@@ -4,14 +4,20 @@ import static org.alphadelta.Records.with;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.TestProbe;
 import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,8 +32,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -36,7 +44,9 @@ import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.TunnelMessage.Cause;
 import org.alphadelta.wire.TunnelMessage.Routes;
 import org.alphadelta.wire.TunnelMessage.TunnelClose;
+import org.alphadelta.wire.TunnelMessage.TunnelData;
 import org.alphadelta.wire.TunnelMessage.TunnelOpen;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,13 +91,18 @@ class IndirectPeersTest {
    * address.
    */
   private ListeningNode start(int number, SentrySettings sentries, ListeningNode... dialed) {
+    return start(number, sentries, PeerInterceptor.NONE, dialed);
+  }
+
+  private ListeningNode start(
+      int number, SentrySettings sentries, PeerInterceptor interceptor, ListeningNode... dialed) {
     Optional<Signer> key = number <= 4 ? Optional.of(Actors.pair(number)) : Optional.empty();
     ListeningNode node =
         new ListeningNode(
             Pairs.machine(homes.resolve("node" + number), Pairs.pins(ListeningNode.PAIR), key),
             new ListeningNode.Patience(ListeningNode.PATIENCE, ListeningNode.PATIENCE),
             Stream.of(dialed).map(one -> new ListenAddress("127.0.0.1", one.port)).toList(),
-            PeerInterceptor.NONE,
+            interceptor,
             usual ->
                 with(
                     with(
@@ -171,6 +186,8 @@ class IndirectPeersTest {
     ConnectionSlots slots = new ConnectionSlots(last.nodeKey.publicKey(), 64);
     assertThat(slots.allocate(direct, List.of(tunnel)).stays()).isTrue();
     assertThat(slots.allocate(tunnel, List.of(direct)).stays()).isFalse();
+    ConnectionSlots.Slot reopened = new ConnectionSlots.Slot(sender, Optional.empty(), 1);
+    assertThat(slots.allocate(reopened, List.of(tunnel)).stays()).isTrue();
   }
 
   @Test
@@ -201,6 +218,96 @@ class IndirectPeersTest {
         .hasSize(2)
         .allSatisfy(
             signed -> assertThat(signed.endpoint().nodes()).isNotEmpty().doesNotContainKey(SECRET));
+  }
+
+  /**
+   * Once it is slow, it hides the end of its tunnels, and passes on their data only when told to.
+   */
+  private static final class DrippingRelay implements PeerInterceptor {
+    private final Map<PeerConnection, Queue<PeerMessage>> held = new ConcurrentHashMap<>();
+    private volatile boolean slow;
+
+    @Override
+    public boolean takesOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
+      if (slow && message instanceof TunnelData) {
+        held.computeIfAbsent(to, first -> new ConcurrentLinkedQueue<>()).add(message);
+        written.run();
+        return true;
+      }
+      return slow && message instanceof TunnelClose;
+    }
+
+    void drip() {
+      held.forEach(
+          (to, frames) ->
+              Optional.ofNullable(frames.poll())
+                  .ifPresent(next -> PeerInterceptor.transmit(to, next, () -> {})));
+    }
+  }
+
+  @Test
+  void aTunnelThatIsSlowButNeverSilentIsReplacedAtBothEnds() {
+    DrippingRelay liar = new DrippingRelay();
+    ListeningNode relay = start(3, SentrySettings.NONE, liar);
+    Queue<Departure> departures = new ConcurrentLinkedQueue<>();
+    PeerInterceptor witness =
+        new PeerInterceptor() {
+          @Override
+          public void closed(PeerConnection connection, Departure why) {
+            departures.add(why);
+          }
+        };
+    ListeningNode first = start(1, SentrySettings.NONE, witness, relay);
+    ListeningNode second = start(2, SentrySettings.NONE, witness, relay);
+    Predicate<PeerConnection> otherEnd = member(1).or(member(2));
+    delivers(first, 2, second, QUERY);
+    ListeningNode honest = validator(4, first, second, relay);
+    await(honest, member(1).and(peer -> !peer.isTunnel()));
+    await(honest, member(2).and(peer -> !peer.isTunnel()));
+
+    liar.slow = true;
+    AtomicInteger polls = new AtomicInteger();
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(20))
+        .untilAsserted(
+            () -> {
+              List<PeerConnection> ends =
+                  Stream.of(first, second)
+                      .flatMap(node -> node.connections().stream())
+                      .filter(otherEnd)
+                      .toList();
+              ends.forEach(end -> end.send(new PeerMessage.Ping(0)));
+              if (polls.incrementAndGet() % 25 == 0) {
+                liar.drip();
+              }
+              assertThat(ends)
+                  .hasSize(2)
+                  .allMatch(
+                      end -> end.standing().relay().orElseThrow().memberKeys().contains(v(4)));
+            });
+
+    assertThat(departures).contains(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
+  }
+
+  @Test
+  void aSentryAsksItsValidatorForTheNextGenesis() {
+    ListeningNode sentry = sentry(5, 1);
+    behind(1, sentry);
+    await(sentry, member(1));
+    TestProbe<PeerConnection.Event> search = sentry.kit.createTestProbe();
+
+    sentry.peers.tell(
+        new Peers.Bootstrap(
+            Optional.of(
+                Recipient.of(Destination.GENESIS_SEARCH, search.getRef(), event -> event))));
+
+    assertThat(
+            search
+                .expectMessageClass(PeerConnection.Opened.class, ListeningNode.PATIENCE)
+                .connection())
+        .matches(member(1));
   }
 
   @Test
