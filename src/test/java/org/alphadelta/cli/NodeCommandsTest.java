@@ -151,6 +151,19 @@ class NodeCommandsTest {
   }
 
   @Test
+  void aValidatorBehindSentriesIsToldWhereTheyDoNotFollow() throws IOException {
+    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+    Path config = home.resolve("config/adn.conf");
+    Files.writeString(
+        config,
+        "\nadn.p2p.sentries = [\"" + Actors.v(1).hex() + "@10.0.0.11:4130\"]\n",
+        StandardOpenOption.APPEND);
+
+    assertThat(cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0).err())
+        .contains("adn.genesis.follow = chain");
+  }
+
+  @Test
   void aYesVoteNeedsConfirmation() {
     node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
 

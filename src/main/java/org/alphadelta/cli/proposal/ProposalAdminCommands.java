@@ -20,6 +20,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -29,6 +30,7 @@ import org.alphadelta.cli.genesis.AccountsFile;
 import org.alphadelta.cli.genesis.GenesisAccounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
@@ -241,9 +243,23 @@ final class ProposalAdminCommands {
             "A Yes vote cannot be changed. If proposal "
                 + proposal
                 + " is approved, this validator leaves its current chain at the activation height.");
+      } else {
+        config().flatMap(SentryAdvice::forStaying).ifPresent(shell()::say);
       }
       return printResult(
           proposal, admin.submit("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
+    }
+
+    /**
+     * Returns empty if the configuration is invalid, which must not keep a running node from
+     * voting.
+     */
+    private Optional<NodeConfig> config() {
+      try {
+        return Optional.of(HomeFiles.config(HomeFiles.existing(home()), context));
+      } catch (ConfigException invalid) {
+        return Optional.empty();
+      }
     }
 
     /** A vote needs only the admin port, so a failure of the public port is only a warning. */
@@ -261,6 +277,9 @@ final class ProposalAdminCommands {
         return;
       }
       ProposalReview.warning(terms).ifPresent(shell()::say);
+      config()
+          .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork()))
+          .ifPresent(shell()::say);
       progress().busy("Counting accounts");
       ProposedFiles files = node.files(proposal, Optional.empty(), Optional.of(home()));
       boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();

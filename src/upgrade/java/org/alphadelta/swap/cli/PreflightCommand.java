@@ -17,6 +17,7 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.proposal.SentryAdvice;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.IpfsKeys;
@@ -107,6 +108,8 @@ final class PreflightCommand extends ContextCommand {
               Answer.NOT_YET,
               "this node's journal has no proposal" + id.map(i -> " with id " + i).orElse("")));
     } else {
+      SentryAdvice.forLeaving(config, proposal.get().terms().targetNetwork())
+          .ifPresent(shell()::say);
       checks.addAll(genesis(preflight, environment, proposal.get()));
       running.ifPresent(node -> checks.add(node.split(proposal.get().id())));
     }

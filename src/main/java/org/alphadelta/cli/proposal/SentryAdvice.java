@@ -1,0 +1,29 @@
+package org.alphadelta.cli.proposal;
+
+import java.util.Optional;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.chain.NetworkId;
+
+/** Tells a validator behind sentries where they will not go with it in an upgrade. */
+public final class SentryAdvice {
+  private SentryAdvice() {}
+
+  /** Returns the warning for a validator that would move to {@code target}, if it needs one. */
+  public static Optional<String> forLeaving(NodeConfig config, NetworkId target) {
+    return Optional.of(
+            "warning: sentries do not follow a handover. Before a Yes, adn.p2p.sentries must also list a sentry that runs the mainnet build; see docs/sentries.md#upgrades.")
+        .filter(any -> isPrivate(config) && target == NetworkId.MAINNET);
+  }
+
+  /** Returns the warning for a validator that would stay on its chains, if it needs one. */
+  static Optional<String> forStaying(NodeConfig config) {
+    return Optional.of(
+            "warning: if the proposal is approved, this validator's sentries leave its chains, unless they set adn.genesis.follow = chain; see docs/sentries.md#upgrades.")
+        .filter(any -> isPrivate(config));
+  }
+
+  private static boolean isPrivate(NodeConfig config) {
+    return !config.settings().get(ConfigKeys.P2P_SENTRIES).isEmpty();
+  }
+}
