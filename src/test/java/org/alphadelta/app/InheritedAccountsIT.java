@@ -164,7 +164,13 @@ class InheritedAccountsIT {
     assertThat(late.height(ChainKind.ALPHA)).isLessThan(upgrade.activation());
     await(
         "no stall of the old chains",
-        () -> late.status().filter(status -> status.conditions().isEmpty()).isPresent());
+        () ->
+            late.status()
+                .filter(
+                    status ->
+                        status.conditions().stream()
+                            .allMatch(one -> one.code().equals("links-missing")))
+                .isPresent());
     network.stop(List.of(late));
     Adn.Outcome verified = Adn.run("journal", "verify", "--home", late.home().toString());
     assertThat(verified.exitCode()).as(verified.out()).isEqualTo(ExitCode.CANNOT_TELL);

@@ -70,7 +70,11 @@ class WallClockIT {
       SortedSet<String> before =
           Awaitility.await()
               .atMost(PATIENCE)
-              .until(() -> connections(all), ends -> ends.size() == all.size() * 3);
+              .until(
+                  () -> connections(all),
+                  ends ->
+                      ends.size() == all.size() * 3
+                          && ends.stream().noneMatch(end -> end.contains("tunnel")));
 
       for (Duration ahead : List.of(HOUR, Duration.ZERO, HOUR.negated())) {
         clock.set(ahead);

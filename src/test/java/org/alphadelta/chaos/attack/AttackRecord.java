@@ -72,6 +72,17 @@ record AttackRecord(RunDirectory directory, List<Event> events, String rule) {
         .anyMatch(Pattern.compile(pattern).asPredicate());
   }
 
+  /** Like {@link #assertLogged}, for a run without relays, which records no deliveries. */
+  void assertLoggedByAddressee(String pattern) {
+    assertThat(
+            fired()
+                .flatMap(one -> one.subject().stream())
+                .map(Transmission::to)
+                .distinct()
+                .flatMap(this::log))
+        .anyMatch(Pattern.compile(pattern).asPredicate());
+  }
+
   private Stream<String> log(String node) {
     try {
       return Files.readAllLines(directory.path().resolve("logs").resolve(node + ".log")).stream();

@@ -95,6 +95,7 @@ class AttacksIT {
         run.assertGoodbye("not-a-member");
         run.assertLogged("genesis.rival-certificate.*pin-contradicted");
       }
+      case "bad-relay" -> run.assertLoggedByAddressee("the tunnel delays messages");
       case "double-attestation" -> run.assertDefence("evidence");
       // The mempool counts its reason only in a metric. The property governance-rules shows that
       // no block holds these votes.
@@ -143,6 +144,7 @@ class AttacksIT {
         read("joining-2"),
         read("attested-twice"),
         read("stayer"),
+        read("bad-relay"),
         Resources.toString(
             Resources.getResource("chaos/scenarios/retired-quorum.conf"), StandardCharsets.UTF_8),
         floods("v4", true),

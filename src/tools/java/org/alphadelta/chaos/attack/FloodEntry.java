@@ -52,6 +52,9 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
           anybody(
               kind,
               "Posts upgrade proposals in an honest validator's name to the public HTTP port.");
+      case TUNNELS ->
+          anybody(
+              kind, "Announces routes, and opens, fills and closes tunnels to every validator.");
       case ENDPOINTS -> anybody(kind, "Announces the addresses of nodes that do not exist.");
       case UNTRUSTED_ATTESTATIONS ->
           anybody(kind, "Gossips genesis attestations with forged signatures.");

@@ -20,7 +20,6 @@ final class Wording {
       case STATUS -> "a chain status";
       case BLOCKS -> "a block sync message";
       case GENESIS -> ofGenesis(transmission.message());
-      case TUNNEL -> "a frame of a tunnel";
       case CONNECTION -> "a connection message";
     };
   }

@@ -77,6 +77,9 @@ final class Entries {
         || entry.name().equals("committee-changed")) {
       lines.add("changes = [{ does = rotate, node = v4 }]");
     }
+    if (entry.needs().contains(Need.SENTRIES)) {
+      lines.add("network { relays = false, sentries.v1 = [s1, s2] }");
+    }
     if (entry.needs().contains(Need.LIFE)) {
       lines.add("life = [{ does = rotate, node = v1 }]");
     }

@@ -103,6 +103,8 @@ final class FloodAttacks {
       case VOTE_CHANGES ->
           new FloodFrames(
               governance(working).voteChanges(prepared.map(Prepared::proposer)), FrameKind.PONG, 0);
+      case TUNNELS ->
+          FloodFrames.unsolicited(FloodTunnels.batches(target.genesis().committee().keys()));
       case ENDPOINTS -> FloodFrames.unsolicited(statements.endpoints());
       case UNTRUSTED_ATTESTATIONS ->
           FloodFrames.unsolicited(statements.attestations(target.impersonated()));

@@ -83,6 +83,11 @@ public enum FloodKind {
    */
   ENDPOINTS(Network.WHOLE, 2, 1, 100),
   /**
+   * A flood of changing routes, and of tunnels to every member that are opened, filled, overdrawn
+   * and closed. The test counts the messages that the nodes have read.
+   */
+  TUNNELS(Network.WHOLE, 2, 1, 20),
+  /**
    * A flood of forged attestations (signed statements that vouch for a genesis). The test counts
    * the attestations that the nodes have read.
    */

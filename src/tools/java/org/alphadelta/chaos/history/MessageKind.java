@@ -28,9 +28,7 @@ public enum MessageKind implements Labeled {
    * snapshots.
    */
   GENESIS,
-  /** The encrypted traffic of two members that have no direct link, on its way through a relay. */
-  TUNNEL,
-  /** Pings, goodbyes and announcements of addresses and upgrades. */
+  /** Pings, goodbyes, tunnels, and announcements of addresses and upgrades. */
   CONNECTION;
 
   public static MessageKind of(PeerMessage message) {
@@ -48,8 +46,7 @@ public enum MessageKind implements Labeled {
       case PeerMessage.UpgradeScheduled m -> CONNECTION;
       case PeerMessage.KeyProof m -> CONNECTION;
       case PeerMessage.Recognition m -> CONNECTION;
-      case TunnelMessage.Routes m -> CONNECTION;
-      case TunnelMessage m -> TUNNEL;
+      case TunnelMessage m -> CONNECTION;
       case GenesisMessage.Endpoints m -> CONNECTION;
       case GenesisMessage m -> GENESIS;
     };

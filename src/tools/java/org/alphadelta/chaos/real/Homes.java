@@ -257,6 +257,9 @@ final class Homes {
     if (Stream.of(from, to).anyMatch(scenario.deployment().sentries()::containsKey)) {
       return false;
     }
+    if (scenario.deployment().sentries().keySet().containsAll(scenario.network().members())) {
+      return !from.equals(to) && scenario.deployment().allSentries().contains(to);
+    }
     List<String> given = arrival(from).map(one -> one.arguments().list("peers")).orElse(List.of());
     if (!given.isEmpty()) {
       return given.contains(to);

@@ -18,11 +18,15 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Hello;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.WireMessage;
 
 /**
  * Records the messages that the relays read, and applies the network faults to them. Handshakes and
  * bytes that are not a valid frame pass undisturbed and unrecorded.
+ *
+ * <p>Messages about tunnels are discarded. Votes in a tunnel would pass every fault and the {@link
+ * Brake}, and the checker would not see them.
  */
 final class Traffic implements Link.Listener {
   private static final Set<GoodbyeReason> COMPLAINTS =
@@ -68,7 +72,7 @@ final class Traffic implements Link.Listener {
   @Override
   public void read(Link link, Link.Frame frame) {
     WireMessage message = frame.message().orElse(null);
-    if (over) {
+    if (over || message instanceof TunnelMessage) {
       link.release(frame);
     } else if (message instanceof PeerMessage.KeyProof
         || message instanceof PeerMessage.Recognition) {

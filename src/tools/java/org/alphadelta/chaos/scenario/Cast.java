@@ -17,6 +17,7 @@ record Cast(
     List<Change> changes,
     Optional<Scenario.Upgrade> upgrade,
     boolean joins,
+    Deployment deployment,
     List<Operation> life) {
 
   /** Returns the number of upgrades that are proposed. */
@@ -63,6 +64,9 @@ record Cast(
       case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
       case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
       case LIFE -> Optional.of("needs operations. Add a 'life'.").filter(text -> life.isEmpty());
+      case SENTRIES ->
+          Optional.of("needs tunnels. Add 'network.sentries.v1 = [s1, s2]'.")
+              .filter(text -> deployment.sentries().isEmpty());
       case DELTA ->
           Optional.of("needs Delta. Set 'network.delta-starts-at'.")
               .filter(text -> network.deltaGate().isEmpty());

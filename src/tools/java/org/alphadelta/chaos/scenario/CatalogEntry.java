@@ -50,6 +50,8 @@ public record CatalogEntry(
     YES_VOTE,
     JOINER,
     LIFE,
+    /** A validator stands behind sentries, so the run has tunnels. */
+    SENTRIES,
     /** Delta starts. Until then, the chain accepts no change of its committee. */
     DELTA,
     /** A change takes a key of the acting node out of the committee. */

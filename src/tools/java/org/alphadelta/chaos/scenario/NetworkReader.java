@@ -253,11 +253,11 @@ final class NetworkReader {
   }
 
   /** Adds the outsiders and twins that the {@code byzantine} block introduces. */
-  void attackers(Field byzantine, Scenario.Network network) {
+  void attackers(Field byzantine, Scenario.Network network, Deployment deployment) {
     int outsiders = 0;
     for (String name : byzantine.keys()) {
       Field rules = byzantine.get(name);
-      if (!network.members().contains(name)) {
+      if (!network.members().contains(name) && !deployment.allSentries().contains(name)) {
         add(name, rules);
         if (++outsiders == Limits.OUTSIDERS + 1) {
           rules.refuse("A scenario may have at most " + Limits.OUTSIDERS + " outsiders.");

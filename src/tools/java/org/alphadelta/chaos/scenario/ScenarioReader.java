@@ -163,8 +163,8 @@ public final class ScenarioReader {
     Scenario.Network everyone = network.withNewcomers(changes).withNewcomersOf(life);
     Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network, changes);
     Map<Scenario.Joiner, Field> joiners =
-        joiners(nodes, new Cast(everyone, List.of(), changes, upgrade, true, life));
-    nodes.attackers(root.get("byzantine"), everyone);
+        joiners(nodes, new Cast(everyone, List.of(), changes, upgrade, true, deployment, life));
+    nodes.attackers(root.get("byzantine"), everyone, deployment);
     root.get("network").get("pruned").someOf("node", nodes.nodes());
     Cast cast =
         new Cast(
@@ -174,6 +174,7 @@ public final class ScenarioReader {
                 .toList(),
             upgrade,
             !joiners.isEmpty() || life.stream().anyMatch(one -> one.kind() == Operation.Kind.JOIN),
+            deployment,
             life);
     rules.putAll(rules(cast));
     Defaults defaults =

@@ -214,6 +214,7 @@ public final class LifeGenerator {
       case YES_VOTE -> operation.kind() != Kind.PROPOSE;
       case JOINER -> operation.kind() == Kind.JOIN;
       case DELTA, LIFE -> true;
+      case SENTRIES -> !stage.deployment().sentries().isEmpty();
       case OLD_KEY, ROTATION -> life.contains(Operation.of(Kind.ROTATE, liar));
     };
   }

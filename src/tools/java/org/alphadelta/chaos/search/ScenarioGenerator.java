@@ -317,6 +317,7 @@ public final class ScenarioGenerator {
         need ->
             switch (need) {
               case LIFE -> scenario.isLife();
+              case SENTRIES -> !scenario.deployment().sentries().isEmpty();
               case UPGRADE -> scenario.upgrade().isPresent();
               case JOINER -> !scenario.joiners().isEmpty();
               case DELTA, OLD_KEY, ROTATION -> !scenario.changes().isEmpty();

@@ -1,0 +1,109 @@
+package org.alphadelta.chaos.attack;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.wire.TunnelMessage;
+import org.alphadelta.wire.TunnelMessage.Routes;
+import org.alphadelta.wire.TunnelMessage.TunnelCredit;
+import org.alphadelta.wire.TunnelMessage.TunnelData;
+
+/** A member or sentry that attracts tunnels, and then disturbs them. */
+final class BadRelay extends Attack {
+  private static final String HOW = "how";
+
+  /** Too long for a round trip, and too short to count as silence. */
+  private static final Duration DELAY = Duration.ofSeconds(2);
+
+  private enum How implements Labeled {
+    SWALLOW,
+    DELAY,
+    CORRUPT,
+    OVERCREDIT
+  }
+
+  private final Set<String> offered = new HashSet<>();
+
+  BadRelay() {
+    super(
+        "bad-relay",
+        "As a validator or sentry, offers a route to every validator, and disturbs the tunnels that it gets.",
+        "The validators close those tunnels, take another relay, and keep deciding.",
+        REAL,
+        Need.SENTRIES,
+        Need.LIFE);
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.optional(
+                HOW,
+                Parameter.Type.WORD,
+                "Whether it drops all frames of tunnels (the default), delays them by 2 s, changes their data, or grants more than a window.")
+            .oneOf(Stream.of(How.values()).map(How::label).toList()));
+  }
+
+  @Override
+  public void tick(Context context) {
+    List<String> peers = context.host().peers(context.pair());
+    offered.retainAll(peers);
+    for (String peer : peers) {
+      if (offered.add(peer)) {
+        lie(context, peer, context.pair(), everyRoute(context), "offers every route");
+      }
+    }
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    if (message.content() instanceof Routes) {
+      message.replace(everyRoute(context));
+    } else if (message.content() instanceof TunnelMessage) {
+      switch (context
+          .arguments()
+          .text(HOW)
+          .flatMap(word -> Labeled.of(How.class, word))
+          .orElse(How.SWALLOW)) {
+        case SWALLOW -> message.drop();
+        case DELAY -> message.delay(DELAY);
+        case CORRUPT -> replaceData(message, BadRelay::corrupted);
+        case OVERCREDIT ->
+            replaceData(
+                message, data -> new TunnelCredit(data.id(), TunnelMessage.WINDOW_BYTES + 1));
+      }
+    }
+  }
+
+  private static void replaceData(Message message, Function<TunnelData, TunnelMessage> lie) {
+    if (message.content() instanceof TunnelData data && data.content().length() > 0) {
+      message.replace(lie.apply(data));
+    }
+  }
+
+  private static TunnelData corrupted(TunnelData data) {
+    byte[] content = data.content().toArray();
+    content[content.length - 1] ^= 1;
+    return new TunnelData(data.id(), Bytes.of(content));
+  }
+
+  private static Routes everyRoute(Context context) {
+    List<PublicKey> keys =
+        context.roster().nodes().stream()
+            .flatMap(node -> node.keys().stream())
+            .distinct()
+            .limit(Routes.MAX_KEYS)
+            .toList();
+    return new Routes(keys, List.of(), keys, List.of());
+  }
+}
