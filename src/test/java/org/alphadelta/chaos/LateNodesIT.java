@@ -79,7 +79,7 @@ class LateNodesIT {
       for (ChainKind kind : ChainKind.values()) {
         Directories.delete(new HomeLayout(laggard.home()).chain(network.pair(), kind));
       }
-      network.start(laggard);
+      network.start(laggard, Map.of("ADN_LEDGER_KEEP_BLOCKS", "" + KEPT));
       follows(laggard, validator);
     }
   }

@@ -36,6 +36,7 @@ final class ServedPairs {
 
   private final Map<GenesisPairId, Peers.Serve> served = new LinkedHashMap<>();
   private Optional<Recipient<?>> search = Optional.empty();
+  private boolean searching;
   private Optional<Recipient<?>> genesisStore = Optional.empty();
   private Optional<GenesisPairId> current = Optional.empty();
   private List<UpgradeCertificate> certificates = List.of();
@@ -101,8 +102,13 @@ final class ServedPairs {
     return others.stream().anyMatch(other -> other.actor().equals(recipient.actor()));
   }
 
+  /**
+   * Starts or stops the search for a genesis. The recipient stays, because a dial may complete
+   * after the search, and the next search must know that connection.
+   */
   void search(Optional<Recipient<?>> to) {
-    search = to;
+    searching = to.isPresent();
+    search = to.or(() -> search);
   }
 
   void genesisStore(Recipient<?> to) {
@@ -153,7 +159,7 @@ final class ServedPairs {
   }
 
   boolean isSearching() {
-    return search.isPresent();
+    return searching;
   }
 
   /**

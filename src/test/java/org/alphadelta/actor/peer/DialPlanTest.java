@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
+import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.PublicKey;
@@ -24,6 +25,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.SignedEndpoint;
 import org.junit.jupiter.api.Test;
@@ -132,5 +134,22 @@ class DialPlanTest {
     assertThat(planned.plan().due(List.of(), 0)).isEmpty();
     dialing.ended(first);
     assertThat(planned.plan().due(List.of(), 0)).hasSize(1);
+  }
+
+  @Test
+  void connectionThatOpensBetweenTwoSearchesReachesTheSearch() {
+    ServedPairs pairs = new ServedPairs(NetworkId.TESTNET);
+    Recipient<?> search =
+        Recipient.of(
+            Destination.GENESIS_SEARCH,
+            TestInbox.<PeerConnection.Event>create().getRef(),
+            event -> event);
+    pairs.search(Optional.of(search));
+    pairs.search(Optional.empty());
+
+    PeerConnection late =
+        FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "late", PeerClass.PINNED);
+    assertThat(pairs.isSearching()).isFalse();
+    assertThat(pairs.recipients(late)).containsExactly(search);
   }
 }

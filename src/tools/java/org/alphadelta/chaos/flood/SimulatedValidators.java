@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.flood;
 
-import org.alphadelta.ledger.pool.CompactBlock;
-import org.alphadelta.wire.CompactMessage;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.security.SecureRandom;
