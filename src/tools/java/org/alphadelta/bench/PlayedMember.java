@@ -15,6 +15,7 @@ import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
@@ -24,6 +25,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.CompactBlock;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 
 /** One member of a {@link PlayedCommittee}, which gossips and proposes as a node does. */

@@ -83,8 +83,8 @@ public record PeerConnection(
   }
 
   @Override
-  public boolean isTunnel() {
-    return standing.relay().isPresent();
+  public Optional<Neighbor> relay() {
+    return standing.relay();
   }
 
   /** Returns whether the connection depends on a relay that is no sentry of either end. */

@@ -16,8 +16,12 @@ public interface Neighbor {
 
   Optional<GenesisPairId> pair();
 
-  /** Returns whether the connection itself runs through a tunnel. */
-  boolean isTunnel();
+  /** Returns the connection that carries this one, if it runs through a tunnel. */
+  Optional<Neighbor> relay();
+
+  default boolean isTunnel() {
+    return relay().isPresent();
+  }
 
   /** Returns whether the connection is probably dead. */
   boolean isLost();

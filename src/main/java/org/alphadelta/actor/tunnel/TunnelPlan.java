@@ -95,18 +95,18 @@ public final class TunnelPlan {
    * @param targets the members that this node must reach itself
    */
   public List<Opened> advance(Neighbors neighbors, Set<Target> targets, long nowMillis) {
-    Set<Target> connected = new HashSet<>();
+    Map<Target, Neighbor> connected = new HashMap<>();
     for (Neighbor peer : neighbors.all()) {
       peer.pair()
           .filter(pair -> !peer.isLost())
           .ifPresent(
-              pair -> peer.memberKeys().forEach(key -> connected.add(new Target(pair, key))));
+              pair -> peer.memberKeys().forEach(key -> connected.put(new Target(pair, key), peer)));
     }
     searches.keySet().retainAll(targets);
     List<Opened> opened = new ArrayList<>();
     for (Target target : targets) {
       Search search = searches.computeIfAbsent(target, first -> new Search(first, nowMillis));
-      search.observe(connected.contains(target), nowMillis);
+      search.observe(Optional.ofNullable(connected.get(target)), nowMillis);
       search.open(neighbors, nowMillis).ifPresent(opened::add);
     }
     announce(neighbors, wanted(neighbors, nowMillis));
@@ -149,6 +149,10 @@ public final class TunnelPlan {
     private final Target target;
     private final BoundedMap<PublicKey, Integer> tries = new BoundedMap<>(Routes.MAX_KEYS);
     private Optional<TunnelChannel> channel = Optional.empty();
+
+    /** The node key of the relay that carried the last connection, whichever end had opened it. */
+    private Optional<PublicKey> lastRelay = Optional.empty();
+
     private boolean connected;
     private long sinceMillis;
     private long deadlineMillis;
@@ -165,7 +169,11 @@ public final class TunnelPlan {
       return !connected && nowMillis - sinceMillis >= millis;
     }
 
-    void observe(boolean isConnected, long nowMillis) {
+    void observe(Optional<Neighbor> connection, long nowMillis) {
+      boolean isConnected = connection.isPresent();
+      if (isConnected) {
+        lastRelay = connection.flatMap(Neighbor::relay).map(Neighbor::nodeKey);
+      }
       if (isConnected != connected) {
         connected = isConnected;
         sinceMillis = nowMillis;
@@ -235,7 +243,8 @@ public final class TunnelPlan {
             case NEAR -> 1;
             case FAR -> 2;
           };
-      return failures(route) + FAILURES_PER_DISTANCE * detours;
+      boolean hasLost = lastRelay.equals(Optional.of(route.relay().nodeKey()));
+      return failures(route) + FAILURES_PER_DISTANCE * (hasLost ? detours + 1 : detours);
     }
 
     /** A member that is not connected now was lost by every relay that has been tried. */

@@ -26,6 +26,7 @@ final class FakeNeighbor implements Neighbor {
   List<PublicKey> sentryOf = List.of();
   Routes routes = Routes.NONE;
   boolean isPrivatePeer;
+  Optional<Neighbor> relay = Optional.empty();
 
   FakeNeighbor(int validator) {
     nodeKey = v(validator);
@@ -63,8 +64,8 @@ final class FakeNeighbor implements Neighbor {
   }
 
   @Override
-  public boolean isTunnel() {
-    return false;
+  public Optional<Neighbor> relay() {
+    return relay;
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
@@ -62,6 +63,17 @@ class TunnelsTest {
         .flatMap(List::stream)
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void avoidsTheRelayOfALostTunnelThatTheOtherEndHadOpened() {
+    liar.offering(4);
+    honest.offering(4);
+    target.relay = Optional.of(liar);
+    advance(4);
+    all.remove(target);
+
+    assertThat(List.of(nextTunnel(4), nextTunnel(4))).allMatch(next -> next.relay().equals(honest));
   }
 
   @Test
