@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -33,6 +34,11 @@ import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.cli.proposal.SentryAdvice;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -151,7 +157,7 @@ class NodeCommandsTest {
   }
 
   @Test
-  void aValidatorBehindSentriesIsToldWhereTheyDoNotFollow() throws IOException {
+  void aValidatorBehindSentriesIsToldWhereTheyDoNotFollow() throws IOException, ConfigException {
     node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
     Path config = home.resolve("config/adn.conf");
     Files.writeString(
@@ -161,6 +167,11 @@ class NodeCommandsTest {
 
     assertThat(cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0).err())
         .contains("adn.genesis.follow = chain");
+    NodeConfig loaded = ConfigLoader.load(new Home(home), Map.of(), Map.of(), List.of());
+    assertThat(SentryAdvice.forLeaving(loaded, NetworkId.MAINNET, NetworkId.TESTNET::equals))
+        .isPresent();
+    assertThat(SentryAdvice.forLeaving(loaded, NetworkId.TESTNET, NetworkId.TESTNET::equals))
+        .isEmpty();
   }
 
   @Test

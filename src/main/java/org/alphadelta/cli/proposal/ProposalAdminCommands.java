@@ -278,7 +278,7 @@ final class ProposalAdminCommands {
       }
       ProposalReview.warning(terms).ifPresent(shell()::say);
       config()
-          .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork()))
+          .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context::runs))
           .ifPresent(shell()::say);
       progress().busy("Counting accounts");
       ProposedFiles files = node.files(proposal, Optional.empty(), Optional.of(home()));

@@ -1,6 +1,7 @@
 package org.alphadelta.cli.proposal;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.chain.NetworkId;
@@ -9,11 +10,17 @@ import org.alphadelta.core.chain.NetworkId;
 public final class SentryAdvice {
   private SentryAdvice() {}
 
-  /** Returns the warning for a validator that would move to {@code target}, if it needs one. */
-  public static Optional<String> forLeaving(NodeConfig config, NetworkId target) {
+  /**
+   * Returns the warning for a validator that would move to {@code target}, if it needs one. Its
+   * sentries follow only if this build {@code runs} that network.
+   */
+  public static Optional<String> forLeaving(
+      NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
     return Optional.of(
-            "warning: sentries do not follow a handover. Before a Yes, adn.p2p.sentries must also list a sentry that runs the mainnet build; see docs/sentries.md#upgrades.")
-        .filter(any -> isPrivate(config) && target == NetworkId.MAINNET);
+            "warning: sentries do not follow a handover. Before a Yes, adn.p2p.sentries must also list a sentry that runs "
+                + target
+                + "; see docs/sentries.md#upgrades.")
+        .filter(any -> isPrivate(config) && !runs.test(target));
   }
 
   /** Returns the warning for a validator that would stay on its chains, if it needs one. */
