@@ -89,6 +89,9 @@ final class EffectWriter {
     while (!height.outputs.isEmpty()) {
       perform(height, height.outputs.removeFirst());
     }
+    if (height.repairDeferred && !height.isClosed() && !isIdle(height)) {
+      armRepair(height, height.timedRound());
+    }
   }
 
   private static void enqueue(HeightState height, DriverInput input) {
@@ -102,9 +105,6 @@ final class EffectWriter {
     if (height.is(HeightState.Phase.REPLAYING)) {
       remember(height, output);
       return;
-    }
-    if (height.repairDeferred && !isIdle(height)) {
-      armRepair(height, height.timedRound());
     }
     switch (output) {
       case DriverOutput.Propose o -> {
@@ -163,7 +163,7 @@ final class EffectWriter {
 
   /**
    * Starts the repair timer. A round is not stalled while its proposer may be waiting for
-   * transactions, so the timer is then longer, and starts again with the proposal or the prevote.
+   * transactions, so the timer is then longer, and starts again with the proposal or a vote.
    */
   private void armRepair(HeightState height, int round) {
     long usual = config.timeouts().millis(TimeoutKind.REPAIR, round);
@@ -177,6 +177,8 @@ final class EffectWriter {
 
   private static boolean isIdle(HeightState height) {
     return height.driver.round().step() == Step.PROPOSE
+        && height.bodies.isEmpty()
+        && height.driver.votes.rounds().stream().allMatch(round -> round < height.timedRound())
         && height.driver.proposals.of(height.timedRound()).isEmpty();
   }
 

@@ -158,6 +158,13 @@ class SilentProposerTest {
     assertThat(timers(TimeoutKind.REPAIR)).containsExactly(2_000L);
   }
 
+  @Test
+  void aVoteWithoutItsProposalEndsTheIdleWait() {
+    pass(1, 2_000);
+    stage.hearsVotes(PREVOTE, 0, Optional.of(A), 1);
+    assertThat(timers(TimeoutKind.REPAIR)).containsExactly(2_000L);
+  }
+
   private ConsensusMessage.VoteMessage voteAt(long of) {
     return new ConsensusMessage.VoteMessage(stage.vote(PREVOTE, of, 0, NIL, 0));
   }
