@@ -46,10 +46,15 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
               "Funds an account, and gossips its transfers with sequence numbers far in the future.");
       case UNSIGNED_PROPOSALS ->
           anybody(kind, "Gossips upgrade proposals in an honest validator's name.");
+      case FORGED_BATCHES ->
+          member(kind, "Posts full batches of forged transfers to the public HTTP port.");
       case UNSIGNED_PROPOSALS_REST ->
           anybody(
               kind,
               "Posts upgrade proposals in an honest validator's name to the public HTTP port.");
+      case TUNNELS ->
+          anybody(
+              kind, "Announces routes, and opens, fills and closes tunnels to every validator.");
       case ENDPOINTS -> anybody(kind, "Announces the addresses of nodes that do not exist.");
       case UNTRUSTED_ATTESTATIONS ->
           anybody(kind, "Gossips genesis attestations with forged signatures.");
@@ -67,6 +72,11 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
       case MUTATED_FRAMES ->
           anybody(kind, "Sends valid frames in which a few random bytes are changed.");
       case PROPOSALS -> anybody(kind, "Sends block proposals with 1 MiB of random content.");
+      case COMPACT_BODIES -> member(kind, "Sends compact blocks with 10,000 random short ids.");
+      case MISSING_REQUESTS ->
+          member(kind, "Requests the transactions of an unknown block without pause.");
+      case MISSING_RESPONSES ->
+          member(kind, "Supplies a block's transactions that nobody has requested.");
       case FULL_BLOCKS ->
           member(
               kind, "Proposes a second, valid block of 10,000 transfers whenever it is its turn.");

@@ -96,16 +96,22 @@ final class FloodAttacks {
               FrameKind.GOODBYE,
               0);
       case UNSIGNED_PROPOSALS_REST ->
-          FloodConnections.forgedBroadcasts(governance(working).unsigned());
+          FloodConnections.forgedPosts("broadcast", governance(working).unsigned().canonical());
+      case FORGED_BATCHES -> FloodConnections.forgedPosts("batch", transactions.forgedBatch());
       case MEMBER_PROPOSALS ->
           new FloodFrames(governance(working).proposals(), FrameKind.GOODBYE, 0);
       case VOTE_CHANGES ->
           new FloodFrames(
               governance(working).voteChanges(prepared.map(Prepared::proposer)), FrameKind.PONG, 0);
+      case TUNNELS ->
+          FloodFrames.unsolicited(FloodTunnels.batches(target.genesis().committee().keys()));
       case ENDPOINTS -> FloodFrames.unsolicited(statements.endpoints());
       case UNTRUSTED_ATTESTATIONS ->
           FloodFrames.unsolicited(statements.attestations(target.impersonated()));
       case PROPOSALS -> FloodFrames.unsolicited(statements.proposals(target.key(), working));
+      case COMPACT_BODIES -> new FloodCompact(target, working).bodies();
+      case MISSING_REQUESTS -> new FloodCompact(target, working).requests();
+      case MISSING_RESPONSES -> new FloodCompact(target, working).responses();
       case FULL_BLOCKS -> new FloodBlocks(fullBlocks.get());
       case SIZE_LIAR -> FloodDeadlines.oversizedFrames();
       case SLOW_LORIS -> FloodDeadlines.endlessFrames();

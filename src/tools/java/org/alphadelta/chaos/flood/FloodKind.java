@@ -73,10 +73,20 @@ public enum FloodKind {
    */
   UNSIGNED_PROPOSALS_REST(Network.WITHOUT_FOURTH, 2, 0, 5),
   /**
+   * Full batches of forged transfers, posted to the public HTTP port. The test counts the refused
+   * signatures.
+   */
+  FORGED_BATCHES(Network.WHOLE, 2, 0, 20),
+  /**
    * A flood of address announcements for nodes that do not exist, with both valid and forged
    * signatures. The test counts the announcements that the attacked nodes have read.
    */
   ENDPOINTS(Network.WHOLE, 2, 1, 100),
+  /**
+   * A flood of changing routes, and of tunnels to every member that are opened, filled, overdrawn
+   * and closed. The test counts the messages that the nodes have read.
+   */
+  TUNNELS(Network.WHOLE, 2, 1, 20),
   /**
    * A flood of forged attestations (signed statements that vouch for a genesis). The test counts
    * the attestations that the nodes have read.
@@ -133,6 +143,12 @@ public enum FloodKind {
    * counts the proposals that the nodes have read.
    */
   PROPOSALS(Network.WITHOUT_FOURTH, 2, 1, 1),
+  /** A flood of compact blocks with 10,000 random ids. The test counts those that were read. */
+  COMPACT_BODIES(Network.WITHOUT_FOURTH, 1, 1, 1),
+  /** A flood of requests for a block's transactions. The test counts those that were read. */
+  MISSING_REQUESTS(Network.WITHOUT_FOURTH, 1, 1, 20),
+  /** A flood of a block's transactions that nobody requested. The test counts the frames read. */
+  MISSING_RESPONSES(Network.WITHOUT_FOURTH, 1, 1, 1),
   /**
    * A Byzantine validator proposes a valid block of maximum size whenever it is the proposer. The
    * test counts the transfers in these blocks.
@@ -214,7 +230,10 @@ public enum FloodKind {
   }
 
   public boolean attacksPublicPort() {
-    return this == SLOW_REST || this == REST_REQUESTS || this == UNSIGNED_PROPOSALS_REST;
+    return this == SLOW_REST
+        || this == REST_REQUESTS
+        || this == UNSIGNED_PROPOSALS_REST
+        || this == FORGED_BATCHES;
   }
 
   int untrustedPeers() {
