@@ -76,7 +76,7 @@ final class MemberBench extends Benchmark {
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network = found(folder.path(), accounts, others)) {
       Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), accounts, committee);
-      try (PlayedCommittee played = new PlayedCommittee(network, others)) {
+      try (PlayedCommittee played = new PlayedCommittee(network, others, accounts)) {
         return run(network, senders, played);
       }
     }
@@ -113,9 +113,7 @@ final class MemberBench extends Benchmark {
           committee,
           rate,
           measured,
-          rate == 0
-              ? Optional.of(StoreSize.megabytesPerDay(before, StoreSize.ofBothChains(network)))
-              : Optional.empty());
+          rate == 0 ? Optional.of(StoreSize.megabytesPerDay(before, network)) : Optional.empty());
     }
   }
 

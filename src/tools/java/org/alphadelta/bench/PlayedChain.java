@@ -20,8 +20,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBuilder;
@@ -57,13 +55,13 @@ final class PlayedChain implements AutoCloseable {
 
   /** Creates Alpha's copy, or Delta's copy if {@code alphaChain} is present. */
   PlayedChain(
-      Genesis genesis,
+      ChainOrigin genesis,
       Path folder,
       Optional<PlayedChain> alphaChain,
       List<PlayedMember> members,
       PlayedCommittee.Timer timer) {
     this.store = LevelBlockStore.open(folder);
-    ChainOrigin origin = store.initialize(GenesisGenerator.origin(genesis));
+    ChainOrigin origin = store.initialize(genesis);
     this.head = ChainHead.genesis(origin);
     this.alpha =
         alphaChain.isPresent() ? alphaChain.get().alpha : new StoredAlphaView(origin, store);

@@ -6,23 +6,34 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
+import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.PeerMessage;
 
@@ -54,7 +65,8 @@ final class PlayedCommittee implements AutoCloseable {
           Thread.ofPlatform().daemon().name("played-committee").factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  PlayedCommittee(LiveNetwork network, List<KeyPair> keys) throws IOException {
+  PlayedCommittee(LiveNetwork network, List<KeyPair> keys, List<KeyPair> accounts)
+      throws IOException {
     GenesisPair genesis = network.genesis();
     Path folder = network.directory();
     this.network = network;
@@ -62,15 +74,38 @@ final class PlayedCommittee implements AutoCloseable {
     this.keys = keys;
     this.alpha =
         new PlayedChain(
-            genesis.alpha(), folder.resolve("alpha"), Optional.empty(), members, this::after);
+            origin(genesis.alpha(), real, accounts),
+            folder.resolve("alpha"),
+            Optional.empty(),
+            members,
+            this::after);
     this.delta =
         new PlayedChain(
-            genesis.delta(), folder.resolve("delta"), Optional.of(alpha), members, this::after);
+            origin(genesis.delta(), real, accounts),
+            folder.resolve("delta"),
+            Optional.of(alpha),
+            members,
+            this::after);
   }
 
-  /** Connects in the background, as soon as the real node listens. Nobody acts before all have. */
+  /** A large genesis holds only the root of its accounts. */
+  private static ChainOrigin origin(Genesis genesis, LiveMember real, List<KeyPair> accounts) {
+    Account funded = new Account(LiveNetwork.CREDITS, 0);
+    SortedMap<PublicKey, Account> all = new TreeMap<>(Map.of(real.key(), funded));
+    accounts.forEach(account -> all.put(account.publicKey(), funded));
+    ChainState empty = ChainState.empty(genesis.header().network(), genesis.header().kind());
+    return GenesisGenerator.origin(
+        genesis, empty.with(all, GovernanceState.EMPTY).trees().getFirst());
+  }
+
+  /** Connects in the background, as soon as the real node is ready. Nobody acts before all have. */
   void start() {
-    after(Duration.ZERO, () -> keys.forEach(this::connect));
+    after(
+        Duration.ZERO,
+        () -> {
+          await(() -> real.height(ChainKind.ALPHA) >= 0 && introduces());
+          keys.forEach(this::connect);
+        });
   }
 
   /** Returns a channel that hands each transfer to a random played member. It may be shared. */
@@ -94,9 +129,7 @@ final class PlayedCommittee implements AutoCloseable {
   }
 
   private void connect(KeyPair key) {
-    if (!Waiting.until(START_TIMEOUT, () -> dials(key))) {
-      throw new IllegalStateException("the node accepts no connection");
-    }
+    await(() -> dials(key));
     WireClient link = links.getLast();
     PlayedMember member = new PlayedMember(key, link, this::after, alpha::gossiped);
     boolean first = members.isEmpty();
@@ -104,11 +137,33 @@ final class PlayedCommittee implements AutoCloseable {
     Thread.ofPlatform().daemon().name("played-member").start(() -> listen(link, member, first));
   }
 
+  private static void await(BooleanSupplier connected) {
+    if (!Waiting.until(START_TIMEOUT, connected)) {
+      throw new IllegalStateException("the node accepts no member");
+    }
+  }
+
+  /** A node closes the first connection of a member from a new host, and accepts the next. */
+  private boolean introduces() {
+    try (WireClient link = dial(keys.getLast())) {
+      while (true) {
+        if (link.next() instanceof PeerMessage.Recognition(var verdict)) {
+          return verdict == PeerMessage.Recognition.Verdict.MEMBER;
+        }
+      }
+    } catch (IOException notYet) {
+      return false;
+    }
+  }
+
+  private WireClient dial(KeyPair key) throws IOException {
+    return WireClient.dial(
+        real.p2pPort(), network.pair(), KeyPair.generate(random), Optional.of(key));
+  }
+
   private boolean dials(KeyPair key) {
     try {
-      return links.add(
-          WireClient.dial(
-              real.p2pPort(), network.pair(), KeyPair.generate(random), Optional.of(key)));
+      return links.add(dial(key));
     } catch (IOException notYet) {
       return false;
     }

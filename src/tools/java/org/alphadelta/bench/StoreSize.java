@@ -1,5 +1,6 @@
 package org.alphadelta.bench;
 
+import com.google.common.base.Preconditions;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -19,13 +20,11 @@ import org.alphadelta.store.leveldb.LevelDatabase;
 /**
  * The lasting size of an idle node's block store. It is taken from a compacted copy, because
  * LevelDB's log also holds records that have been overwritten.
- *
- * @param timeMillis the timestamp of the newest block
  */
-record StoreSize(long bytes, long timeMillis) {
+record StoreSize(long bytes, long height) {
   private static final byte[] LAST_KEY = {-1, -1};
 
-  /** Measures the stores of the network's first validator. Both must have a block. */
+  /** Measures the stores of the network's first validator. */
   static List<StoreSize> ofBothChains(LiveNetwork network) throws IOException {
     HomeLayout home = new HomeLayout(network.members().getFirst().home());
     return List.of(
@@ -33,17 +32,21 @@ record StoreSize(long bytes, long timeMillis) {
         of(home.blocks(network.pair(), ChainKind.DELTA)));
   }
 
-  /** Returns the growth of all stores together, in millions of bytes. */
-  static BigDecimal megabytesPerDay(List<StoreSize> before, List<StoreSize> after) {
-    double perMilli =
+  /** Returns the growth of all stores together, in millions of bytes, at one block per interval. */
+  static BigDecimal megabytesPerDay(List<StoreSize> before, LiveNetwork network)
+      throws IOException {
+    List<StoreSize> after = ofBothChains(network);
+    double perInterval =
         IntStream.range(0, before.size())
-            .mapToDouble(i -> after.get(i).perMilliSince(before.get(i)))
+            .mapToDouble(i -> after.get(i).perBlockSince(before.get(i)))
             .sum();
-    return Rounded.to(1, perMilli * Duration.ofDays(1).toMillis() / 1e6);
+    long intervalMillis = network.genesis().alpha().parameters().chain().blockIntervalMillis();
+    return Rounded.to(1, perInterval * Duration.ofDays(1).toMillis() / intervalMillis / 1e6);
   }
 
-  private double perMilliSince(StoreSize before) {
-    return (double) (bytes - before.bytes) / Math.max(1, timeMillis - before.timeMillis);
+  private double perBlockSince(StoreSize before) {
+    Preconditions.checkState(height > before.height, "a chain has made no block; raise --seconds");
+    return (double) (bytes - before.bytes) / (height - before.height);
   }
 
   private static StoreSize of(Path store) throws IOException {
@@ -55,7 +58,7 @@ record StoreSize(long bytes, long timeMillis) {
       }
       long bytes = tableBytes(copy);
       try (LevelBlockStore blocks = LevelBlockStore.open(copy)) {
-        return new StoreSize(bytes, blocks.header(blocks.height()).orElseThrow().timeMillis());
+        return new StoreSize(bytes, blocks.height());
       }
     }
   }

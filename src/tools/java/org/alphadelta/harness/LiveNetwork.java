@@ -31,7 +31,9 @@ public final class LiveNetwork implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private static final int MOST_NAMED_ACCOUNTS = 5_000;
-  private static final long CREDITS = 1_000_000_000_000L;
+
+  /** The genesis balance of each validator and each funded account. */
+  public static final long CREDITS = 1_000_000_000_000L;
 
   private final Path directory;
   private final List<LiveMember> members;
