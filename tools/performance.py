@@ -28,7 +28,7 @@ Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs"
 WORK = ROOT / "target" / "performance"
-BASELINE = "fa7ccbbd"
+BASELINE = "2006092c"
 SIDES = ("old", "new")
 
 USAGE_ERROR = 2  # an exit code of adn
