@@ -254,6 +254,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       working = start.height();
       committee = start.committee();
       bodies.sender().heightEnded();
+      bodies.held().start(working);
       rebuilder.start(working);
       signatures.started(working, start.committee());
       run(

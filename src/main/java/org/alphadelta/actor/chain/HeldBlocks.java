@@ -19,6 +19,7 @@ import org.alphadelta.ledger.SignedTransaction;
  * because a quorum does not wait for such a member. Not thread-safe.
  */
 final class HeldBlocks implements ValueIdCheck {
+  /** The next round's proposer can add two blocks, which must not push out the current one. */
   static final int MAX_BLOCKS = 3;
 
   private record Held(Block block, Bytes body, Set<PublicKey> served) {}
@@ -42,6 +43,11 @@ final class HeldBlocks implements ValueIdCheck {
     Optional<Block> block = Block.named(value, body);
     block.ifPresent(named -> keep(named, body));
     return block.isPresent();
+  }
+
+  /** Starts a height, and keeps only the blocks of the height before it. */
+  void start(long height) {
+    held.values().removeIf(one -> one.block().height() != height - 1);
   }
 
   Optional<Block> get(Hash value) {

@@ -31,6 +31,15 @@ class HeldBlocksTest {
   }
 
   @Test
+  void keepsABlockForOneMoreHeight() {
+    held.keep(block, block.canonical());
+    held.start(2);
+    assertThat(held.get(block.hash())).isPresent();
+    held.start(3);
+    assertThat(held.get(block.hash())).isEmpty();
+  }
+
+  @Test
   void forgetsTheOldestBlock() {
     held.keep(block, block.canonical());
     for (int i = 0; i < HeldBlocks.MAX_BLOCKS; i++) {
