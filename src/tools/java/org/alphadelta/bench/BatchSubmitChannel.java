@@ -1,7 +1,6 @@
 package org.alphadelta.bench;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,8 +21,8 @@ record BatchSubmitChannel(RestConnection connection) implements SubmitChannel {
   }
 
   @Override
-  public Duration linger() {
-    return Duration.ofMillis(1);
+  public boolean lingers() {
+    return true;
   }
 
   @Override

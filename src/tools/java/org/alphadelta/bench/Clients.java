@@ -52,6 +52,10 @@ final class Clients implements AutoCloseable {
   private final Latencies latencies = new Latencies();
   private Loop loop = Loop.ENDING;
   private Optional<IOException> failure = Optional.empty();
+
+  /** Whether the transfers that replace those of a block are being signed. */
+  private volatile boolean signing;
+
   private double owed;
   private long done;
   private long doneBytes;
@@ -152,8 +156,8 @@ final class Clients implements AutoCloseable {
     try (entry) {
       while (true) {
         List<SignedTransaction> due = new ArrayList<>(List.of(queue.take()));
-        if (entry.linger().isPositive() && queue.size() < entry.most() - 1) {
-          Thread.sleep(entry.linger());
+        while (entry.lingers() && signing && queue.size() < entry.most() - 1) {
+          Thread.sleep(1);
         }
         queue.drainTo(due, entry.most() - 1);
         entry.send(due).forEach(this::refused);
@@ -197,6 +201,7 @@ final class Clients implements AutoCloseable {
 
   /** Records the transfers in a durable block as completed. */
   synchronized void included(CertifiedBlock certified) {
+    signing = true;
     blocks++;
     secondRoundBlocks += certified.certificate().round() > 0 ? 1 : 0;
     long now = clock.nanos();
@@ -212,6 +217,7 @@ final class Clients implements AutoCloseable {
         }
       }
     }
+    signing = false;
   }
 
   synchronized Progress take() throws IOException {

@@ -1,7 +1,6 @@
 package org.alphadelta.bench;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -10,9 +9,9 @@ interface SubmitChannel extends AutoCloseable {
   /** Returns the maximum number of transactions per call of {@link #send}. */
   int most();
 
-  /** Returns how long to wait for further transactions before sending fewer than the maximum. */
-  default Duration linger() {
-    return Duration.ZERO;
+  /** Returns whether to wait for the transactions that are being signed, to fill a request. */
+  default boolean lingers() {
+    return false;
   }
 
   /**

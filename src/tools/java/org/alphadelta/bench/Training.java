@@ -39,7 +39,7 @@ final class Training {
   private static final List<Load> LOADS =
       List.of(
           new Load(50, Via.REST, FloorBench.TRANSACTION_BYTES),
-          new Load(200, Via.BATCH, FloorBench.TRANSACTION_BYTES),
+          new Load(50, Via.BATCH, FloorBench.TRANSACTION_BYTES),
           new Load(SENDERS, Via.P2P, FloorBench.TRANSACTION_BYTES),
           new Load(1, Via.REST, FloorBench.TRANSACTION_BYTES));
 

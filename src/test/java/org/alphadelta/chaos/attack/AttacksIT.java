@@ -106,6 +106,8 @@ class AttacksIT {
       case "late-stop" -> run.assertFired();
       // Silence and slowness have no refusal: the joiner turns to other peers.
       case "withheld-genesis", "slow-genesis", "delay" -> run.assertFired();
+      // Nobody learns of a swallowed transfer. The verdict shows that the clients were served.
+      case "swallow-transfers" -> run.assertFired();
       // A flood fires once its victims have handled it. Its connections are not in the history.
       default ->
           assertThat(Stream.of(FloodKind.values()).flatMap(kind -> FloodEntry.of(kind).stream()))
@@ -145,6 +147,7 @@ class AttacksIT {
         read("attested-twice"),
         read("stayer"),
         read("bad-relay"),
+        read("censor"),
         Resources.toString(
             Resources.getResource("chaos/scenarios/retired-quorum.conf"), StandardCharsets.UTF_8),
         floods("v4", true),
