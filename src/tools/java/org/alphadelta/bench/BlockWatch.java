@@ -1,7 +1,9 @@
 package org.alphadelta.bench;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
@@ -11,12 +13,13 @@ import org.alphadelta.wire.PeerMessage.ChainStatus;
 
 /**
  * Follows a chain of one node. The node announces its new heights over a peer connection, and this
- * class then fetches the blocks over HTTP.
+ * class then fetches the blocks over HTTP, unless this process has them.
  */
 final class BlockWatch implements AutoCloseable {
   private final WireClient peer;
   private final RestConnection blocks;
   private final ChainId chain;
+  private final LongFunction<Optional<CertifiedBlock>> known;
   private long height;
 
   /**
@@ -24,7 +27,10 @@ final class BlockWatch implements AutoCloseable {
    *
    * @param peer a connection to the node that nothing else reads from
    */
-  BlockWatch(WireClient peer, LiveMember node, ChainId chain) throws IOException {
+  BlockWatch(
+      WireClient peer, LiveMember node, ChainId chain, LongFunction<Optional<CertifiedBlock>> known)
+      throws IOException {
+    this.known = known;
     this.chain = chain;
     this.peer = peer;
     this.blocks = new RestConnection(node.restPort());
@@ -49,7 +55,11 @@ final class BlockWatch implements AutoCloseable {
                 + "/block/"
                 + height
                 + "?canonical=true";
-        reader.accept(CertifiedBlock.CODEC.decode(blocks.read(path)).orThrow());
+        Optional<CertifiedBlock> block = known.apply(height);
+        reader.accept(
+            block.isPresent()
+                ? block.get()
+                : CertifiedBlock.CODEC.decode(blocks.read(path)).orThrow());
       }
     }
     return height > before;

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
+import java.util.function.LongFunction;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
@@ -22,6 +23,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Memory;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
+import org.alphadelta.ledger.CertifiedBlock;
 
 /**
  * A running network of validators. The benchmark applies one transfer load after another to it and
@@ -125,16 +127,16 @@ record LoadedNetwork(
 
   /** Measures the network at a fixed rate of transfers. No other load may follow. */
   Measured atRate(Load load, int perSecond, int warmUp, int seconds) throws IOException {
-    try (Clients clients = clients(load)) {
-      return atRate(clients, perSecond, warmUp, seconds);
+    try (BlockWatch watch = watch();
+        Clients clients = clients(load)) {
+      return atRate(watch, clients, perSecond, warmUp, seconds);
     }
   }
 
-  Measured atRate(Clients clients, double perSecond, int warmUp, int seconds) throws IOException {
-    try (BlockWatch watch = watch()) {
-      clients.offer(perSecond);
-      return measure(watch, clients, warmUp, seconds);
-    }
+  Measured atRate(BlockWatch watch, Clients clients, double perSecond, int warmUp, int seconds)
+      throws IOException {
+    clients.offer(perSecond);
+    return measure(watch, clients, warmUp, seconds);
   }
 
   /** Applies a load like {@link #closedLoop}, but measures nothing. */
@@ -168,9 +170,10 @@ record LoadedNetwork(
   Overload openLoop(double perSecond, int bytes, int warmUp, int seconds) throws IOException {
     Map<Integer, Integer> statuses = new ConcurrentHashMap<>();
     IntConsumer count = status -> statuses.merge(status, 1, Integer::sum);
-    try (Clients clients =
-        new Clients(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
-      Measured measured = atRate(clients, perSecond, warmUp, seconds);
+    try (BlockWatch watch = watch();
+        Clients clients =
+            new Clients(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
+      Measured measured = atRate(watch, clients, perSecond, warmUp, seconds);
       return new Overload(measured, new TreeMap<>(statuses), Rounded.to(1, perSecond));
     }
   }
@@ -216,8 +219,15 @@ record LoadedNetwork(
   }
 
   private BlockWatch watch() throws IOException {
+    return watch(height -> Optional.empty());
+  }
+
+  /**
+   * Follows the first validator. It need not spend CPU time on serving the {@code known} blocks.
+   */
+  BlockWatch watch(LongFunction<Optional<CertifiedBlock>> known) throws IOException {
     LiveMember first = validators.getFirst();
-    return new BlockWatch(dial(first), first, senders.chain());
+    return new BlockWatch(dial(first), first, senders.chain(), known);
   }
 
   private List<List<SubmitChannel>> entries(Via via, int connections, IntConsumer statuses)

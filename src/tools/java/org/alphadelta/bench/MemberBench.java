@@ -105,10 +105,12 @@ final class MemberBench extends Benchmark {
     }
     entries.add(rest);
     List<StoreSize> before = rate == 0 ? StoreSize.ofBothChains(network) : List.of();
-    try (Clients clients = new Clients(senders, FloorBench.TRANSACTION_BYTES, entries)) {
+    LoadedNetwork loaded =
+        new LoadedNetwork(network, network.members(), network.members(), senders);
+    try (BlockWatch watch = loaded.watch(played::decided);
+        Clients clients = new Clients(senders, FloorBench.TRANSACTION_BYTES, entries)) {
       LoadedNetwork.Measured measured =
-          new LoadedNetwork(network, network.members(), network.members(), senders)
-              .atRate(clients, rate, run.warmUp, run.seconds);
+          loaded.atRate(watch, clients, rate, run.warmUp, run.seconds);
       return new Report(
           committee,
           rate,

@@ -52,6 +52,7 @@ final class PlayedChain implements AutoCloseable {
 
   private ChainHead head;
   private boolean begun;
+  private volatile Optional<CertifiedBlock> decided = Optional.empty();
 
   /** Creates Alpha's copy, or Delta's copy if {@code alphaChain} is present. */
   PlayedChain(
@@ -89,6 +90,10 @@ final class PlayedChain implements AutoCloseable {
     return Optional.ofNullable(proposed.get(value));
   }
 
+  Optional<CertifiedBlock> decided() {
+    return decided;
+  }
+
   void voted(Vote real) {
     List<VoteSignature> votes =
         members.stream().map(member -> member.second(head.chain(), real)).toList();
@@ -102,14 +107,14 @@ final class PlayedChain implements AutoCloseable {
 
   private void commit(CommitCertificate certificate) {
     Block block = block(certificate.value()).orElseThrow();
+    CertifiedBlock certified = new CertifiedBlock(block, certificate);
+    decided = Optional.of(certified);
     awaitTurn(block.height() + 1);
     if (!(BlockRules.check(head, block, alpha, BenchChain.TRUSTING)
         instanceof BlockVerdict.Valid valid)) {
       throw new IllegalStateException("cannot execute block " + block.height());
     }
-    head =
-        Ledger.applied(head, new CertifiedBlock(block, certificate), valid.executed())
-            .storeIn(store);
+    head = Ledger.applied(head, certified, valid.executed()).storeIn(store);
     pool.values().removeIf(signed -> isSpent(signed.transaction()));
     proposed.clear();
     turns.clear();

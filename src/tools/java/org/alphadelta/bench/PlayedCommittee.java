@@ -32,6 +32,7 @@ import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SignedTransaction;
@@ -106,6 +107,11 @@ final class PlayedCommittee implements AutoCloseable {
           await(() -> real.height(ChainKind.ALPHA) >= 0 && introduces());
           keys.forEach(this::connect);
         });
+  }
+
+  /** Returns the Alpha block of this height if it is the newest. Any thread may call this. */
+  Optional<CertifiedBlock> decided(long height) {
+    return alpha.decided().filter(newest -> newest.block().height() == height);
   }
 
   /** Returns a channel that hands each transfer to a random played member. It may be shared. */
