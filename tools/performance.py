@@ -28,7 +28,7 @@ Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs"
 WORK = ROOT / "target" / "performance"
-BASELINE = "2006092c"
+BASELINE = "e1f439b5"
 SIDES = ("old", "new")
 
 USAGE_ERROR = 2  # an exit code of adn
@@ -40,7 +40,7 @@ AGREEMENT = "agreement --floor-seconds 0"
 DISTANT = f"{AGREEMENT} --timing default --delay-ms 50"
 COMMITTEES = (4, 40, 100)
 RATE, TRANSFER_BYTES = 1000, 256
-MEMBER = f"member --rate {RATE} --warm-up 20 --seconds 12 --committee"
+MEMBER = f"member --rate {RATE} --warm-up 45 --seconds 15 --committee"
 IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
 COMPARED = {
     "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 15",
