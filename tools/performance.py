@@ -37,10 +37,11 @@ MAX_OTHERS_BUSY = 0.1  # the share of the CPU that other processes may use befor
 
 # The arguments of `adn bench` for each run. COMPARED runs use both builds, and MEASURED runs only this checkout.
 AGREEMENT = "agreement --floor-seconds 0"
-DISTANT = f"{AGREEMENT} --timing default --delay-ms 50"
+# Links and timeouts limit these networks. The optimizing compilers of all their nodes would fill two cores for a minute.
+DISTANT = f"{AGREEMENT} --timing default --delay-ms 50 --java-option=-XX:TieredStopAtLevel=1"
 COMMITTEES = (4, 40, 100)
 RATE, TRANSFER_BYTES = 1000, 256
-MEMBER = f"member --rate {RATE} --warm-up 45 --seconds 15 --committee"
+MEMBER = f"member --rate {RATE} --warm-up 40 --seconds 12 --committee"
 IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
 COMPARED = {
     "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 15",
