@@ -1,8 +1,5 @@
 package org.alphadelta.bench;
 
-import org.alphadelta.ledger.pool.CompactBlock;
-import org.alphadelta.wire.CompactMessage;
-import org.alphadelta.core.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
