@@ -219,7 +219,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} has lost a sentry."
-          next_step: "Start the sentry, and check that its adn.p2p.private-peers has this node's key."
+          next_step: "Start the sentry, and check that its adn.p2p.guarded-peers has this node's key."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/firewall.md"
 
       - alert: AdnTooFewPeers

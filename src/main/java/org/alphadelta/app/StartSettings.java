@@ -59,7 +59,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
             sentries.stream()
                 .flatMap(sentry -> sentry.nodeKey().stream())
                 .collect(Collectors.toSet()),
-            Set.copyOf(config.settings().get(ConfigKeys.P2P_PRIVATE_PEERS))),
+            Set.copyOf(config.settings().get(ConfigKeys.P2P_GUARDED_PEERS))),
         endpoints,
         heapShare(),
         HANDSHAKE,

@@ -95,9 +95,9 @@ public final class ConfigKeys {
           "Sentries behind which this validator stands, each as <node key>@host:port. The node then "
               + "advertises no address of its own, and connects only to these and to adn.p2p.peers.");
 
-  public static final Setting<List<PublicKey>> P2P_PRIVATE_PEERS =
+  public static final Setting<List<PublicKey>> P2P_GUARDED_PEERS =
       Setting.of(
-          "adn.p2p.private-peers",
+          "adn.p2p.guarded-peers",
           "[]",
           ValueFormat.nodeKeys(),
           "Node keys of the validator machines for which this node is a sentry. It relays their "
@@ -264,7 +264,7 @@ public final class ConfigKeys {
           P2P_ADVERTISED_PORT,
           P2P_PEERS,
           P2P_SENTRIES,
-          P2P_PRIVATE_PEERS,
+          P2P_GUARDED_PEERS,
           P2P_MAX_PEERS,
           P2P_MEMORY,
           REST_HOST,

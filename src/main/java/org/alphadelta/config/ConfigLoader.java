@@ -274,14 +274,14 @@ public final class ConfigLoader {
   /** The committee dials a sentry in place of its validator. */
   private void sentryIsPublic(NodeConfig config) {
     Settings settings = config.settings();
-    if (settings.get(ConfigKeys.P2P_PRIVATE_PEERS).isEmpty()) {
+    if (settings.get(ConfigKeys.P2P_GUARDED_PEERS).isEmpty()) {
       return;
     }
-    String origin = settings.entry(ConfigKeys.P2P_PRIVATE_PEERS).origin();
+    String origin = settings.entry(ConfigKeys.P2P_GUARDED_PEERS).origin();
     if (!settings.get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
       problems.add(
           new ConfigProblem(
-              ConfigKeys.P2P_PRIVATE_PEERS.key(),
+              ConfigKeys.P2P_GUARDED_PEERS.key(),
               "private peers on a node that has sentries",
               "this key only on the sentries",
               origin));

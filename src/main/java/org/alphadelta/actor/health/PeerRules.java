@@ -256,7 +256,7 @@ final class PeerRules {
                         key ->
                             "sentry "
                                 + key.brief()
-                                + " relays nothing: it lacks this node's key in adn.p2p.private-peers, or knows no validator"))
+                                + " relays nothing: it lacks this node's key in adn.p2p.guarded-peers, or knows no validator"))
             .collect(Collectors.joining("; "));
     return sentence.isEmpty()
         ? Optional.empty()

@@ -35,7 +35,7 @@ public interface Neighbor {
   /** Returns whether the operator has listed the peer in {@code adn.p2p.sentries}. */
   boolean isOwnSentry();
 
-  /** Returns whether the operator has listed the peer in {@code adn.p2p.private-peers}. */
+  /** Returns whether the operator has listed the peer in {@code adn.p2p.guarded-peers}. */
   boolean isPrivatePeer();
 
   /** Returns the routes that the peer announced last. */

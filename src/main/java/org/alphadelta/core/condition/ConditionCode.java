@@ -151,7 +151,7 @@ public enum ConditionCode implements Labeled {
       3,
       "firewall",
       "A sentry of this node is not connected, or does not relay for it.",
-      "Start the sentry, and check that its adn.p2p.private-peers has this node's key."),
+      "Start the sentry, and check that its adn.p2p.guarded-peers has this node's key."),
   TOO_FEW_PEERS(
       WARNING,
       5,

@@ -52,7 +52,7 @@ record Sentries(RunContext run) {
         validator,
         "adn.p2p.sentries",
         sentries.stream().map(one -> nodeKey(one) + "@" + address(one)).toList());
-    sentries.forEach(one -> set(one, "adn.p2p.private-peers", List.of(nodeKey(validator))));
+    sentries.forEach(one -> set(one, "adn.p2p.guarded-peers", List.of(nodeKey(validator))));
   }
 
   private void set(String node, String key, List<String> values) {
