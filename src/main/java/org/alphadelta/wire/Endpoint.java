@@ -70,16 +70,6 @@ public record Endpoint(
     sentries = Bounds.limited(sentries, MAX_SENTRIES);
   }
 
-  /** Creates the endpoint of a validator that peers dial directly. */
-  public Endpoint(
-      NetworkId network,
-      PublicKey validator,
-      PublicKey nodeKey,
-      ListenAddress address,
-      long serial) {
-    this(network, validator, nodeKey, Optional.of(address), serial, List.of());
-  }
-
   /**
    * Returns the addresses at which to reach the validator, each with the node key that should
    * answer.

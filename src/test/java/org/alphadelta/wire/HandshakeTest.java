@@ -411,8 +411,9 @@ class HandshakeTest {
             NetworkId.TESTNET,
             bob.validatorKey().publicKey(),
             bob.nodeKey().publicKey(),
-            new ListenAddress("::1", 4000),
-            3);
+            Optional.of(new ListenAddress("::1", 4000)),
+            3,
+            List.of());
     SignedEndpoint signed = SignedEndpoint.sign(endpoint, bob.validatorKey());
     assertThat(signed.verify(Ed25519.verifier())).isTrue();
     assertThat(SignedEndpoint.sign(endpoint, bob.nodeKey()).verify(Ed25519.verifier())).isFalse();

@@ -170,7 +170,8 @@ class LimitsTest {
             Optional.of(HEIGHT),
             "s".repeat(Text.MAX_LABEL));
     assertThat(fits(hello)).isTrue();
-    Endpoint endpoint = new Endpoint(NetworkId.DEVNET, key(1), key(2), address, HEIGHT);
+    Endpoint endpoint =
+        new Endpoint(NetworkId.DEVNET, key(1), key(2), Optional.of(address), HEIGHT, List.of());
     var endpoints =
         Collections.nCopies(Limits.MAX_ENDPOINTS, new SignedEndpoint(endpoint, SIGNATURE));
     assertThat(fits(GenesisMessage.Endpoints.fitting(endpoints))).isTrue();

@@ -98,11 +98,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /** Asks for the transactions to propose at this height and round. */
   record Gather(long height, int round, boolean mayWait, ActorRef<Gathered> replyTo)
-      implements Command {
-    Gather(long height, int round, ActorRef<Gathered> replyTo) {
-      this(height, round, round == 0, replyTo);
-    }
-  }
+      implements Command {}
 
   /**
    * The candidate transactions for a block, in the order in which to try them. {@code recent} has

@@ -34,12 +34,7 @@ public sealed interface Effect {
    *
    * @param mayWait whether the block may wait for transactions, because no earlier round has waited
    */
-  record BuildBlock(long height, int round, boolean mayWait) implements Effect {
-    /** Requests a block at a height at which no proposer was skipped. */
-    public BuildBlock(long height, int round) {
-      this(height, round, round == 0);
-    }
-  }
+  record BuildBlock(long height, int round, boolean mayWait) implements Effect {}
 
   /**
    * Asks the caller to execute and validate a block. {@code fresh} is true if no quorum has voted

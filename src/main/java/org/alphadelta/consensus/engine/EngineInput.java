@@ -21,10 +21,6 @@ public sealed interface EngineInput {
    * @param nowMillis the monotonic clock, by which the silence of members is measured
    */
   record StartHeight(long height, Committee committee, long nowMillis) implements EngineInput {
-    /** Starts a height for a caller without a clock, to which no member ever appears silent. */
-    public StartHeight(long height, Committee committee) {
-      this(height, committee, 0);
-    }
 
     public StartHeight {
       if (height < 1 || committee.isEmpty()) {

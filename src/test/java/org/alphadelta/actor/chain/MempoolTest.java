@@ -115,7 +115,8 @@ class MempoolTest extends ActorSystemTest {
   }
 
   private void gather(int round) {
-    mempool.tell(new Mempool.Gather(chains.alpha.nextHeight(), round, agreement.getRef()));
+    mempool.tell(
+        new Mempool.Gather(chains.alpha.nextHeight(), round, round == 0, agreement.getRef()));
   }
 
   private List<SignedTransaction> gathered(int round) {

@@ -95,8 +95,9 @@ class AddressBookTest {
             network,
             validator.publicKey(),
             key(9_999).publicKey(),
-            new ListenAddress("10.0.0.1", port),
-            serial),
+            Optional.of(new ListenAddress("10.0.0.1", port)),
+            serial,
+            List.of()),
         validator);
   }
 

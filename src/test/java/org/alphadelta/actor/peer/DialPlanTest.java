@@ -109,7 +109,8 @@ class DialPlanTest {
     PublicKey key = Actors.v(validator);
     ListenAddress address = new ListenAddress("10.0.0.2", validator);
     return SignedEndpoint.sign(
-        new Endpoint(NetworkId.TESTNET, key, key, address, 1), Actors.pair(validator));
+        new Endpoint(NetworkId.TESTNET, key, key, Optional.of(address), 1, List.of()),
+        Actors.pair(validator));
   }
 
   @Test
@@ -122,8 +123,9 @@ class DialPlanTest {
               NetworkId.TESTNET,
               stranger.publicKey(),
               stranger.publicKey(),
-              new ListenAddress("10.0.0.2", i),
-              1);
+              Optional.of(new ListenAddress("10.0.0.2", i)),
+              1,
+              List.of());
       planned.book().learn(List.of(SignedEndpoint.sign(gossiped, stranger)), "a peer", 0);
     }
     List<Dialing.Attempt> due = planned.plan().due(List.of(), 0);

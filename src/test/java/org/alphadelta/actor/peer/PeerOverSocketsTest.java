@@ -227,8 +227,9 @@ class PeerOverSocketsTest {
             ListeningNode.PAIR.id().network(),
             key.publicKey(),
             key.publicKey(),
-            new ListenAddress("127.0.0.1", 1),
-            1),
+            Optional.of(new ListenAddress("127.0.0.1", 1)),
+            1,
+            List.of()),
         key);
   }
 

@@ -170,7 +170,12 @@ class HostileNodeTest {
   void aVoteIsSignedWhileEndpointsOverflowTheirQueue() throws IOException {
     Endpoint endpoint =
         new Endpoint(
-            NetworkId.TESTNET, KEY.publicKey(), NODE.publicKey(), new ListenAddress("node", 1), 1);
+            NetworkId.TESTNET,
+            KEY.publicKey(),
+            NODE.publicKey(),
+            Optional.of(new ListenAddress("node", 1)),
+            1,
+            List.of());
     SignerMessage.Sign flood = sign(endpoint.signingBytes());
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     service.hold(

@@ -67,7 +67,9 @@ class SigningPolicyTest {
             "signer-malformed"),
         arguments(
             "an endpoint",
-            sign(new Endpoint(NetworkId.TESTNET, own, other, address, 1).signingBytes()),
+            sign(
+                new Endpoint(NetworkId.TESTNET, own, other, Optional.of(address), 1, List.of())
+                    .signingBytes()),
             "Introduction"),
         arguments("a handshake", handshake(NetworkId.TESTNET, 2), "Introduction"),
         arguments("a handshake with earlier pins", handshake(NetworkId.DEVNET, 2), "Introduction"),

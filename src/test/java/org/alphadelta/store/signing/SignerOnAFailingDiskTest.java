@@ -112,7 +112,7 @@ class SignerOnAFailingDiskTest {
 
     Life run() {
       Deque<EngineInput> waiting = new ArrayDeque<>();
-      waiting.add(new EngineInput.StartHeight(decided + 1, COMMITTEE));
+      waiting.add(new EngineInput.StartHeight(decided + 1, COMMITTEE, 0));
       while (!waiting.isEmpty() && stopped.isEmpty()) {
         EngineInput input = waiting.remove();
         inputs.add(input);
@@ -134,7 +134,7 @@ class SignerOnAFailingDiskTest {
         case Effect.Decided done -> {
           decided = done.height();
           if (decided < LAST_HEIGHT) {
-            waiting.add(new EngineInput.StartHeight(decided + 1, COMMITTEE));
+            waiting.add(new EngineInput.StartHeight(decided + 1, COMMITTEE, 0));
           }
         }
         case Effect.Broadcast broadcast -> hear(broadcast.message());
@@ -152,7 +152,7 @@ class SignerOnAFailingDiskTest {
     /** Feeds the same and further inputs, and checks that nothing is signed. */
     void staysSilent() {
       int before = signer.signatures;
-      inputs.add(new EngineInput.StartHeight(decided + 2, COMMITTEE));
+      inputs.add(new EngineInput.StartHeight(decided + 2, COMMITTEE, 0));
       for (EngineInput input : inputs) {
         assertThat(engine.handle(input)).isEmpty();
       }
@@ -271,7 +271,7 @@ class SignerOnAFailingDiskTest {
     decided = 0;
     Life restored = new Life(old, "second");
     List<Effect> effects = new ArrayList<>();
-    effects.addAll(restored.engine.handle(new EngineInput.StartHeight(1, FOUR)));
+    effects.addAll(restored.engine.handle(new EngineInput.StartHeight(1, FOUR, 0)));
     effects.addAll(
         restored.engine.handle(
             new EngineInput.Receive(

@@ -70,7 +70,10 @@ final class FloodStatements {
     for (KeyPair key : some) {
       var address = new ListenAddress("127.0.1." + (1 + random.nextInt(254)), DISCARD_PORT);
       PublicKey own = key.publicKey();
-      all.add(SignedEndpoint.sign(new Endpoint(pair.network(), own, own, address, serial), key));
+      all.add(
+          SignedEndpoint.sign(
+              new Endpoint(pair.network(), own, own, Optional.of(address), serial, List.of()),
+              key));
     }
     return new GenesisMessage.Endpoints(all);
   }

@@ -137,7 +137,7 @@ final class Twins {
 
   private Outcome run() {
     for (int i = 0; i < TwinSchedule.NODES; i++) {
-      handle(i, new EngineInput.StartHeight(1, world.committee));
+      handle(i, new EngineInput.StartHeight(1, world.committee, 0));
     }
     for (round = 0; round < TwinSchedule.ROUNDS && !decided(); round++) {
       play();
