@@ -42,6 +42,10 @@ class WallClockTest {
           Map.entry(
               "org.alphadelta.signer.serve.SignerLog", "when a decision was made, for people"),
           Map.entry("org.alphadelta.actor.chain.BlockFetcher", "comparing clocks with the peers"),
+          Map.entry(
+              "org.alphadelta.actor.peer.SavedEndpoints",
+              "whether an address is dated in the future"),
+          Map.entry("org.alphadelta.bench.PlayedChain", "the time of a block"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),
           Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),

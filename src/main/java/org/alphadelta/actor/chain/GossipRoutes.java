@@ -1,6 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import com.google.common.hash.Hashing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,7 +10,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
@@ -165,7 +166,7 @@ final class GossipRoutes {
    * keeps its transfers in order, and a member that comes or goes moves only its own senders.
    */
   private PeerConnection entry(PublicKey sender, Map<PublicKey, List<PeerConnection>> ways) {
-    Map<Long, List<PeerConnection>> ranked = new TreeMap<>();
+    Map<Hash, List<PeerConnection>> ranked = new TreeMap<>();
     ways.forEach((member, through) -> ranked.put(rank(sender, member), through));
     int moved = moves.get(sender).orElse(0);
     List<PeerConnection> through =
@@ -173,7 +174,7 @@ final class GossipRoutes {
     return through.get(Math.floorMod(sender.hashCode() + moved / ranked.size(), through.size()));
   }
 
-  private static long rank(PublicKey sender, PublicKey member) {
-    return Hashing.murmur3_128(sender.hashCode()).hashBytes(member.bytes().toArray()).asLong();
+  private static Hash rank(PublicKey sender, PublicKey member) {
+    return Sha256.plain(sender.bytes(), member.bytes());
   }
 }

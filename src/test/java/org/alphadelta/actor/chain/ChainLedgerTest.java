@@ -117,7 +117,7 @@ class ChainLedgerTest extends ActorSystemTest {
   }
 
   private List<SignedTransaction> candidates() {
-    mempool.tell(new Mempool.Gather(head.nextHeight(), 1, 1 == 0, gathered.getRef()));
+    mempool.tell(new Mempool.Gather(head.nextHeight(), 1, false, gathered.getRef()));
     return gathered.receiveMessage().candidates();
   }
 

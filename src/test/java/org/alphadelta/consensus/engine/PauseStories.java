@@ -32,9 +32,9 @@ public class PauseStories {
   @Test
   void rule30_theProposerBuildsItsBlockOnlyAfterThePause() {
     EngineStage stage = paused(4, 0);
-    assertThat(stage.effects()).doesNotContain(new Effect.BuildBlock(1, 0, 0 == 0));
+    assertThat(stage.effects()).doesNotContain(new Effect.BuildBlock(1, 0, true));
     assertThat(stage.elapses(TimeoutKind.PAUSE, 0).effects())
-        .contains(new Effect.BuildBlock(1, 0, 0 == 0));
+        .contains(new Effect.BuildBlock(1, 0, true));
   }
 
   @Test

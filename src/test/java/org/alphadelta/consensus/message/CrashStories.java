@@ -151,7 +151,7 @@ public class CrashStories {
   void rule23_theBuiltValueIsDurableBeforeItsProposalIsSigned() {
     EngineStage stage = new EngineStage(4, 0).start(1);
     stage.answers(1, 1, List.of()).answers(1, 2, List.of());
-    assertThat(stage.effects()).contains(new Effect.BuildBlock(1, 0, 0 == 0));
+    assertThat(stage.effects()).contains(new Effect.BuildBlock(1, 0, true));
     stage.order.clear();
     stage.on(new EngineInput.ValueBuilt(1, 0, A, BODY_A));
     assertThat(stage.order.subList(0, 4))
@@ -340,7 +340,7 @@ public class CrashStories {
   @Test
   void rule25_aSoleMemberAsksNobody() {
     EngineStage stage = new EngineStage(1, 0).start(1);
-    assertThat(stage.effects()).contains(new Effect.BuildBlock(1, 0, 0 == 0));
+    assertThat(stage.effects()).contains(new Effect.BuildBlock(1, 0, true));
     stage.on(new EngineInput.ValueBuilt(1, 0, A, BODY_A));
     assertThat(decisions(stage)).containsExactly(A);
   }

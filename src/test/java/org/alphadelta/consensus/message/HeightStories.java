@@ -174,7 +174,7 @@ public class HeightStories {
     stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 1, 2, 3);
     assertThat(decisions(stage)).containsExactly(A);
     stage.start(2);
-    assertThat(stage.effects()).contains(new Effect.BuildBlock(2, 0, 0 == 0));
+    assertThat(stage.effects()).contains(new Effect.BuildBlock(2, 0, true));
     assertThat(stage.broadcasts()).isEmpty();
   }
 
