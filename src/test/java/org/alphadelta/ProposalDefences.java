@@ -169,10 +169,7 @@ final class ProposalDefences {
           row(
               "FEE_IN_BLOCKS",
               "ledger.FeesTest",
-              edit(
-                  "ledger.WorkingState",
-                  "transfer.memo().length(), existing.isEmpty()",
-                  "0, false")),
+              edit("ledger.WorkingState", "parameters(), existing.isEmpty()", "0, false")),
           row(
               "OFFERS_TO_A_NEW_PEER",
               "actor.chain.TransactionDeliveryTest#aValidatorThatComesBackGetsTheOldestTransactionToo",
@@ -266,10 +263,7 @@ final class ProposalDefences {
           row(
               "FEE_IN_THE_MEMPOOL",
               "ledger.FeesTest",
-              edit(
-                  "ledger.pool.TransactionPool",
-                  "transfer.memo().length(), newAccount",
-                  "0, false")),
+              edit("ledger.pool.TransactionPool", "parameters(), newAccount", "0, false")),
           row(
               "CLOSED_PROPOSALS_ARE_SKIPPED",
               "ledger.ClosedProposalsTest",

@@ -14,7 +14,7 @@ import org.alphadelta.ledger.tree.StateTree;
  * have changed. That takes about 2 MB for a million accounts. Not thread-safe.
  */
 public final class AccountCounter {
-  /** The parts of a subtree with at most this many accounts are not remembered. */
+  /** The parts of a subtree with at most this many accounts and receipts are not remembered. */
   private static final int SMALL_SUBTREE = 256;
 
   private final Subtotal root = new Subtotal();
@@ -24,6 +24,7 @@ public final class AccountCounter {
   private static final class Subtotal {
     Hash hash = StateTree.EMPTY.root().hash();
     AccountTotals totals = AccountTotals.NONE;
+    long entries;
     List<Subtotal> halves = List.of();
   }
 
@@ -57,14 +58,16 @@ public final class AccountCounter {
         return false;
       }
       known.totals = zero.totals.plus(one.totals);
+      known.entries = zero.entries + one.entries;
     } else {
+      known.entries = read instanceof StateNode.Leaf ? 1 : 0;
       known.totals =
-          read instanceof StateNode.Leaf leaf
+          read instanceof StateNode.Leaf leaf && !Receipt.isTreeKey(leaf.key())
               ? AccountTotals.of(Account.CODEC.decode(leaf.value()).orThrow().balance())
               : AccountTotals.NONE;
     }
     known.hash = node.hash();
-    if (known.totals.accounts() <= SMALL_SUBTREE) {
+    if (known.entries <= SMALL_SUBTREE) {
       known.halves = List.of();
     }
     return true;

@@ -171,13 +171,24 @@ public final class ChainState {
         .map(value -> Account.CODEC.decode(value).orThrow());
   }
 
+  /** Returns the receipt of a sender's idempotent transfer with this nonce of 16 bytes, if any. */
+  public Optional<Receipt> receipt(PublicKey sender, Bytes nonce) {
+    return trees
+        .getFirst()
+        .value(Receipt.treeKey(sender, nonce))
+        .map(value -> Receipt.CODEC.decode(value).orThrow());
+  }
+
   /** Visits all accounts in the order of their keys' hashes, without holding them in memory. */
   public void forEachAccount(BiConsumer<PublicKey, Account> action) {
     trees
         .getFirst()
         .forEach(
-            (key, value) ->
-                action.accept(new PublicKey(key), Account.CODEC.decode(value).orThrow()));
+            (key, value) -> {
+              if (!Receipt.isTreeKey(key)) {
+                action.accept(new PublicKey(key), Account.CODEC.decode(value).orThrow());
+              }
+            });
   }
 
   public GovernanceState governance() {
@@ -224,7 +235,16 @@ public final class ChainState {
    * are not compared.
    */
   public ChainState with(SortedMap<PublicKey, Account> changed, GovernanceState next) {
+    return with(changed, Collections.emptySortedMap(), next);
+  }
+
+  /** Also adds receipts, each under its {@link Receipt#treeKey}. */
+  ChainState with(
+      SortedMap<PublicKey, Account> changed,
+      SortedMap<Bytes, Receipt> receipts,
+      GovernanceState next) {
     SortedMap<Bytes, Bytes> accounts = new TreeMap<>();
+    receipts.forEach((key, receipt) -> accounts.put(key, receipt.canonical()));
     changed.forEach((owner, account) -> accounts.put(owner.bytes(), account.canonical()));
     Map<String, SortedMap<Bytes, Bytes>> changes =
         new TreeMap<>(Map.of(Mappings.ACCOUNT, accounts));

@@ -18,6 +18,10 @@ public final class LedgerRejections {
   public static final String SEQUENCE_EXHAUSTED = "sequence-exhausted";
   public static final String SEQUENCE_TAKEN = "sequence-taken";
   public static final String MEMPOOL_FULL = "mempool-full";
+  public static final String TRANSACTION_EXPIRED = "transaction-expired";
+  public static final String EXPIRES_TOO_SOON = "expires-too-soon";
+  public static final String NONCE_USED = "nonce-used";
+  public static final String NONCE_PENDING = "nonce-pending";
 
   private LedgerRejections() {}
 
@@ -82,7 +86,41 @@ public final class LedgerRejections {
             + " has used all its sequence numbers and cannot send more transactions.");
   }
 
+  public static Rejection expired(long lastValidHeight) {
+    return Rejection.of(
+        TRANSACTION_EXPIRED,
+        "The transfer was valid up to height "
+            + lastValidHeight
+            + ", and the chain has reached that height without it. Sign a new transfer.");
+  }
+
+  public static Rejection nonceUsed(Receipt receipt) {
+    return Rejection.of(
+        NONCE_USED,
+        lenientFormat(
+            "Transaction %s has already paid with this idempotency key, at height %s of %s. Use"
+                + " another key only for another payment.",
+            receipt.transaction(), receipt.height(), receipt.chain()));
+  }
+
   // Transactions that the mempool cannot hold.
+
+  public static Rejection noncePending(Hash transaction) {
+    return Rejection.of(
+        NONCE_PENDING,
+        "Transaction "
+            + transaction
+            + " has the same idempotency key and is already in the mempool. Wait for it.");
+  }
+
+  public static Rejection expiresTooSoon(long lastValidHeight, long least) {
+    return Rejection.of(
+        EXPIRES_TOO_SOON,
+        lenientFormat(
+            "The transfer is valid only up to height %s, and this node now relays none that ends"
+                + " before height %s. Sign it with the same sequence number and a later height.",
+            lastValidHeight, least));
+  }
 
   public static Rejection poolFull(String what, int waiting, int most) {
     return Rejection.of(

@@ -4,11 +4,14 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -19,7 +22,8 @@ import org.alphadelta.ledger.tree.StateKey;
 public final class Mappings {
   /**
    * The name of the state table that maps an address to its {@link Account}. The table's tree holds
-   * the address's public key, so it is the same on every network and an upgrade can pass it on.
+   * the address's public key, so it is the same on every network and an upgrade can pass it on. The
+   * same table maps {@code address:nonce} to a {@link Receipt}.
    */
   public static final String ACCOUNT = "account";
 
@@ -56,6 +60,8 @@ public final class Mappings {
 
   private static final List<String> OF_ALPHA =
       List.of(ACCOUNT, PROPOSALS, VOTES, READINESS, CLOSURES, CHANGES);
+
+  private static final Pattern RECEIPT_KEY = Pattern.compile("([^:]+):([0-9a-f]{32})");
 
   private Mappings() {}
 
@@ -107,13 +113,31 @@ public final class Mappings {
 
   /**
    * Returns the bytes under which a mapping's tree holds a key: the 32 bytes of the public key for
-   * an account, and the key in UTF-8 otherwise. Returns empty for an account that is not named by
-   * an address. The address's network is not checked here; see {@link #normalKey}.
+   * an account, those and the nonce for a receipt, and the key in UTF-8 otherwise. Returns empty
+   * for an account that is not named by an address. The address's network is not checked here; see
+   * {@link #normalKey}.
    */
   static Optional<Bytes> treeKey(StateKey at) {
+    if (isReceipt(at)) {
+      Matcher parts = RECEIPT_KEY.matcher(at.key());
+      return parts.matches()
+          ? Address.ofAnyNetwork(parts.group(1))
+              .map(sender -> Receipt.treeKey(sender.key(), Bytes.ofHex(parts.group(2))))
+          : Optional.empty();
+    }
     return at.mapping().equals(ACCOUNT)
         ? Address.ofAnyNetwork(at.key()).map(address -> address.key().bytes())
         : Optional.of(Bytes.utf8(at.key()));
+  }
+
+  /** Returns the key of the {@link Receipt} that an idempotent transfer with this nonce leaves. */
+  public static StateKey receipt(NetworkId network, ChainKind kind, PublicKey sender, Bytes nonce) {
+    return new StateKey(program(kind), ACCOUNT, new Address(network, sender) + ":" + nonce.hex());
+  }
+
+  /** Returns whether a key asks for a receipt. It may still be malformed. */
+  public static boolean isReceipt(StateKey at) {
+    return at.mapping().equals(ACCOUNT) && at.key().contains(":");
   }
 
   public static StateKey proposal(ChainKind kind, Hash id) {
@@ -144,7 +168,10 @@ public final class Mappings {
    */
   public static String normalKey(NetworkId network, StateKey at) {
     return switch (at.mapping()) {
-      case ACCOUNT -> Address.parse(network, at.key()).toString();
+      case ACCOUNT ->
+          isReceipt(at)
+              ? receiptKey(network, at.key())
+              : Address.parse(network, at.key()).toString();
       case PROPOSALS, CLOSURES, CHANGES -> Hash.ofHex(at.key()).hex();
       case VOTES, READINESS -> text(network, voteKey(network, at.key()));
       default -> throw new IllegalArgumentException("there is no mapping " + at.mapping());
@@ -162,6 +189,12 @@ public final class Mappings {
     return new VoteKey(
         Hash.ofHex(text.substring(0, colon)),
         Address.parse(network, text.substring(colon + 1)).key());
+  }
+
+  private static String receiptKey(NetworkId network, String text) {
+    Matcher parts = RECEIPT_KEY.matcher(text);
+    checkArgument(parts.matches(), "found '%s', expected <address>:<nonce>", text);
+    return Address.parse(network, parts.group(1)) + ":" + parts.group(2);
   }
 
   private static String text(NetworkId network, VoteKey key) {

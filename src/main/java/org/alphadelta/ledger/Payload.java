@@ -2,10 +2,12 @@ package org.alphadelta.ledger;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.math.LongMath;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
@@ -34,8 +36,22 @@ public sealed interface Payload extends Canonical {
    * Transfers credits. The sender also pays a fee, which grows with the memo and if the recipient
    * has no account yet. The memo is signed and stored in the block, but the chain does not
    * interpret it.
+   *
+   * @param nonce empty, or {@link #NONCE_BYTES} bytes that give equal payments different ids
+   * @param lastValidHeight the height of the last block that may hold the transfer; 0 for no limit
+   * @param idempotent whether the chain stores a {@link Receipt}, and refuses the sender's later
+   *     idempotent transfers with this nonce
    */
-  record TransferPublic(PublicKey recipient, long amount, Bytes memo) implements Payload {
+  record TransferPublic(
+      PublicKey recipient,
+      long amount,
+      Bytes memo,
+      Bytes nonce,
+      long lastValidHeight,
+      boolean idempotent)
+      implements Payload {
+    public static final int NONCE_BYTES = 16;
+
     /**
      * The maximum memo size in bytes. It keeps a signed transfer at about 1 KiB, so that a full
      * mempool stays small.
@@ -49,6 +65,9 @@ public sealed interface Payload extends Canonical {
             Field.of(1, "recipient", FieldType.PUBLIC_KEY, TransferPublic::recipient),
             Field.of(2, "amount", FieldType.UINT64, TransferPublic::amount),
             Field.of(3, "memo", FieldType.BYTES, TransferPublic::memo),
+            Field.of(4, "nonce", FieldType.BYTES, TransferPublic::nonce),
+            Field.of(5, "last_valid_height", FieldType.UINT64, TransferPublic::lastValidHeight),
+            Field.of(6, "idempotent", FieldType.BOOL, TransferPublic::idempotent),
             TransferPublic::new);
 
     public TransferPublic {
@@ -57,10 +76,40 @@ public sealed interface Payload extends Canonical {
         throw new IllegalArgumentException(
             "a memo may have at most " + MAX_MEMO_BYTES + " bytes, found " + memo.length());
       }
+      checkArgument(
+          nonce.isEmpty() || nonce.length() == NONCE_BYTES,
+          "a nonce must have %s bytes, found %s",
+          NONCE_BYTES,
+          nonce.length());
+      checkArgument(!idempotent || !nonce.isEmpty(), "an idempotent transfer needs a nonce");
+      checkArgument(
+          lastValidHeight >= 0,
+          "a last valid height must not be negative, found %s",
+          lastValidHeight);
+    }
+
+    public TransferPublic(PublicKey recipient, long amount, Bytes memo) {
+      this(recipient, amount, memo, Bytes.EMPTY, 0, false);
     }
 
     public TransferPublic(PublicKey recipient, long amount) {
       this(recipient, amount, Bytes.EMPTY);
+    }
+
+    /** Returns whether a block at this height is too late to hold the transfer. */
+    public boolean isExpiredAt(long height) {
+      return lastValidHeight != 0 && height > lastValidHeight;
+    }
+
+    /**
+     * Returns the fee in credits, at most {@code Long.MAX_VALUE}. A receipt costs as much as a new
+     * account.
+     *
+     * @param newAccount whether the recipient has no account when the transfer is executed
+     */
+    public long fee(ChainParameters prices, boolean newAccount) {
+      return LongMath.saturatedAdd(
+          prices.fee(memo.length(), newAccount), idempotent ? prices.newAccountFee() : 0);
     }
 
     @Override

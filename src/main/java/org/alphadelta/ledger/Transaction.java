@@ -67,6 +67,11 @@ public final class Transaction implements Canonical {
     return payload;
   }
 
+  /** Returns the height of the last block that may hold this transaction, or 0 for no limit. */
+  public long lastValidHeight() {
+    return payload instanceof Payload.TransferPublic transfer ? transfer.lastValidHeight() : 0;
+  }
+
   /**
    * Returns the transaction id, a hash of the chain id and the content. The signature is not
    * included.

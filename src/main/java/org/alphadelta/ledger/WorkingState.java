@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -29,6 +30,7 @@ final class WorkingState {
   private final Committee nextCommittee;
   private final Optional<Hash> upgrade;
   private final SortedMap<PublicKey, Account> changed = new TreeMap<>();
+  private final SortedMap<Bytes, Receipt> receipts = new TreeMap<>();
   private final Set<PublicKey> proposers = new TreeSet<>();
   private GovernanceState governance;
 
@@ -98,13 +100,21 @@ final class WorkingState {
   }
 
   Executed finish() {
-    return new Executed(before.with(changed, governance), nextCommittee, upgrade);
+    return new Executed(before.with(changed, receipts, governance), nextCommittee, upgrade);
   }
 
   private Optional<Rejection> transfer(
       Transaction transaction, Account sender, Payload.TransferPublic transfer) {
+    if (transfer.isExpiredAt(context.height())) {
+      return Optional.of(LedgerRejections.expired(transfer.lastValidHeight()));
+    }
+    Optional<Receipt> earlier =
+        transfer.idempotent() ? receipt(transaction.sender(), transfer.nonce()) : Optional.empty();
+    if (earlier.isPresent()) {
+      return earlier.map(LedgerRejections::nonceUsed);
+    }
     Optional<Account> existing = existing(transfer.recipient());
-    long fee = context.parameters().fee(transfer.memo().length(), existing.isEmpty());
+    long fee = transfer.fee(context.parameters(), existing.isEmpty());
     long amount = transfer.amount();
     Optional<Rejection> uncovered = TransactionRules.checkCovered(sender, transfer, fee);
     if (uncovered.isPresent()) {
@@ -120,7 +130,22 @@ final class WorkingState {
     changed.put(transaction.sender(), paid);
     changed.put(
         transfer.recipient(), new Account(recipient.balance() + amount, recipient.nextSequence()));
+    if (transfer.idempotent()) {
+      receipts.put(
+          Receipt.treeKey(transaction.sender(), transfer.nonce()),
+          new Receipt(
+              transaction.id(),
+              context.chain(),
+              context.height(),
+              transaction.sequence(),
+              Receipt.termsOf(transfer)));
+    }
     return Optional.empty();
+  }
+
+  private Optional<Receipt> receipt(PublicKey sender, Bytes nonce) {
+    return Optional.ofNullable(receipts.get(Receipt.treeKey(sender, nonce)))
+        .or(() -> before.receipt(sender, nonce));
   }
 
   /** Applies a governance transaction. It pays no fee and only uses up a sequence number. */

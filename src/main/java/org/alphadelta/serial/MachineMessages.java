@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.alphadelta.actor.machine.MachineAgent;
 import org.alphadelta.actor.machine.MachineView;
 import org.alphadelta.actor.machine.SeatCoordinator;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.BlockLimits;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.serial.proto.MachineReport;
 import org.alphadelta.serial.proto.MachineRetry;
@@ -69,17 +69,13 @@ final class MachineMessages {
               (m, refs) ->
                   MachineSubmit.newBuilder()
                       .setChain(MachineSubmit.Chain.valueOf(m.kind().name()))
-                      .setPayload(
-                          ProtoFields.of(draft().encode(new Draft(m.sender(), m.payload()))))
+                      .setPayload(ProtoFields.of(draft().encode(m.draft())))
                       .setReplyTo(refs.write(m.replyTo()))
                       .build(),
               (p, refs) -> {
                 Draft draft = ProtoFields.value(draft(), p.getPayload());
                 return new MachineAgent.Submit(
-                    ChainKind.valueOf(p.getChain().name()),
-                    draft.sender(),
-                    draft.payload(),
-                    refs.read(p.getReplyTo()));
+                    ChainKind.valueOf(p.getChain().name()), draft, refs.read(p.getReplyTo()));
               }),
           new MessageCodec<>(
               "machine.retry.1",
@@ -114,15 +110,18 @@ final class MachineMessages {
         refs.read(fields.getReplyTo()));
   }
 
-  /** The fields of a transaction that an operator chooses. */
-  private record Draft(Optional<PublicKey> sender, Payload payload) {}
-
-  /** Returns a codec that writes these fields as an encoded transaction does. */
+  /** Returns the codec of a draft. Its sequence number is text, because 0 differs from none. */
   private static Codec<Draft> draft() {
     return Codec.of(
         "payload",
         BlockLimits.MAX_TRANSACTION_BYTES,
+        Field.optional(1, "genesis", FieldType.HASH, Draft::genesis),
         Field.optional(2, "sender", FieldType.PUBLIC_KEY, Draft::sender),
+        Field.optional(
+            3,
+            "sequence",
+            FieldType.TEXT.<Long>as(Long::valueOf, Object::toString),
+            Draft::sequence),
         Field.oneOf(Payload.FAMILY, Draft::payload),
         Draft::new);
   }

@@ -55,6 +55,7 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
@@ -74,6 +75,7 @@ public final class FakeNode implements NodePort {
   private final NodeFeed feed = new NodeFeed();
   volatile boolean genesisAccepted = true;
   volatile boolean silent;
+  volatile Draft lastDraft;
 
   /** The number of votes that follow the proposal in the stream {@code governor}. */
   public volatile int votes = 1;
@@ -227,9 +229,9 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(
-      ChainKind kind, Optional<PublicKey> sender, Payload payload) {
-    return switch (payload) {
+  public CompletionStage<CommandResult> submit(ChainKind kind, Draft draft) {
+    lastDraft = draft;
+    return switch (draft.payload()) {
       case Payload.SubmitProposal p ->
           verdict(
               "submit to " + p.terms().targetNetwork() + " g" + p.terms().targetGeneration(),
@@ -243,7 +245,7 @@ public final class FakeNode implements NodePort {
                   + kind
                   + " to "
                   + p.recipient()
-                  + sender.map(key -> " from " + key).orElse(""),
+                  + draft.sender().map(key -> " from " + key).orElse(""),
               world.transfer.id());
       case Payload.CastVote p -> throw new AssertionError(p);
       case Payload.AttestReadiness p -> throw new AssertionError(p);

@@ -153,7 +153,14 @@ class BalanceAuditTest {
   }
 
   private static TransactionJson pay(long sequence, Address recipient, long amount) {
-    TransferJson payload = new TransferJson(recipient, amount, Optional.empty());
+    TransferJson payload =
+        new TransferJson(
+            recipient,
+            amount,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     Hash id = Fixture.hash(sequence + " " + payload);
     return Fixture.of(
         TransactionJson.class, "id", id, "sender", ANN, "sequence", sequence, "payload", payload);

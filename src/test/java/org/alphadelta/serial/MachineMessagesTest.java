@@ -9,6 +9,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
@@ -42,11 +43,17 @@ class MachineMessagesTest extends MessageCodecContract {
   @EnumSource
   void everyPayloadComesBack(ChainKind kind) {
     for (Class<?> type : Samples.leaves(Payload.class)) {
+      Payload payload = (Payload) samples(3).of(type);
       var submit =
           new MachineAgent.Submit(
               kind,
-              Optional.of(Actors.v(1)).filter(key -> type == Payload.TransferPublic.class),
-              (Payload) samples(3).of(type),
+              payload instanceof Payload.TransferPublic
+                  ? new Draft(
+                      Optional.of(samples(3).of(Hash.class)),
+                      Optional.of(Actors.v(1)),
+                      Optional.of(0L),
+                      payload)
+                  : Draft.of(payload),
               operator().getRef());
       assertThat(there(submit)).isEqualTo(submit);
     }

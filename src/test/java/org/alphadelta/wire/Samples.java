@@ -94,6 +94,8 @@ public final class Samples {
     } else if (raw == CompactBlock.class) {
       return CompactBlock.of(
           of(Block.class), bytes(CompactBlock.SALT_BYTES), signed -> random.nextBoolean());
+    } else if (raw == Payload.TransferPublic.class) {
+      return transfer();
     } else if (raw == Manifest.class) {
       return manifest();
     } else if (raw == Transaction.class) {
@@ -171,6 +173,18 @@ public final class Samples {
         random.nextInt(2),
         random.nextInt(3),
         random.nextInt(3));
+  }
+
+  private Payload transfer() {
+    PublicKey to = of(PublicKey.class);
+    long amount = of(Long.class);
+    Bytes memo = of(Bytes.class);
+    int form = memo.length() % 4;
+    Bytes nonce = to.bytes().slice(0, form == 0 ? 0 : Payload.TransferPublic.NONCE_BYTES);
+    return amount == 0
+        ? transfer()
+        : new Payload.TransferPublic(
+            to, amount, memo, nonce, form >= 2 ? amount / 2 : 0, form == 3);
   }
 
   private Manifest manifest() {

@@ -61,7 +61,8 @@ public record Balances(
     long fee =
         prices.transferFee()
             + prices.memoByteFee() * transfer.memo().map(Bytes::length).orElse(0)
-            + (all.containsKey(recipient) ? 0 : prices.newAccountFee());
+            + (all.containsKey(recipient) ? 0 : prices.newAccountFee())
+            + (transfer.idempotent().orElse(false) ? prices.newAccountFee() : 0);
     charge(all, transaction, transfer.amount() + fee);
     Account before = all.getOrDefault(recipient, Account.EMPTY);
     all.put(recipient, new Account(before.balance() + transfer.amount(), before.nextSequence()));

@@ -18,7 +18,6 @@ import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -28,6 +27,7 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.log.LogCode;
@@ -56,15 +56,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    */
   public record LeaveAlpha(long height) implements Command {}
 
-  /** Signs and submits a transaction. Without a sender, the validator's current key signs. */
-  public record Submit(
-      ChainKind kind,
-      Optional<PublicKey> sender,
-      Payload payload,
-      Optional<ActorRef<CommandResult>> replyTo)
+  /** Signs and submits a transaction. */
+  public record Submit(ChainKind kind, Draft draft, Optional<ActorRef<CommandResult>> replyTo)
       implements Command {
     public Submit(ChainKind kind, Payload payload, Optional<ActorRef<CommandResult>> replyTo) {
-      this(kind, Optional.empty(), payload, replyTo);
+      this(kind, Draft.of(payload), replyTo);
     }
   }
 
@@ -236,10 +232,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         departure.leaveAlpha(height);
         stopAlpha();
       }
-      case Submit(ChainKind kind, var sender, Payload payload, var replyTo) ->
+      case Submit(ChainKind kind, Draft draft, var replyTo) ->
           to(kind)
               .ifPresentOrElse(
-                  chain -> chain.mempool().tell(new Mempool.Submit(sender, payload, replyTo)),
+                  chain -> chain.mempool().tell(new Mempool.Submit(draft, replyTo)),
                   () -> replyTo.ifPresent(to -> to.tell(notOpen(kind))));
       case Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo) ->
           to(transaction.transaction().chain().kind())

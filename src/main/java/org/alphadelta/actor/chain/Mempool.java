@@ -23,11 +23,13 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -83,13 +85,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    */
   record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
 
-  /**
-   * Signs the payload with the sender's next sequence number, and adds the transaction. The sender
-   * is one of the validator's keys, by default the current one.
-   */
-  record Submit(
-      Optional<PublicKey> sender, Payload payload, Optional<ActorRef<CommandResult>> replyTo)
-      implements Command {}
+  /** Completes and signs a draft, and adds the transaction. */
+  record Submit(Draft draft, Optional<ActorRef<CommandResult>> replyTo) implements Command {}
 
   /** Asks for the pending transactions that a compact block names. */
   record Match(CompactBlock compact, ActorRef<Matched> replyTo) implements Command {}
@@ -381,7 +378,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       return;
     }
     Optional<Signer> signer =
-        keys.get().get(submit.sender().orElse(keys.get().current().publicKey()));
+        keys.get().get(submit.draft().sender().orElse(keys.get().current().publicKey()));
     if (signer.isEmpty()) {
       Rejection foreign =
           Rejection.of(
@@ -390,8 +387,41 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       submit.replyTo().ifPresent(to -> to.tell(new CommandResult.Refused(foreign)));
       return;
     }
+    Optional<Rejection> refusal =
+        checkGenesis(submit.draft()).or(() -> checkNonce(submit.draft(), signer.get(), keys.get()));
+    if (refusal.isPresent()) {
+      submit.replyTo().ifPresent(to -> to.tell(new CommandResult.Refused(refusal.get())));
+      return;
+    }
     own.submit(signer.get(), submit);
     signOwn();
+  }
+
+  /** A request that is repeated after an upgrade must not become a second payment. */
+  private Optional<Rejection> checkGenesis(Draft draft) {
+    ChainId chain = next.orElseThrow().chain();
+    return draft
+        .genesis()
+        .filter(genesis -> !genesis.equals(chain.genesis()))
+        .map(
+            genesis ->
+                Rejection.of(
+                    "wrong-chain", "a request for genesis " + genesis.brief(), "chain " + chain));
+  }
+
+  /**
+   * The chain keeps receipts by key. All the validator's keys are checked here, so that a request
+   * that is repeated after a rotation does not pay again.
+   */
+  private Optional<Rejection> checkNonce(Draft draft, Signer sender, ValidatorKeys keys) {
+    return draft.payload() instanceof Payload.TransferPublic transfer && transfer.idempotent()
+        ? keys.all().stream()
+            // With a fixed number, it may be the pending transaction itself. The pool decides.
+            .filter(key -> draft.sequence().isEmpty() || !key.equals(sender))
+            .flatMap(
+                key -> pool.orElseThrow().checkNonce(key.publicKey(), transfer.nonce()).stream())
+            .findFirst()
+        : Optional.empty();
   }
 
   private void signOwn() {
@@ -402,9 +432,13 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   private final class OwnPool implements OwnTransactions.Pool {
     @Override
-    public Transaction draft(Signer sender, Payload payload) {
+    public Transaction complete(Signer sender, Draft draft) {
       long sequence = pool.orElseThrow().available(sender.publicKey()).nextSequence();
-      return new Transaction(next.orElseThrow().chain(), sender.publicKey(), sequence, payload);
+      return new Transaction(
+          next.orElseThrow().chain(),
+          sender.publicKey(),
+          draft.sequence().orElse(sequence),
+          draft.payload());
     }
 
     @Override

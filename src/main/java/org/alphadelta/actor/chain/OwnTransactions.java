@@ -11,6 +11,7 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -26,8 +27,8 @@ final class OwnTransactions {
 
   /** The mempool's side of a submission. */
   interface Pool {
-    /** Returns the transaction with the sender's next sequence number. */
-    Transaction draft(Signer sender, Payload payload);
+    /** Returns the transaction for a draft, by default with the next sequence number. */
+    Transaction complete(Signer sender, Draft draft);
 
     /** Returns the chain state that a remote signer needs to understand the payload. */
     Optional<Bytes> context(Payload payload);
@@ -72,10 +73,10 @@ final class OwnTransactions {
   }
 
   private Optional<CommandResult> attempt(Waiting first) {
-    Payload payload = first.submit().payload();
+    Payload payload = first.submit().draft().payload();
     try {
       if (!(first.signer() instanceof RemoteSigner remote)) {
-        Transaction draft = pool.draft(first.signer(), payload);
+        Transaction draft = pool.complete(first.signer(), first.submit().draft());
         return Optional.of(pool.add(SignedTransaction.sign(draft, first.signer())));
       }
       if (sent.isEmpty()) {
@@ -83,7 +84,7 @@ final class OwnTransactions {
         if (repeated.isPresent()) {
           return repeated;
         }
-        Transaction draft = pool.draft(remote, payload);
+        Transaction draft = pool.complete(remote, first.submit().draft());
         sent =
             Optional.of(
                 new Sent(draft, remote.request(draft.signingBytes(), pool.context(payload))));

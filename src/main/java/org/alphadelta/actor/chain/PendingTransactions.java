@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
@@ -115,6 +116,10 @@ final class PendingTransactions implements AutoCloseable {
     return pool.available(sender);
   }
 
+  Optional<Rejection> checkNonce(PublicKey sender, Bytes nonce) {
+    return pool.checkNonce(sender, nonce);
+  }
+
   /** Runs the cheap checks. A pending transaction that a client sends again is offered again. */
   List<Check> screen(Mempool.Batch batch) {
     List<Check> checks = pool.check(batch.transactions(), batch.source());
@@ -170,6 +175,7 @@ final class PendingTransactions implements AutoCloseable {
 
   void advance(ChainState state, BlockContext next, List<SignedTransaction> included) {
     included.forEach(tracker::included);
+    tracker.reached(next.height() - 1);
     pool.advance(state, next, included);
     save();
   }

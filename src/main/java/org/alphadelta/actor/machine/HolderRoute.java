@@ -11,10 +11,9 @@ import java.util.function.Function;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Draft;
 
 /**
  * Forwards an operator's commands, such as votes, within a validator that runs on several machines.
@@ -72,9 +71,8 @@ public final class HolderRoute implements ValidatorPort {
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(
-      ChainKind kind, Optional<PublicKey> sender, Payload payload) {
-    return there(replyTo -> new MachineAgent.Submit(kind, sender, payload, replyTo));
+  public CompletionStage<CommandResult> submit(ChainKind kind, Draft draft) {
+    return there(replyTo -> new MachineAgent.Submit(kind, draft, replyTo));
   }
 
   @Override

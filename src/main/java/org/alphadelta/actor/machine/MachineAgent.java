@@ -14,7 +14,6 @@ import akka.cluster.typed.SingletonActor;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.CommandResult;
@@ -22,10 +21,9 @@ import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.ListenAddress;
 
@@ -50,8 +48,7 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
   public record CastVote(Hash proposal, Ballot ballot, ActorRef<CommandResult> replyTo)
       implements Remote {}
 
-  public record Submit(
-      ChainKind kind, Optional<PublicKey> sender, Payload payload, ActorRef<CommandResult> replyTo)
+  public record Submit(ChainKind kind, Draft draft, ActorRef<CommandResult> replyTo)
       implements Remote {}
 
   public record RetryUpgrade(ActorRef<CommandResult> replyTo) implements Remote {}
@@ -101,9 +98,7 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
       case CastVote vote ->
           route.here(node -> node.castVote(vote.proposal(), vote.ballot()), vote.replyTo());
       case Submit submit ->
-          route.here(
-              node -> node.submit(submit.kind(), submit.sender(), submit.payload()),
-              submit.replyTo());
+          route.here(node -> node.submit(submit.kind(), submit.draft()), submit.replyTo());
       case RetryUpgrade retry -> route.here(ValidatorPort::retryUpgrade, retry.replyTo());
     }
     return this;

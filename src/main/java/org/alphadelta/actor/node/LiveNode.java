@@ -34,7 +34,7 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
@@ -158,9 +158,8 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(
-      ChainKind kind, Optional<PublicKey> sender, Payload payload) {
-    return ask(replyTo -> new NodeQueries.Submit(kind, sender, payload, replyTo));
+  public CompletionStage<CommandResult> submit(ChainKind kind, Draft draft) {
+    return ask(replyTo -> new NodeQueries.Submit(kind, draft, replyTo));
   }
 
   @Override

@@ -16,11 +16,11 @@ import org.alphadelta.actor.governance.CommitteeClerk;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -49,9 +49,7 @@ record NodeQueries(
   record Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
       implements Query {}
 
-  record Submit(
-      ChainKind kind, Optional<PublicKey> sender, Payload payload, ActorRef<CommandResult> replyTo)
-      implements Query {}
+  record Submit(ChainKind kind, Draft draft, ActorRef<CommandResult> replyTo) implements Query {}
 
   record RetryUpgrade(ActorRef<CommandResult> replyTo) implements Query {}
 
@@ -77,9 +75,11 @@ record NodeQueries(
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);
-      case Submit(var kind, var sender, Payload.ProposeChange asked, var replyTo) ->
+      case Submit(var kind, Draft draft, var replyTo)
+          when draft.payload() instanceof Payload.ProposeChange asked ->
           children.clerk().tell(new CommitteeClerk.Propose(asked.change(), replyTo));
-      case Submit(var kind, var sender, Payload.VoteOnChange vote, var replyTo) ->
+      case Submit(var kind, Draft draft, var replyTo)
+          when draft.payload() instanceof Payload.VoteOnChange vote ->
           children.clerk().tell(new CommitteeClerk.Vote(vote.change(), vote.ballot(), replyTo));
       case Submit submit -> submit(submit);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade());
@@ -149,10 +149,7 @@ record NodeQueries(
             pair ->
                 pair.tell(
                     new ChainPair.Submit(
-                        submit.kind(),
-                        submit.sender(),
-                        submit.payload(),
-                        Optional.of(submit.replyTo()))),
+                        submit.kind(), submit.draft(), Optional.of(submit.replyTo()))),
             () ->
                 submit
                     .replyTo()

@@ -2,6 +2,7 @@ package org.alphadelta.api.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.base.CaseFormat;
 import java.lang.reflect.RecordComponent;
 import java.util.HexFormat;
 import java.util.List;
@@ -125,11 +126,13 @@ public record Call(
       return Json.read(json, type);
     } catch (Json.MalformedException e) {
       for (RecordComponent field : type.getRecordComponents()) {
-        if (field.getName().equals(e.field())) {
+        if (CaseFormat.LOWER_CAMEL
+            .to(CaseFormat.LOWER_UNDERSCORE, field.getName())
+            .equals(e.field())) {
           JsonNode value = json.path(e.field());
           String text = value.isTextual() ? value.textValue() : value.toString();
           String found = value.isMissingNode() ? "no field " + e.field() : brief(text);
-          throw Problem.malformed(e.field(), found, Json.describe(field.getType())).exception();
+          throw Problem.malformed(e.field(), found, Json.describe(field)).exception();
         }
       }
       throw Problem.malformed("body", body.length() + " bytes", "a JSON object").exception();

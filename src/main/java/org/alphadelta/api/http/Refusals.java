@@ -44,7 +44,9 @@ public final class Refusals {
           LedgerRejections.WRONG_SEQUENCE,
           LedgerRejections.INSUFFICIENT_BALANCE,
           LedgerRejections.SEQUENCE_EXHAUSTED,
-          LedgerRejections.SEQUENCE_TAKEN);
+          LedgerRejections.SEQUENCE_TAKEN,
+          LedgerRejections.NONCE_USED,
+          LedgerRejections.NONCE_PENDING);
 
   private Refusals() {}
 

@@ -31,6 +31,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.DropReasons;
 
 /**
  * The JSON records for blocks, transactions and committees. A field named {@code canonical} holds
@@ -157,7 +158,7 @@ public interface ChainApi {
 
   record PrecommitJson(Address validator, Bytes signature) {}
 
-  /** A signed transaction. {@code sequence} is the sender's nonce. */
+  /** A signed transaction. {@code sequence} counts the sender's earlier transactions. */
   record TransactionJson(
       Hash id,
       ChainIdJson chain,
@@ -251,11 +252,17 @@ public interface ChainApi {
 
     public static TransactionStatusJson dropped(Rejection reason) {
       DropJson drop =
-          new DropJson(
-              reason.code(),
-              reason.message(),
-              "this-node",
-              "Only this node has dropped the transaction. Another node may still include it until its sequence number is used.");
+          DropReasons.isFinal(reason.code())
+              ? new DropJson(
+                  reason.code(),
+                  reason.message(),
+                  "every-node",
+                  "No node can include the transaction any more.")
+              : new DropJson(
+                  reason.code(),
+                  reason.message(),
+                  "this-node",
+                  "Only this node has dropped the transaction. Another node may still include it until its sequence number is used.");
       return new TransactionStatusJson(
           TransactionStatus.DROPPED,
           Optional.empty(),
@@ -271,7 +278,8 @@ public interface ChainApi {
    * Why a node dropped a transaction.
    *
    * @param reason a stable code, such as {@code expired}
-   * @param scope always {@code this-node}; {@code note} explains it
+   * @param scope {@code every-node} if the drop is final, and otherwise {@code this-node}; {@code
+   *     note} explains it
    */
   record DropJson(String reason, String detail, String scope, String note) {}
 
@@ -290,11 +298,7 @@ public interface ChainApi {
   sealed interface PayloadJson {
     private static PayloadJson of(NetworkId network, Payload payload) {
       return switch (payload) {
-        case Payload.TransferPublic p ->
-            new TransferJson(
-                new Address(network, p.recipient()),
-                p.amount(),
-                Optional.of(p.memo()).filter(memo -> !memo.isEmpty()));
+        case Payload.TransferPublic p -> TransferJson.of(network, p);
         case Payload.SubmitProposal p -> new SubmitProposalJson(TermsJson.of(p.terms()));
         case Payload.WithdrawProposal p -> new WithdrawProposalJson(p.proposal());
         case Payload.CastVote p -> new CastVoteJson(p.proposal(), p.ballot());
@@ -314,8 +318,25 @@ public interface ChainApi {
     }
   }
 
-  record TransferJson(Address recipient, long amount, @JsonInclude(NON_ABSENT) Optional<Bytes> memo)
-      implements PayloadJson {}
+  /** A transfer. Fields that it does not use are left out, and so is a false {@code idempotent}. */
+  record TransferJson(
+      Address recipient,
+      long amount,
+      @JsonInclude(NON_ABSENT) Optional<Bytes> memo,
+      @JsonInclude(NON_ABSENT) Optional<Bytes> nonce,
+      @JsonInclude(NON_ABSENT) Optional<Long> lastValidHeight,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> idempotent)
+      implements PayloadJson {
+    public static TransferJson of(NetworkId network, Payload.TransferPublic transfer) {
+      return new TransferJson(
+          new Address(network, transfer.recipient()),
+          transfer.amount(),
+          Optional.of(transfer.memo()).filter(memo -> !memo.isEmpty()),
+          Optional.of(transfer.nonce()).filter(nonce -> !nonce.isEmpty()),
+          Optional.of(transfer.lastValidHeight()).filter(height -> height != 0),
+          transfer.idempotent() ? Optional.of(true) : Optional.empty());
+    }
+  }
 
   record SubmitProposalJson(TermsJson terms) implements PayloadJson {}
 

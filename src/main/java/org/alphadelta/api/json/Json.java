@@ -25,14 +25,17 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.google.common.primitives.Primitives;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,6 +76,8 @@ public final class Json {
           "hexadecimal digits",
           List.class,
           "a list of valid items",
+          boolean.class,
+          "true or false",
           long.class,
           "a whole number");
 
@@ -212,6 +217,15 @@ public final class Json {
         .stream()
         .map(BeanPropertyDefinition::getName)
         .toList();
+  }
+
+  /** Describes the JSON form of a record's field, for error messages. */
+  public static String describe(RecordComponent field) {
+    return describe(
+        field.getType() == Optional.class
+            ? Primitives.unwrap(
+                MAPPER.constructType(field.getGenericType()).containedType(0).getRawClass())
+            : field.getType());
   }
 
   /** Describes the JSON form of a scalar type, for error messages. */

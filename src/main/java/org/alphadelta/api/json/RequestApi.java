@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Payload;
 
 /** The bodies of POST requests, the response to an accepted request, and the error response. */
 public interface RequestApi {
@@ -33,8 +36,53 @@ public interface RequestApi {
   /**
    * Asks the node to sign and submit a transfer. {@code to} is an address or a hexadecimal key. So
    * is {@code from}, which chooses another of the validator's keys than the current one.
+   *
+   * @param sequence by default, the number after the sender's pending transactions
+   * @param genesisHash if given, the node signs only for the chain with this genesis
    */
-  record TransferRequestJson(ChainKind chain, String to, long amount, Optional<String> from) {}
+  record TransferRequestJson(
+      ChainKind chain,
+      String to,
+      long amount,
+      Optional<String> from,
+      Optional<Bytes> memo,
+      Optional<Bytes> nonce,
+      Optional<Long> lastValidHeight,
+      Optional<Boolean> idempotent,
+      Optional<Long> sequence,
+      Optional<Hash> genesisHash) {
+    /** Asks for a new payment each time that it is sent. */
+    public TransferRequestJson(ChainKind chain, String to, long amount, Optional<String> from) {
+      this(
+          chain,
+          to,
+          amount,
+          from,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /** Asks for exactly one transaction, however often it is sent. */
+    public static TransferRequestJson of(
+        ChainId chain, PublicKey sender, long sequence, Payload.TransferPublic transfer) {
+      var json = ChainApi.TransferJson.of(chain.network(), transfer);
+      return new TransferRequestJson(
+          chain.kind(),
+          json.recipient().toString(),
+          json.amount(),
+          Optional.of(sender.hex()),
+          json.memo(),
+          json.nonce(),
+          json.lastValidHeight(),
+          json.idempotent(),
+          Optional.of(sequence),
+          Optional.of(chain.genesis()));
+    }
+  }
 
   /**
    * The response to an accepted POST request. {@code id} identifies what was submitted, usually a

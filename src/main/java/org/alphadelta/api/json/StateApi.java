@@ -23,6 +23,7 @@ import org.alphadelta.governance.Readiness;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.tree.StateKey;
@@ -57,9 +58,24 @@ public interface StateApi {
    * that holds the entry.
    */
   sealed interface StateValueJson
-      permits AccountJson, ClosureJson, ProposalJson, BallotJson, ReadinessReportJson, ChangeJson {}
+      permits AccountJson,
+          ReceiptJson,
+          ClosureJson,
+          ProposalJson,
+          BallotJson,
+          ReadinessReportJson,
+          ChangeJson {}
 
   record AccountJson(long balance, long nextSequence) implements StateValueJson {}
+
+  /** The record of an idempotent transfer. The fields are those of {@link Receipt}. */
+  record ReceiptJson(Hash transaction, ChainIdJson chain, long height, long sequence, Hash terms)
+      implements StateValueJson {
+    public static ReceiptJson of(Receipt r) {
+      return new ReceiptJson(
+          r.transaction(), ChainIdJson.of(r.chain()), r.height(), r.sequence(), r.terms());
+    }
+  }
 
   /** The height at which a proposal was closed. */
   record ClosureJson(long height) implements StateValueJson {}
@@ -141,6 +157,9 @@ public interface StateApi {
     }
 
     private StateValueJson decode(StateKey at, Bytes value) {
+      if (Mappings.isReceipt(at)) {
+        return ReceiptJson.of(Receipt.CODEC.decode(value).orThrow());
+      }
       return switch (at.mapping()) {
         case Mappings.ACCOUNT -> {
           Account account = Account.CODEC.decode(value).orThrow();

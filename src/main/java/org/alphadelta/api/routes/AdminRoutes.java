@@ -11,6 +11,7 @@ import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.JournalApi.StreamsJson;
 import org.alphadelta.api.json.Json;
@@ -25,7 +26,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Payload.TransferPublic;
 import org.alphadelta.log.LogLevels;
 import org.alphadelta.wire.Limits;
 
@@ -107,22 +110,62 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
   private CompletionStage<CommandResult> propose(Call call) {
     Bytes bytes = call.json(ProposalRequestJson.class).terms();
     ProposalTerms terms = ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes));
-    return validator.submit(ChainKind.ALPHA, Optional.empty(), new Payload.SubmitProposal(terms));
+    return validator.submit(ChainKind.ALPHA, Draft.of(new Payload.SubmitProposal(terms)));
   }
 
   private CompletionStage<CommandResult> withdraw(Call call) {
     return validator.submit(
-        ChainKind.ALPHA, Optional.empty(), new Payload.WithdrawProposal(call.hash("proposal")));
+        ChainKind.ALPHA, Draft.of(new Payload.WithdrawProposal(call.hash("proposal"))));
   }
 
   private CompletionStage<CommandResult> transfer(Call call) {
     TransferRequestJson transfer = call.json(TransferRequestJson.class);
-    long amount = Call.number("amount", Long.toString(transfer.amount()), 1, Long.MAX_VALUE);
-    PublicKey recipient = Call.key("to", node.network(), transfer.to());
+    requireKnownFields(call);
     Optional<PublicKey> sender =
         transfer.from().map(text -> Call.key("from", node.network(), text));
+    Optional<Long> sequence = transfer.sequence().map(number -> atLeast(0, "sequence", number));
     return validator.submit(
-        transfer.chain(), sender, new Payload.TransferPublic(recipient, amount));
+        transfer.chain(), new Draft(transfer.genesisHash(), sender, sequence, payload(transfer)));
+  }
+
+  /** If a misspelled field were ignored, a request that seems safe to repeat would pay again. */
+  private static void requireKnownFields(Call call) {
+    List<String> known = Json.keys(TransferRequestJson.class);
+    for (var field : Json.parse(call.body().utf8()).properties()) {
+      if (!known.contains(field.getKey())) {
+        throw Problem.malformed(
+                "body",
+                "the field " + Call.brief(field.getKey()),
+                "only " + String.join(", ", known))
+            .exception();
+      }
+    }
+  }
+
+  private TransferPublic payload(TransferRequestJson transfer) {
+    long amount = atLeast(1, "amount", transfer.amount());
+    PublicKey recipient = Call.key("to", node.network(), transfer.to());
+    Bytes memo = transfer.memo().orElse(Bytes.EMPTY);
+    if (memo.length() > TransferPublic.MAX_MEMO_BYTES) {
+      throw Problem.malformed(
+              "memo",
+              memo.length() + " bytes",
+              "at most " + TransferPublic.MAX_MEMO_BYTES + " bytes")
+          .exception();
+    }
+    Bytes nonce = transfer.nonce().orElse(Bytes.EMPTY);
+    boolean idempotent = transfer.idempotent().orElse(false);
+    if ((idempotent || !nonce.isEmpty()) && nonce.length() != TransferPublic.NONCE_BYTES) {
+      throw Problem.malformed(
+              "nonce", nonce.length() + " bytes", TransferPublic.NONCE_BYTES + " bytes")
+          .exception();
+    }
+    long lastValidHeight = atLeast(0, "last_valid_height", transfer.lastValidHeight().orElse(0L));
+    return new TransferPublic(recipient, amount, memo, nonce, lastValidHeight, idempotent);
+  }
+
+  private static long atLeast(long least, String name, long value) {
+    return Call.number(name, Long.toString(value), least, Long.MAX_VALUE);
   }
 
   private CompletionStage<Answer> status(Call call) {

@@ -14,6 +14,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.ChangeProofsJson;
 import org.alphadelta.api.json.StateApi.StateEntryJson;
 import org.alphadelta.api.json.StateApi.Version;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -127,6 +128,9 @@ public record MappingRoutes(NodeClient client) {
   /** Returns a requested key in its normal form. */
   private static StateKey stateKey(ChainId chain, String name, String key) {
     NetworkId network = chain.network();
+    if (name.equals(Mappings.ACCOUNT) && key.contains(":")) {
+      return receiptKey(chain, key);
+    }
     String normal =
         switch (name) {
           case Mappings.ACCOUNT -> new Address(network, Call.key("key", network, key)).toString();
@@ -134,6 +138,20 @@ public record MappingRoutes(NodeClient client) {
           default -> text(network, voteKey(network, key));
         };
     return new StateKey(Mappings.program(chain.kind()), name, normal);
+  }
+
+  private static StateKey receiptKey(ChainId chain, String key) {
+    String[] parts = key.split(":", 2);
+    if (!parts[1].matches("[0-9a-fA-F]{32}")) {
+      throw Problem.malformed(
+              "key", Call.brief(key), "ADDRESS:NONCE, with a nonce of 32 hexadecimal digits")
+          .exception();
+    }
+    return Mappings.receipt(
+        chain.network(),
+        chain.kind(),
+        Call.key("key", chain.network(), parts[0]),
+        Bytes.ofHex(parts[1]));
   }
 
   private static ChainKind chain(String program) {

@@ -44,6 +44,7 @@ import org.alphadelta.governance.ChangeOutlook;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeRules;
 import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 
@@ -214,7 +215,7 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
 
   private Hash send(Payload payload) {
     return switch (validator
-        .submit(ChainKind.ALPHA, Optional.empty(), payload)
+        .submit(ChainKind.ALPHA, Draft.of(payload))
         .toCompletableFuture()
         .join()) {
       case CommandResult.Accepted(Hash transaction) -> transaction;

@@ -22,8 +22,8 @@ import org.alphadelta.core.codec.FieldType;
  *     {@code blockIntervalMillis}. It keeps traffic from shortening the periods. Validators enforce
  *     it by delaying their prevotes, so it is not a rule of block validity. Delta ignores it.
  * @param memoByteFee the additional fee for each byte of a transfer's memo, in credits
- * @param newAccountFee the additional fee of a transfer that creates its recipient's account, in
- *     credits
+ * @param newAccountFee the additional fee of a transfer that creates its recipient's account, and
+ *     of an idempotent transfer's receipt, in credits
  */
 public record ChainParameters(
     long blockIntervalMillis,
@@ -112,8 +112,8 @@ public record ChainParameters(
   }
 
   /**
-   * Returns the fee of a transfer in credits. If the sum does not fit in 63 bits, returns {@code
-   * Long.MAX_VALUE}, which no balance covers together with an amount.
+   * Returns the fee of a transfer without a receipt, in credits. If the sum does not fit in 63
+   * bits, returns {@code Long.MAX_VALUE}, which no balance covers together with an amount.
    *
    * @param newAccount whether the recipient has no account when the transfer is executed
    */

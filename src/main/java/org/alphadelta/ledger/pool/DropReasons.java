@@ -18,7 +18,6 @@ public final class DropReasons {
           "An earlier transaction of this sender was dropped, and this one depends on it. Send"
               + " them again in the order of their sequence numbers.");
 
-  /** The only reason that is final on every node. */
   public static final Rejection SEQUENCE_USED =
       Rejection.of(
           "sequence-used", "A block holds another transaction with the same sequence number.");
@@ -35,4 +34,14 @@ public final class DropReasons {
           "The sender's balance no longer covers the transfer. Fund the account and send it again.");
 
   private DropReasons() {}
+
+  /**
+   * Returns whether a reason follows from final blocks, so that no node can include the transaction
+   * later.
+   */
+  public static boolean isFinal(String code) {
+    return code.equals(SEQUENCE_USED.code())
+        || code.equals(LedgerRejections.TRANSACTION_EXPIRED)
+        || code.equals(LedgerRejections.NONCE_USED);
+  }
 }

@@ -17,8 +17,8 @@ public sealed interface TransactionFate {
   record Included(Hash id) implements TransactionFate {}
 
   /**
-   * The transaction has left the mempool without a block. Another node may still include it until
-   * its sequence number is used. {@link DropReasons} creates most reasons.
+   * The transaction has left the mempool without a block. Another node may still include it unless
+   * the reason {@link DropReasons#isFinal is final}. {@link DropReasons} creates most reasons.
    */
   record Dropped(Hash id, Rejection reason) implements TransactionFate {}
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
@@ -37,7 +38,8 @@ import org.alphadelta.ledger.TransactionRules;
  * <p>Adding a transaction costs one signature check and O(log n) work. After a new block, only the
  * transfers of that block's senders are checked again. This suffices because a sender's balance
  * must cover all its pending transfers, and incoming credits count only once they are in a block.
- * The few governance transactions are all validated again after each block.
+ * The few governance transactions are all validated again after each block. Transfers that have
+ * expired, or whose nonce the block has used, are found through an index.
  */
 public final class TransactionPool {
   /**
@@ -64,7 +66,15 @@ public final class TransactionPool {
     record Refused(Rejection rejection) implements Check {}
   }
 
+  /**
+   * A transfer from an untrusted source must be valid for this many more blocks. The next block may
+   * already be proposed. A transfer that expired with it would be verified and relayed by every
+   * node, along with its successors, and none of them would pay a fee.
+   */
+  static final int MIN_VALID_BLOCKS = 3;
+
   private final PoolCapacity capacity;
+  private final ConditionalTransfers conditional = new ConditionalTransfers();
   private final BiConsumer<SignedTransaction, Rejection> dropped;
   private final Map<PublicKey, SenderQueue> queues = new LinkedHashMap<>();
 
@@ -134,18 +144,50 @@ public final class TransactionPool {
     Account account = queue.after(state.account(transaction.sender()));
     return TransactionRules.checkForm(signed, signed.size(), next.chain(), account)
         .or(() -> capacity.check(PooledTransaction.governs(transaction), queue, source))
-        .or(() -> checkPayload(transaction, account))
+        .or(() -> checkPayload(transaction, account, source))
         .<Check>map(Check.Refused::new)
         .orElseGet(() -> new Check.Applies(next.committee()));
   }
 
-  private Optional<Rejection> checkPayload(Transaction transaction, Account account) {
+  private Optional<Rejection> checkPayload(
+      Transaction transaction, Account account, Source source) {
     if (transaction.payload() instanceof Payload.TransferPublic transfer) {
-      return TransactionRules.checkCovered(account, transfer, fee(transfer))
+      Optional<Rejection> repeated =
+          transfer.idempotent()
+              ? checkNonce(transaction.sender(), transfer.nonce())
+              : Optional.empty();
+      return repeated
+          .or(() -> checkHeight(transfer, source))
+          .or(() -> TransactionRules.checkCovered(account, transfer, fee(transfer)))
           .or(() -> checkRecipient(transaction));
     }
     return outcome(transaction) instanceof GovernanceOutcome.Refused refused
         ? Optional.of(refused.rejection())
+        : Optional.empty();
+  }
+
+  /** Checks that no executed or pending idempotent transfer of this sender has the nonce. */
+  public Optional<Rejection> checkNonce(PublicKey sender, Bytes nonce) {
+    return state
+        .receipt(sender, nonce)
+        .map(LedgerRejections::nonceUsed)
+        .or(
+            () ->
+                conditional
+                    .withNonce(sender, nonce)
+                    .map(first -> LedgerRejections.noncePending(first.id())));
+  }
+
+  /**
+   * Runs after the check of the sequence number, so an executed transfer never counts as expired.
+   */
+  private Optional<Rejection> checkHeight(Payload.TransferPublic transfer, Source source) {
+    if (transfer.isExpiredAt(next.height())) {
+      return Optional.of(LedgerRejections.expired(transfer.lastValidHeight()));
+    }
+    long least = next.height() + MIN_VALID_BLOCKS - 1;
+    return transfer.isExpiredAt(least) && !source.member() && !source.equals(Source.LOCAL)
+        ? Optional.of(LedgerRejections.expiresTooSoon(transfer.lastValidHeight(), least))
         : Optional.empty();
   }
 
@@ -154,10 +196,9 @@ public final class TransactionPool {
    * the transfer arrived.
    */
   private Optional<Rejection> checkRecipient(Transaction transaction) {
-    return transaction.payload()
-                instanceof Payload.TransferPublic(PublicKey to, long amount, var memo)
-            && !to.equals(transaction.sender())
-        ? TransactionRules.checkOverflow(state.account(to), amount)
+    return transaction.payload() instanceof Payload.TransferPublic transfer
+            && !transfer.recipient().equals(transaction.sender())
+        ? TransactionRules.checkOverflow(state.account(transfer.recipient()), transfer.amount())
         : Optional.empty();
   }
 
@@ -168,7 +209,7 @@ public final class TransactionPool {
    */
   private long fee(Payload.TransferPublic transfer) {
     boolean newAccount = state.existing(transfer.recipient()).isEmpty();
-    return next.parameters().fee(transfer.memo().length(), newAccount);
+    return transfer.fee(next.parameters(), newAccount);
   }
 
   /**
@@ -238,6 +279,7 @@ public final class TransactionPool {
     var one = new PooledTransaction(signed, signed.size(), cost, source);
     queues.computeIfAbsent(signed.transaction().sender(), key -> new SenderQueue()).add(one);
     capacity.added(one);
+    conditional.added(signed);
     if (one.governs()) {
       governing.add(one);
       govern(one);
@@ -260,7 +302,23 @@ public final class TransactionPool {
           .ifPresent(rival -> dropped.accept(rival.signed(), DropReasons.SEQUENCE_USED));
     }
     included.stream().map(signed -> signed.transaction().sender()).distinct().forEach(this::settle);
+    included.forEach(this::dropRepeatOf);
+    for (SignedTransaction late : conditional.expiredAt(next.height())) {
+      dropFrom(late, LedgerRejections.expired(late.transaction().lastValidHeight()));
+    }
     replayGovernance();
+  }
+
+  /** Drops the pending transfer, if any, that the receipt of an executed transfer rules out. */
+  private void dropRepeatOf(SignedTransaction executed) {
+    if (executed.transaction().payload() instanceof Payload.TransferPublic transfer
+        && transfer.idempotent()) {
+      PublicKey sender = executed.transaction().sender();
+      conditional
+          .withNonce(sender, transfer.nonce())
+          .ifPresent(
+              repeat -> dropFrom(repeat, checkNonce(sender, transfer.nonce()).orElseThrow()));
+    }
   }
 
   private void settle(PublicKey sender) {
@@ -384,6 +442,7 @@ public final class TransactionPool {
   private void removed(PublicKey sender, List<PooledTransaction> gone) {
     for (PooledTransaction one : gone) {
       capacity.removed(one);
+      conditional.removed(one.signed());
       if (one.governs()) {
         governing.remove(one);
       }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 
@@ -85,7 +86,20 @@ public final class TransactionTracker {
     }
   }
 
-  private record Drop(Rejection reason, long at) {}
+  /**
+   * {@code lastValidHeight} is 0 if there is none, or if the tracker may have missed a block since
+   * the drop.
+   */
+  private record Drop(Rejection reason, long at, long lastValidHeight) {
+    /** A block that held the transaction would have removed this record. */
+    Rejection reasonAfter(long height) {
+      return lastValidHeight != 0
+              && lastValidHeight <= height
+              && !DropReasons.isFinal(reason.code())
+          ? LedgerRejections.expired(lastValidHeight)
+          : reason;
+    }
+  }
 
   private final long lifetimeMillis;
   private final Consumer<TransactionFate> localChanges;
@@ -96,6 +110,7 @@ public final class TransactionTracker {
   private final Map<PublicKey, TreeMap<Long, Entry>> senders = new LinkedHashMap<>();
   private final SequencedMap<Hash, Drop> droppedLocal = new LinkedHashMap<>();
   private final SequencedMap<Hash, Drop> droppedOfPeers = new LinkedHashMap<>();
+  private long height;
 
   /**
    * Creates a tracker without transactions.
@@ -123,7 +138,7 @@ public final class TransactionTracker {
 
   /** Remembers a local transaction that was dropped before or during a restart. */
   public void restored(TransactionFate.Dropped before, long now) {
-    remember(droppedLocal, MAX_DROPPED_LOCAL, before.id(), new Drop(before.reason(), now));
+    remember(droppedLocal, MAX_DROPPED_LOCAL, before.id(), new Drop(before.reason(), now, 0));
   }
 
   private void follow(Entry entry) {
@@ -165,14 +180,20 @@ public final class TransactionTracker {
     forgetDrop(id);
   }
 
+  /** Notes that all transactions up to this height have been reported as {@link #included}. */
+  public void reached(long height) {
+    this.height = height;
+  }
+
   /** Notes that the mempool has dropped a pending transaction. */
   public void dropped(SignedTransaction signed, Rejection reason, long now) {
     Hash id = signed.id();
+    Drop drop = new Drop(reason, now, signed.transaction().lastValidHeight());
     if (remove(id)) {
-      remember(droppedLocal, MAX_DROPPED_LOCAL, id, new Drop(reason, now));
-      localChanges.accept(new TransactionFate.Dropped(id, reason));
+      remember(droppedLocal, MAX_DROPPED_LOCAL, id, drop);
+      localChanges.accept(new TransactionFate.Dropped(id, drop.reasonAfter(height)));
     } else {
-      remember(droppedOfPeers, MAX_DROPPED_OF_PEERS, id, new Drop(reason, now));
+      remember(droppedOfPeers, MAX_DROPPED_OF_PEERS, id, drop);
     }
   }
 
@@ -285,14 +306,17 @@ public final class TransactionTracker {
         .or(
             () ->
                 Optional.ofNullable(droppedLocal.getOrDefault(id, droppedOfPeers.get(id)))
-                    .map(drop -> new TransactionFate.Dropped(id, drop.reason())));
+                    .map(drop -> new TransactionFate.Dropped(id, drop.reasonAfter(height))));
   }
 
   /** Returns the dropped and then the pending local transactions, each oldest first. */
   public List<TransactionFate> local(long now) {
     return Stream.<TransactionFate>concat(
             droppedLocal.entrySet().stream()
-                .map(drop -> new TransactionFate.Dropped(drop.getKey(), drop.getValue().reason())),
+                .map(
+                    drop ->
+                        new TransactionFate.Dropped(
+                            drop.getKey(), drop.getValue().reasonAfter(height))),
             pending.values().stream().filter(entry -> entry.local).map(entry -> entry.fate(now)))
         .toList();
   }

@@ -126,18 +126,9 @@ record SigningPolicy(
   private Ruling transaction(Transaction tx, Optional<Bytes> context) {
     Optional<Transaction> shown =
         context.flatMap(bytes -> Transaction.CODEC.decode(bytes).toOptional());
-    NetworkId on = tx.chain().network();
+
     return switch (tx.payload()) {
-      case Payload.TransferPublic transfer ->
-          once(
-              tx,
-              lenientFormat(
-                  "Transfer %s credits to %s%s",
-                  transfer.amount(),
-                  new Address(on, transfer.recipient()),
-                  transfer.memo().isEmpty()
-                      ? ""
-                      : " with a memo of " + transfer.memo().length() + " bytes"));
+      case Payload.TransferPublic transfer -> transfer(tx, transfer);
       case Payload.SubmitProposal submit ->
           once(tx, "Propose to " + Permission.describe(submit.terms()));
       case Payload.WithdrawProposal withdraw ->
@@ -161,6 +152,37 @@ record SigningPolicy(
                       .orElse("the node has not shown it; look it up on another node")));
       case Payload.ConfirmSync confirm -> ifServed(tx.chain(), new Ruling.Unattended());
     };
+  }
+
+  /**
+   * The approval of a plain transfer holds for any nonce, because the operator repeats the command,
+   * which draws a new one. All those transfers have one sequence number, so at most one is
+   * executed. The nonce of an idempotent transfer has an effect, and is therefore part of the
+   * approval.
+   */
+  private static Ruling transfer(Transaction tx, Payload.TransferPublic transfer) {
+    Bytes nonce = transfer.idempotent() ? transfer.nonce() : Bytes.EMPTY;
+    var approved =
+        new Payload.TransferPublic(
+            transfer.recipient(),
+            transfer.amount(),
+            transfer.memo(),
+            nonce,
+            transfer.lastValidHeight(),
+            transfer.idempotent());
+    return once(
+        new Transaction(tx.chain(), tx.sender(), tx.sequence(), approved),
+        lenientFormat(
+            "Transfer %s credits to %s%s%s%s",
+            transfer.amount(),
+            new Address(tx.chain().network(), transfer.recipient()),
+            transfer.memo().isEmpty()
+                ? ""
+                : " with a memo of " + transfer.memo().length() + " bytes",
+            transfer.idempotent() ? ", with a receipt for the nonce " + nonce.hex() : "",
+            transfer.lastValidHeight() == 0
+                ? ""
+                : ", valid up to height " + transfer.lastValidHeight()));
   }
 
   private static Ruling once(Transaction tx, String action) {

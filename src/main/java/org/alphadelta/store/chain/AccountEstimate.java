@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
@@ -14,11 +15,15 @@ import org.alphadelta.ledger.tree.StateTree;
 /**
  * Estimates the number of accounts in a chain's store from a few hundred records. Accounts are
  * placed by the hash of their key, so all subtrees of one depth are about equally large. The files
- * are read as by {@link StoredBlocks}, so the node may be running.
+ * are read as by {@link StoredBlocks}, so the node may be running. The estimate serves to plan disk
+ * space, so a receipt counts as several accounts.
  */
 public final class AccountEstimate {
   /** The number of records that are read at each depth. The error is a few percent. */
   private static final int SAMPLE = 128;
+
+  /** A receipt takes about as much disk space as this many accounts. */
+  private static final int RECEIPT_WEIGHT = 3;
 
   private AccountEstimate() {}
 
@@ -31,10 +36,17 @@ public final class AccountEstimate {
       List<Stored> sample = level.subList(0, Math.min(SAMPLE, level.size()));
       weight *= (double) level.size() / sample.size();
       List<StateNode> ends = pages(directory, sample).flatMap(AccountEstimate::ends).toList();
-      accounts += weight * ends.stream().filter(Leaf.class::isInstance).count();
+      accounts += weight * ends.stream().mapToInt(AccountEstimate::accountsIn).sum();
       level = references(ends.stream());
     }
     return Math.round(accounts);
+  }
+
+  private static int accountsIn(StateNode end) {
+    if (end instanceof Leaf leaf) {
+      return Receipt.isTreeKey(leaf.key()) ? RECEIPT_WEIGHT : 1;
+    }
+    return 0;
   }
 
   private static List<Stored> root(Path directory) {

@@ -31,6 +31,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
@@ -192,11 +193,9 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void ownTransactionsTakeTheNextSequenceNumbers() {
     mempool.tell(
-        new Mempool.Submit(
-            Optional.empty(), TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
+        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.of(sender.getRef())));
     mempool.tell(
-        new Mempool.Submit(
-            Optional.empty(), TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef())));
+        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.of(sender.getRef())));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 0).id()));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 1).id()));
   }
@@ -205,7 +204,12 @@ class MempoolTest extends ActorSystemTest {
   void aNamedSenderMustBeOneOfTheValidatorsKeys() {
     var submit =
         new Mempool.Submit(
-            Optional.of(Actors.v(2)), TestChains.pay(Actors.v(4), 1), Optional.of(sender.getRef()));
+            new Draft(
+                Optional.empty(),
+                Optional.of(Actors.v(2)),
+                Optional.empty(),
+                TestChains.pay(Actors.v(4), 1)),
+            Optional.of(sender.getRef()));
     mempool.tell(submit);
     assertThat(sender.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo("not-own-key");
@@ -393,8 +397,7 @@ class MempoolTest extends ActorSystemTest {
 
     peer("from", PeerClass.MEMBER).says(gossip(pay(2, 0)));
     assertThat(pinned.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
-    mempool.tell(
-        new Mempool.Submit(Optional.empty(), TestChains.pay(Actors.v(4), 1), Optional.empty()));
+    mempool.tell(new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.empty()));
     awaitWaiting(2);
     settle();
 

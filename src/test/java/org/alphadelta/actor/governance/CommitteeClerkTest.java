@@ -60,14 +60,14 @@ class CommitteeClerkTest extends RestartedActorTest {
   void resendsAProposalAfterARestartUntilItIsOnChain() {
     observe(CAUGHT_UP);
     clerk.tell(new CommitteeClerk.Propose(REMOVE, operator.getRef()));
-    Payload sent = submitted().payload();
+    Payload sent = submitted().draft().payload();
     assertThat(kinds()).containsExactly("ChangeRequested");
 
     restart();
     observe(BEHIND);
     assertSendsNothing();
     observe(CAUGHT_UP);
-    assertThat(submitted().payload()).isEqualTo(sent);
+    assertThat(submitted().draft().payload()).isEqualTo(sent);
 
     Pairs.include(chains, 1, sent);
     chains.alphaTo(chains.alpha.height() + SentTransactions.RESEND_BLOCKS);
@@ -120,7 +120,7 @@ class CommitteeClerkTest extends RestartedActorTest {
     observe(BEHIND);
     assertSendsNothing();
     observe(CAUGHT_UP);
-    Payload confirmation = submitted().payload();
+    Payload confirmation = submitted().draft().payload();
     assertSendsNothing();
 
     Pairs.include(chains, 8, confirmation);

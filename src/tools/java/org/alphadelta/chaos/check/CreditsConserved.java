@@ -16,7 +16,6 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -116,7 +115,8 @@ final class CreditsConserved extends NamedProperty {
       ChainParameters fees, Payload.TransferPublic transfer, boolean newAccount) {
     return fees.transferFee()
         + fees.memoByteFee() * transfer.memo().length()
-        + (newAccount ? fees.newAccountFee() : 0);
+        + (newAccount ? fees.newAccountFee() : 0)
+        + (transfer.idempotent() ? fees.newAccountFee() : 0);
   }
 
   /**
@@ -149,10 +149,7 @@ final class CreditsConserved extends NamedProperty {
 
   private static long total(ChainState state) {
     List<Long> all = new ArrayList<>();
-    state
-        .trees()
-        .getFirst()
-        .forEach((owner, account) -> all.add(Account.CODEC.decode(account).orThrow().balance()));
+    state.forEachAccount((owner, account) -> all.add(account.balance()));
     return all.stream().mapToLong(Long::longValue).sum();
   }
 }
