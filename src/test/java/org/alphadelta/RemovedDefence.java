@@ -28,6 +28,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             TokenDefences.ROWS,
             CompactDefences.ROWS,
             TunnelDefences.ROWS,
+            SplitViewDefences.ROWS,
             PaceDefences.ROWS,
             SpecDefences.VOTING_ROWS,
             SpecDefences.SWAP_ROWS,

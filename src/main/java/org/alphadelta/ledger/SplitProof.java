@@ -55,6 +55,11 @@ public record SplitProof(
     return new CommitteeChange(header, certificate, stayers);
   }
 
+  /** Returns whether the block at a height comes after this split, and so does not count. */
+  public boolean isBefore(long height) {
+    return header.height() < height;
+  }
+
   @Override
   public Bytes canonical() {
     return CODEC.encode(this);

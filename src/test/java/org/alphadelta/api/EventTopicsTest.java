@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,12 +24,14 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
 import org.alphadelta.api.routes.EventRoutes;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.ledger.SplitChains;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
@@ -38,7 +41,8 @@ import org.junit.jupiter.api.Test;
 /** The topics of the event stream, batch by batch and without sockets. */
 class EventTopicsTest {
   private static final Pattern EVENT = Pattern.compile("event: (.*)\nid: (.*)\ndata: (.*)\n\n");
-  private static final String ALL = "head,transaction,proposal,vote,upgrade,peer,condition,journal";
+  private static final String ALL =
+      "head,transaction,after-split,proposal,vote,upgrade,peer,condition,journal";
   private static final Condition STALLED =
       Condition.of(ConditionCode.CHAIN_STALLED, "alpha g0", 1, "no block");
 
@@ -115,7 +119,7 @@ class EventTopicsTest {
   void everyTopicHasEventsThatMatchTheirSchema() {
     everythingHappens();
     List<Event> events = after(ALL, "0");
-    for (Topic topic : Topic.values()) {
+    for (Topic topic : EnumSet.complementOf(EnumSet.of(Topic.AFTER_SPLIT))) {
       String name = topic.data().getSimpleName().replace("Json", "");
       JsonNode schema = Json.parse("{}").put("$ref", "#/components/schemas/" + name);
       List<Event> own = after(topic.label(), "0");
@@ -128,6 +132,20 @@ class EventTopicsTest {
           .containsExactlyElementsOf(Json.list(own, Event::data));
     }
     assertThat(batch(Map.of(), "0").body()).isEqualTo(batch(Map.of("topics", ALL), "0").body());
+  }
+
+  @Test
+  void aTransferAfterTheSplitIsNoTransactionEvent() {
+    for (ChainKind kind : ChainKind.values()) {
+      SplitView view = new SplitView(kind, false);
+      node.feed().advanced(SplitChains.PAIR.id(), view, true);
+      String start = kind + "-testnet-g0=" + (view.height() - 2);
+      assertThat(after("transaction", start)).isEmpty();
+      assertThat(after("head,transaction,after-split", start))
+          .extracting(e -> e.type() + " " + e.text("after_split"))
+          .containsExactly("head ", "after-split true", "head true");
+    }
+    assertThat(after("transaction", "alpha-testnet-g0=0")).isNotEmpty();
   }
 
   @Test

@@ -61,7 +61,9 @@ record ApiView(
     routes.put("/genesis", () -> GenesisPairJson.of(generation.pair()));
     routes.put(
         "/height/latest",
-        () -> new HeadJson(ChainIdJson.of(chain.id()), chain.height(), chain.tip().hash()));
+        () ->
+            new HeadJson(
+                ChainIdJson.of(chain.id()), chain.height(), chain.tip().hash(), Optional.empty()));
     routes.put("/mapping/account/", () -> entry(chain));
     routes.put(
         "/committee-changes",

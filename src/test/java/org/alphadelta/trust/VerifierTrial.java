@@ -136,7 +136,8 @@ final class VerifierTrial {
     Chain chain = dice.pick(view.generation().chains());
     Chain real = truth.get(index).of(chain.id().kind());
     List<Record> responses = new ArrayList<>(List.of(view.entry(chain), ApiView.changes(chain, 0)));
-    chain.last().ifPresent(step -> responses.add(ChainApi.BlockJson.of(step.block())));
+    boolean afterSplit = Json.tree(responses.getFirst()).has("after_split");
+    chain.last().ifPresent(step -> responses.add(ChainApi.BlockJson.of(step.block(), afterSplit)));
     if (!honest && (!recent || dice.chance(30))) {
       real.epochEnds().stream()
           .filter(end -> !chain.contains(end.height(), end.header().hash()))

@@ -2,6 +2,7 @@ package org.alphadelta.actor.chain;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
@@ -51,6 +52,11 @@ public interface HeadView extends LedgerView {
   @Override
   default Optional<SplitProof> split() {
     return head().split().isPresent() ? store().split() : Optional.empty();
+  }
+
+  @Override
+  default OptionalLong splitHeight() {
+    return head().split();
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.alphadelta.actor.chain;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
@@ -67,6 +68,28 @@ public interface LedgerView {
   /** Returns the proof that an upgrade has changed the committee, or empty if none has. */
   default Optional<SplitProof> split() {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the height of the {@link #split}: Alpha's activation block, or Delta's closing block.
+   */
+  default OptionalLong splitHeight() {
+    return split().stream().mapToLong(split -> split.header().height()).findAny();
+  }
+
+  /**
+   * Returns whether a block comes after the split. Only validators that stayed behind sign such a
+   * block, and its transfers do not count on the new chain. The block of the split itself counts.
+   *
+   * @param height at most the height of the next block, because a later split is not known yet
+   */
+  default boolean isAfterSplit(long height) {
+    return height > splitHeight().orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns whether the chain has split, and no block up to the split holds a transaction. */
+  default boolean missedSplit(Hash transaction) {
+    return splitHeight().isPresent() && isAfterSplit(heightOf(transaction).orElse(height() + 1));
   }
 
   Optional<CertifiedBlock> block(long height);

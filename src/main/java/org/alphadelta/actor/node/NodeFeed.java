@@ -3,6 +3,7 @@ package org.alphadelta.actor.node;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.alphadelta.actor.chain.LedgerView;
@@ -59,6 +60,11 @@ public final class NodeFeed {
     return chains.values().stream()
         .sorted(Comparator.comparing(Chain::pair, GenesisPairId.BY_SUCCESSION))
         .toList();
+  }
+
+  /** Returns the newest view of a chain, or empty if the node has not opened it. */
+  public Optional<LedgerView> view(ChainId chain) {
+    return Optional.ofNullable(chains.get(chain)).map(Chain::view);
   }
 
   public RecentChanges<PeerChange> peers() {

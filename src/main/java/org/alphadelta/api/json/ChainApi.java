@@ -37,6 +37,9 @@ import org.alphadelta.ledger.pool.DropReasons;
  * The JSON records for blocks, transactions and committees. A field named {@code canonical} holds
  * the value's canonical binary encoding. From those bytes, a client can recompute the hash and
  * verify the signatures.
+ *
+ * <p>Throughout this package, {@code afterSplit} marks data from an old chain after an upgrade has
+ * split it. Such data does not count on the new chain. The field is {@code true} or left out.
  */
 public interface ChainApi {
   /** The identity of one chain. */
@@ -47,7 +50,11 @@ public interface ChainApi {
   }
 
   /** The latest executed block of a chain. At height 0, the hash is the genesis hash. */
-  record HeadJson(ChainIdJson chain, long height, Hash hash) {}
+  record HeadJson(
+      ChainIdJson chain,
+      long height,
+      Hash hash,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 
   /** A validator's public key, both as an address and in hexadecimal. */
   record KeyJson(Address address, PublicKey key) {
@@ -131,12 +138,23 @@ public interface ChainApi {
 
   /** A committed block with its commit certificate. */
   record BlockJson(
-      Hash hash, HeaderJson header, List<TransactionJson> transactions, CommitJson certificate) {
+      Hash hash,
+      HeaderJson header,
+      List<TransactionJson> transactions,
+      CommitJson certificate,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {
+    /** Returns the JSON of a block that counts. */
     public static BlockJson of(CertifiedBlock certified) {
+      return of(certified, false);
+    }
+
+    public static BlockJson of(CertifiedBlock certified, boolean afterSplit) {
       Block block = certified.block();
-      var transactions = Json.list(block.transactions(), TransactionJson::of);
+      var transactions =
+          Json.list(block.transactions(), one -> TransactionJson.of(one, afterSplit));
       var commit = CommitJson.of(block.header().chain().network(), certified.certificate());
-      return new BlockJson(block.hash(), HeaderJson.of(block.header()), transactions, commit);
+      return new BlockJson(
+          block.hash(), HeaderJson.of(block.header()), transactions, commit, Json.flag(afterSplit));
     }
   }
 
@@ -166,7 +184,12 @@ public interface ChainApi {
       long sequence,
       PayloadJson payload,
       Bytes signature,
-      Bytes canonical) {
+      Bytes canonical,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {
+    public static TransactionJson of(SignedTransaction signed, boolean afterSplit) {
+      return of(signed).marked(afterSplit);
+    }
+
     public static TransactionJson of(SignedTransaction signed) {
       var body = signed.transaction();
       NetworkId network = body.chain().network();
@@ -177,7 +200,13 @@ public interface ChainApi {
           body.sequence(),
           PayloadJson.of(network, body.payload()),
           signed.signature().bytes(),
-          signed.canonical());
+          signed.canonical(),
+          Optional.empty());
+    }
+
+    private TransactionJson marked(boolean isAfterSplit) {
+      return new TransactionJson(
+          id, chain, sender, sequence, payload, signature, canonical, Json.flag(isAfterSplit));
     }
   }
 
@@ -185,12 +214,14 @@ public interface ChainApi {
   enum TransactionStatus implements Labeled {
     /** It waits in the node's mempool. */
     PENDING,
-    /** It is in a final block. */
+    /** It is in a final block, and counts. */
     INCLUDED,
     /** It has left the node's mempool without a block. */
     DROPPED,
     /** It is in a final block, which the node no longer stores. */
-    PRUNED;
+    PRUNED,
+    /** It is in a block of an old chain after the split, and does not count on the new chain. */
+    AFTER_SPLIT;
 
     @Override
     public String toString() {
@@ -201,10 +232,11 @@ public interface ChainApi {
   /**
    * The status of a transaction. Fields that do not apply to the status are left out.
    *
-   * @param height the height of its block, if it is included or pruned
+   * @param height the height of its block, if it is in one. Only {@code status} says whether it
+   *     counts.
    * @param block the hash of that block
-   * @param index its zero-based position in the block, if it is included
-   * @param transaction the transaction, if it is pending or included
+   * @param index its zero-based position in the block, if the node stores the block
+   * @param transaction the transaction, if it is pending or in a stored block
    * @param expiresInMs the time until this node drops it, if it is pending
    */
   record TransactionStatusJson(
@@ -215,6 +247,18 @@ public interface ChainApi {
       @JsonInclude(NON_ABSENT) Optional<TransactionJson> transaction,
       @JsonInclude(NON_ABSENT) Optional<Long> expiresInMs,
       @JsonInclude(NON_ABSENT) Optional<DropJson> dropped) {
+
+    /** Returns this status for a transaction that has, or has not, missed its chain's split. */
+    public TransactionStatusJson marked(boolean afterSplit) {
+      return new TransactionStatusJson(
+          afterSplit && height.isPresent() ? TransactionStatus.AFTER_SPLIT : status,
+          height,
+          block,
+          index,
+          transaction.map(one -> one.marked(afterSplit)),
+          expiresInMs,
+          dropped);
+    }
 
     public static TransactionStatusJson included(
         long height, Hash block, int index, TransactionJson transaction) {
@@ -334,7 +378,7 @@ public interface ChainApi {
           Optional.of(transfer.memo()).filter(memo -> !memo.isEmpty()),
           Optional.of(transfer.nonce()).filter(nonce -> !nonce.isEmpty()),
           Optional.of(transfer.lastValidHeight()).filter(height -> height != 0),
-          transfer.idempotent() ? Optional.of(true) : Optional.empty());
+          Json.flag(transfer.idempotent()));
     }
   }
 

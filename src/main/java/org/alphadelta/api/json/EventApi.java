@@ -31,6 +31,9 @@ public interface EventApi {
       @JsonPropertyDescription("The validator that built it.") Address proposer,
       @JsonPropertyDescription("The round of its commit certificate.") @Numeric long round,
       @JsonPropertyDescription("The number of its transactions.") int transactions,
+      @JsonPropertyDescription("`true` after the split of an upgrade: it does not count.")
+          @JsonInclude(NON_ABSENT)
+          Optional<Boolean> afterSplit,
       @JsonPropertyDescription("The block's time.") @Numeric long timeMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 
@@ -43,6 +46,9 @@ public interface EventApi {
       @JsonPropertyDescription("The account that signed it.") Address sender,
       @JsonPropertyDescription("The sender's sequence number.") long sequence,
       @JsonPropertyDescription("What it does, as in a block.") PayloadJson payload,
+      @JsonPropertyDescription("`true` after the split of an upgrade: it does not count.")
+          @JsonInclude(NON_ABSENT)
+          Optional<Boolean> afterSplit,
       @JsonPropertyDescription("The block's time.") @Numeric long timeMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 

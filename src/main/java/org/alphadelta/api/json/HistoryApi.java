@@ -1,5 +1,8 @@
 package org.alphadelta.api.json;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
@@ -40,7 +43,8 @@ public interface HistoryApi {
       int round,
       int signatures,
       int transactions,
-      Optional<Hash> upgrade) {}
+      Optional<Hash> upgrade,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 
   /** The newest blocks, and each validator that is or was in their committees. */
   record SignaturesJson(
@@ -78,5 +82,9 @@ public interface HistoryApi {
    * @param kind "block", "transaction", "proposal" or "account"
    * @param id the block's height, the id of the transaction or proposal, or the account's address
    */
-  record MatchJson(String kind, ChainIdJson chain, String id) {}
+  record MatchJson(
+      String kind,
+      ChainIdJson chain,
+      String id,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 }

@@ -311,4 +311,9 @@ public final class Json {
   public static <T, R> List<R> list(Collection<T> values, Function<T, R> mapper) {
     return values.stream().map(mapper).toList();
   }
+
+  /** Returns the value of a field that is either {@code true} or left out. */
+  public static Optional<Boolean> flag(boolean isSet) {
+    return isSet ? Optional.of(true) : Optional.empty();
+  }
 }

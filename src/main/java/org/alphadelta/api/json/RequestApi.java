@@ -1,5 +1,8 @@
 package org.alphadelta.api.json;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -22,7 +25,10 @@ public interface RequestApi {
   record BatchJson(List<BatchResultJson> results) {}
 
   /** Either the id of an accepted transaction, or the reason why it was refused. */
-  record BatchResultJson(Optional<Hash> id, Optional<ProblemJson> problem) {}
+  record BatchResultJson(
+      Optional<Hash> id,
+      Optional<ProblemJson> problem,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 
   /** Asks the node to sign and submit a vote. */
   record VoteRequestJson(Hash proposal, Ballot ballot) {}
@@ -88,7 +94,7 @@ public interface RequestApi {
    * The response to an accepted POST request. {@code id} identifies what was submitted, usually a
    * transaction that is not in a block yet.
    */
-  record AcceptedJson(Hash id) {}
+  record AcceptedJson(Hash id, @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 
   /** An error response (RFC 9457). Programs should test {@code code}; the wording may change. */
   record ProblemJson(

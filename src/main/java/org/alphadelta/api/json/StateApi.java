@@ -42,13 +42,19 @@ public interface StateApi {
       String key,
       long height,
       Optional<T> value,
-      @JsonInclude(NON_ABSENT) Optional<ProofJson> proof) {}
+      @JsonInclude(NON_ABSENT) Optional<ProofJson> proof,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 
   /**
    * The number of a chain's accounts and the sum of their balances in credits, after the block at
    * {@code height}.
    */
-  record SupplyJson(ChainIdJson chain, long height, @Numeric long accounts, long supply) {
+  record SupplyJson(
+      ChainIdJson chain,
+      long height,
+      @Numeric long accounts,
+      long supply,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {
     /** The code of the problem that a client gets until the node has finished counting. */
     public static final String COUNTING = "still-counting";
   }
@@ -67,6 +73,10 @@ public interface StateApi {
           ChangeJson {}
 
   record AccountJson(long balance, long nextSequence) implements StateValueJson {}
+
+  /** An account as it will be after its pending transactions. */
+  record AvailableJson(
+      long balance, long nextSequence, @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 
   /** The record of an idempotent transfer. The fields are those of {@link Receipt}. */
   record ReceiptJson(Hash transaction, ChainIdJson chain, long height, long sequence, Hash terms)
@@ -139,7 +149,8 @@ public interface StateApi {
           at.key(),
           height,
           proof.value().map(value -> decode(at, value)),
-          withProof ? Optional.of(json(proof)) : Optional.empty());
+          withProof ? Optional.of(json(proof)) : Optional.empty(),
+          Json.flag(split.filter(one -> one.isBefore(height)).isPresent()));
     }
 
     private ProofJson json(StateProof proof) {

@@ -16,7 +16,10 @@ public enum Topic implements Labeled {
   HEAD(HeadEventJson.class, "The node has executed a final block of Alpha or Delta."),
   TRANSACTION(
       TransactionEventJson.class,
-      "A transaction is in a final block. It comes before the `head` event of that block."),
+      "A transaction is in a final block, and counts. It comes before the `head` event of that block."),
+  AFTER_SPLIT(
+      TransactionEventJson.class,
+      "A transaction is in a block of an old chain [after the split](rest.md#after-the-split). It does not count."),
   PROPOSAL(
       ProposalEventJson.class,
       "A block has recorded an upgrade proposal, changed its tally, or ended it."),

@@ -22,6 +22,7 @@ import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ProposalTerms;
@@ -56,7 +57,8 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                 "Withdraw this validator's proposal",
                 Operation.Body.NONE,
                 this::withdraw),
-            post("transfer", "/transfers", "Transfer credits", SMALL, this::transfer)
+            Operation.post("/v1/admin/transfers", "Transfer credits", SMALL, this::transfer)
+                .named("transfer", AcceptedJson.class)
                 .accepting(TransferRequestJson.class),
             post(
                 "pinParameters",
@@ -98,7 +100,8 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
       String summary,
       Operation.Body body,
       Function<Call, CompletionStage<CommandResult>> command) {
-    Operation.Handler handler = call -> command.apply(call).thenApply(ChainRoutes::verdict);
+    Operation.Handler handler =
+        call -> command.apply(call).thenApply(result -> ChainRoutes.verdict(result, any -> false));
     return Operation.post("/v1/admin" + path, summary, body, handler).named(id, AcceptedJson.class);
   }
 
@@ -118,14 +121,25 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
         ChainKind.ALPHA, Draft.of(new Payload.WithdrawProposal(call.hash("proposal"))));
   }
 
-  private CompletionStage<CommandResult> transfer(Call call) {
+  private CompletionStage<Answer> transfer(Call call) {
     TransferRequestJson transfer = call.json(TransferRequestJson.class);
     requireKnownFields(call);
     Optional<PublicKey> sender =
         transfer.from().map(text -> Call.key("from", node.network(), text));
     Optional<Long> sequence = transfer.sequence().map(number -> atLeast(0, "sequence", number));
-    return validator.submit(
-        transfer.chain(), new Draft(transfer.genesisHash(), sender, sequence, payload(transfer)));
+    return validator
+        .submit(
+            transfer.chain(),
+            new Draft(transfer.genesisHash(), sender, sequence, payload(transfer)))
+        .thenApply(result -> ChainRoutes.verdict(result, id -> missedSplit(transfer.chain(), id)));
+  }
+
+  /** Asks no actor, because the answer to an accepted transfer must not fail. */
+  private boolean missedSplit(ChainKind kind, Hash id) {
+    return node.feed().chains().reversed().stream()
+        .filter(chain -> chain.wasCurrent() && chain.view().chain().kind() == kind)
+        .limit(1)
+        .anyMatch(chain -> chain.view().missedSplit(id));
   }
 
   /** If a misspelled field were ignored, a request that seems safe to repeat would pay again. */

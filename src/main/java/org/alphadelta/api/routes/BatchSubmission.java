@@ -95,10 +95,11 @@ final class BatchSubmission implements Operation.Handler {
           signed.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());
       return refusal(Problem.of(Refusals.status(refused.code()), refused));
     }
-    return new BatchResultJson(Optional.of(signed.id()), Optional.empty());
+    return new BatchResultJson(
+        Optional.of(signed.id()), Optional.empty(), Json.flag(client.missedSplit(signed)));
   }
 
   private static BatchResultJson refusal(Problem problem) {
-    return new BatchResultJson(Optional.empty(), Optional.of(problem.json()));
+    return new BatchResultJson(Optional.empty(), Optional.of(problem.json()), Optional.empty());
   }
 }

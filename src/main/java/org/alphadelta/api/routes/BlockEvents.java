@@ -27,6 +27,7 @@ import org.alphadelta.api.json.ChainApi.VoteOnChangeJson;
 import org.alphadelta.api.json.ChainApi.WithdrawProposalJson;
 import org.alphadelta.api.json.EventApi.HeadEventJson;
 import org.alphadelta.api.json.EventApi.TransactionEventJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.chain.Address;
@@ -39,9 +40,9 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * The topics {@code head} and {@code transaction}, read from the stored blocks. Each chain is a
- * source of its own, such as {@code alpha-testnet-g0}. After an upgrade, a client gets the rest of
- * the old chain, and the new chain from its first block.
+ * The topics {@code head}, {@code transaction} and {@code after-split}, read from the stored
+ * blocks. Each chain is a source of its own, such as {@code alpha-testnet-g0}. After an upgrade, a
+ * client gets the rest of the old chain, and the new chain from its first block.
  */
 final class BlockEvents implements EventSource {
   private static final Pattern SOURCE = Pattern.compile("(alpha|delta)-([a-z]+)-g([0-9]{1,9})");
@@ -54,6 +55,8 @@ final class BlockEvents implements EventSource {
 
   /** The bytes that are charged for each block in addition to its encoding. */
   private static final int EMPTY_BLOCK_BYTES = 4 * 1024;
+
+  private static final String NOT_COUNTED = "after the split and does not count";
 
   private final NodeFeed feed;
 
@@ -78,7 +81,7 @@ final class BlockEvents implements EventSource {
 
   @Override
   public List<Topic> topics() {
-    return List.of(Topic.HEAD, Topic.TRANSACTION);
+    return List.of(Topic.HEAD, Topic.TRANSACTION, Topic.AFTER_SPLIT);
   }
 
   @Override
@@ -178,7 +181,12 @@ final class BlockEvents implements EventSource {
             .asMap()
             .computeIfAbsent(
                 new BlockKey(chain.source(), height),
-                key -> chain.view().block(height).map(BlockEvents::summary).orElse(null)));
+                key ->
+                    chain
+                        .view()
+                        .block(height)
+                        .map(block -> summary(chain.view(), block))
+                        .orElse(null)));
   }
 
   /** Skips to the oldest stored block, which a binary search finds. */
@@ -201,21 +209,25 @@ final class BlockEvents implements EventSource {
   }
 
   private static boolean add(String source, Read read, EventBatch batch) {
-    int transactions = batch.wants(Topic.TRANSACTION) ? read.head().transactions() : 0;
+    // A topic of its own protects clients that credit every transaction event.
+    boolean afterSplit = read.head().afterSplit().isPresent();
+    Topic topic = afterSplit ? Topic.AFTER_SPLIT : Topic.TRANSACTION;
+    int transactions = batch.wants(topic) ? read.head().transactions() : 0;
     return batch.add(
         source,
         read.head().height(),
         transactions + (batch.wants(Topic.HEAD) ? 1 : 0),
         index ->
             index < transactions
-                ? new EventBatch.Event(Topic.TRANSACTION, transaction(read.block(), index))
+                ? new EventBatch.Event(topic, transaction(read.block(), index, afterSplit))
                 : new EventBatch.Event(Topic.HEAD, read.head()));
   }
 
-  private static Read summary(CertifiedBlock certified) {
+  private static Read summary(LedgerView view, CertifiedBlock certified) {
     Block block = certified.block();
     Header header = block.header();
     int count = block.transactions().size();
+    boolean afterSplit = view.isAfterSplit(block.height());
     HeadEventJson head =
         new HeadEventJson(
             ChainIdJson.of(header.chain()),
@@ -224,18 +236,20 @@ final class BlockEvents implements EventSource {
             new Address(header.chain().network(), header.proposer()),
             certified.certificate().round(),
             count,
+            Json.flag(afterSplit),
             header.timeMillis(),
             lenientFormat(
-                "Block %s of %s is final: %s, with %s %s.",
+                "Block %s of %s is %s: %s, with %s %s.",
                 block.height(),
                 name(header.chain()),
+                afterSplit ? NOT_COUNTED : "final",
                 block.hash().brief(),
                 count,
                 count == 1 ? "transaction" : "transactions"));
     return new Read(block, head, EMPTY_BLOCK_BYTES + block.canonical().length());
   }
 
-  private static TransactionEventJson transaction(Block block, int index) {
+  private static TransactionEventJson transaction(Block block, int index, boolean afterSplit) {
     TransactionJson json = TransactionJson.of(block.transactions().get(index));
     return new TransactionEventJson(
         json.id(),
@@ -245,14 +259,16 @@ final class BlockEvents implements EventSource {
         json.sender(),
         json.sequence(),
         json.payload(),
+        Json.flag(afterSplit),
         block.header().timeMillis(),
         lenientFormat(
-            "%s %s in block %s of %s (transaction %s).",
+            "%s %s in block %s of %s (transaction %s).%s",
             json.sender(),
             action(json.payload()),
             block.height(),
             name(block.header().chain()),
-            json.id().brief()));
+            json.id().brief(),
+            afterSplit ? " It is " + NOT_COUNTED + "." : ""));
   }
 
   private static String action(PayloadJson payload) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
@@ -25,7 +26,7 @@ import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.BatchJson;
 import org.alphadelta.api.json.RequestApi.BatchRequestJson;
 import org.alphadelta.api.json.RequestApi.BroadcastRequestJson;
-import org.alphadelta.api.json.StateApi.AccountJson;
+import org.alphadelta.api.json.StateApi.AvailableJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -69,7 +70,7 @@ public record ChainRoutes(NodeClient client) {
             .ofGeneration(),
         Operation.get(
                 "/{network}/{chain}/transaction/{id}",
-                "Get a transaction's status: pending, included, dropped or pruned",
+                "Get a transaction's status: pending, included, dropped, pruned or after-split",
                 this::transaction)
             .named("getTransaction", TransactionStatusJson.class)
             .ofGeneration(),
@@ -77,7 +78,7 @@ public record ChainRoutes(NodeClient client) {
                 "/{network}/{chain}/mempool/account/{address}",
                 "Get an account as it will be after its pending transactions",
                 this::available)
-            .named("getAvailableAccount", AccountJson.class)
+            .named("getAvailableAccount", AvailableJson.class)
             .ofGeneration(),
         Operation.post(
                 "/{network}/transaction/broadcast",
@@ -105,12 +106,13 @@ public record ChainRoutes(NodeClient client) {
             CertifiedBlock latest = latestBlock(view);
             return canonical
                 ? Answer.of(Status.OK, BINARY, latest.canonical())
-                : Answer.ok(BlockJson.of(latest));
+                : Answer.ok(json(view, latest));
           });
     }
     if (which.length() == 2 * Hash.LENGTH) {
       Hash hash = call.hash("block");
-      return client.chainOf(call, view -> fixed(present(view.block(hash), hash.hex()), canonical));
+      return client.chainOf(
+          call, view -> fixed(view, present(executed(view, hash), hash.hex()), canonical));
     }
     long height = Call.number("height", which, 1, Long.MAX_VALUE);
     return client.chainOf(
@@ -118,13 +120,22 @@ public record ChainRoutes(NodeClient client) {
         view ->
             canonical
                 ? Answer.immutable(BINARY, present(view, view.encoded(height), height))
-                : fixed(present(view, view.block(height), height), false));
+                : fixed(view, present(view, view.block(height), height), false));
   }
 
-  private static Answer fixed(CertifiedBlock block, boolean canonical) {
+  /** A view also finds blocks that were stored later, but cannot tell whether they count. */
+  private static Optional<CertifiedBlock> executed(LedgerView view, Hash hash) {
+    return view.block(hash).filter(found -> found.block().height() <= view.height());
+  }
+
+  private static BlockJson json(LedgerView view, CertifiedBlock certified) {
+    return BlockJson.of(certified, view.isAfterSplit(certified.block().height()));
+  }
+
+  private static Answer fixed(LedgerView view, CertifiedBlock block, boolean canonical) {
     return canonical
         ? Answer.immutable(BINARY, block.canonical())
-        : Answer.immutable(BlockJson.of(block));
+        : Answer.immutable(json(view, block));
   }
 
   private static CertifiedBlock latestBlock(LedgerView view) {
@@ -148,7 +159,14 @@ public record ChainRoutes(NodeClient client) {
 
   private CompletionStage<Answer> latest(Call call) {
     return client.chainOf(
-        call, v -> Answer.ok(new HeadJson(ChainIdJson.of(v.chain()), v.height(), v.headHash())));
+        call,
+        v ->
+            Answer.ok(
+                new HeadJson(
+                    ChainIdJson.of(v.chain()),
+                    v.height(),
+                    v.headHash(),
+                    Json.flag(v.isAfterSplit(v.height())))));
   }
 
   private CompletionStage<Answer> committee(Call call) {
@@ -208,16 +226,17 @@ public record ChainRoutes(NodeClient client) {
         .fate(call.chain(), id)
         .toCompletableFuture()
         .join()
-        .flatMap(ChainRoutes::unconfirmed)
+        .flatMap(this::unconfirmed)
         .map(Answer::ok);
   }
 
-  private static Optional<TransactionStatusJson> unconfirmed(TransactionFate fate) {
+  private Optional<TransactionStatusJson> unconfirmed(TransactionFate fate) {
     return switch (fate) {
       case TransactionFate.Pending pending ->
           Optional.of(
               TransactionStatusJson.pending(
-                  TransactionJson.of(pending.transaction()), pending.remainingMillis()));
+                      TransactionJson.of(pending.transaction()), pending.remainingMillis())
+                  .marked(client.missedSplit(pending.transaction())));
       case TransactionFate.Dropped dropped ->
           Optional.of(TransactionStatusJson.dropped(dropped.reason()));
       case TransactionFate.Included included -> Optional.empty();
@@ -233,9 +252,13 @@ public record ChainRoutes(NodeClient client) {
   }
 
   private static Answer inBlock(LedgerView view, long height, Hash id) {
+    boolean afterSplit = view.isAfterSplit(height);
     return view.block(height)
-        .map(certified -> Answer.immutable(included(certified.block(), id)))
-        .orElseGet(() -> Answer.ok(TransactionStatusJson.pruned(height, view.hash(height))));
+        .map(certified -> Answer.immutable(included(certified.block(), id).marked(afterSplit)))
+        .orElseGet(
+            () ->
+                Answer.ok(
+                    TransactionStatusJson.pruned(height, view.hash(height)).marked(afterSplit)));
   }
 
   private static TransactionStatusJson included(Block block, Hash id) {
@@ -249,23 +272,30 @@ public record ChainRoutes(NodeClient client) {
   }
 
   private CompletionStage<Answer> available(Call call) {
-    record Stored(ChainId chain, PublicKey owner, Account account) {}
+    record Stored(ChainId chain, PublicKey owner, Account account, boolean hasSplit) {
+      Answer answer(Account after) {
+        return Answer.ok(
+            new AvailableJson(after.balance(), after.nextSequence(), Json.flag(hasSplit)));
+      }
+    }
     return client
         .chainOf(
             call,
             view -> {
               PublicKey owner =
                   Call.key("address", view.chain().network(), call.pathParam("address"));
-              return new Stored(view.chain(), owner, view.state().account(owner));
+              return new Stored(
+                  view.chain(),
+                  owner,
+                  view.state().account(owner),
+                  view.isAfterSplit(view.height() + 1));
             })
         .thenCompose(
             stored ->
                 client
                     .node()
                     .available(stored.chain(), stored.owner())
-                    .thenApply(pooled -> pooled.orElse(stored.account())))
-        .thenApply(
-            account -> Answer.ok(new AccountJson(account.balance(), account.nextSequence())));
+                    .thenApply(pooled -> stored.answer(pooled.orElse(stored.account()))));
   }
 
   private CompletionStage<Answer> broadcast(Call call) {
@@ -286,7 +316,8 @@ public record ChainRoutes(NodeClient client) {
       metrics.rejected(
           transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());
     }
-    return CompletableFuture.completedFuture(verdict(result));
+    return CompletableFuture.completedFuture(
+        verdict(result, id -> client.missedSplit(transaction)));
   }
 
   private static SignedTransaction posted(Call call) {
@@ -309,10 +340,13 @@ public record ChainRoutes(NodeClient client) {
    * Converts the node's answer to a submission into an HTTP response. The response is 202 with the
    * id of the submitted item, or an error if the node refused the item.
    */
-  static Answer verdict(CommandResult result) {
+  static Answer verdict(CommandResult result, Predicate<Hash> missedSplit) {
     return switch (result) {
       case CommandResult.Accepted(Hash id) ->
-          Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(new AcceptedJson(id)));
+          Answer.of(
+              Status.ACCEPTED,
+              Answer.JSON,
+              Json.write(new AcceptedJson(id, Json.flag(missedSplit.test(id)))));
       case CommandResult.Refused refused ->
           Problem.of(Refusals.status(refused.code()), refused).answer();
     };

@@ -3,6 +3,7 @@ package org.alphadelta.api.routes;
 import java.util.Optional;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.SupplyJson;
 import org.alphadelta.ledger.AccountCounter;
 import org.alphadelta.ledger.AccountTotals;
@@ -47,7 +48,14 @@ final class ChainSupply {
 
   private void finish(LedgerView view, long height, AccountTotals totals) {
     ChainIdJson chain = ChainIdJson.of(view.chain());
-    finished = Optional.of(new SupplyJson(chain, height, totals.accounts(), totals.supply()));
+    finished =
+        Optional.of(
+            new SupplyJson(
+                chain,
+                height,
+                totals.accounts(),
+                totals.supply(),
+                Json.flag(view.isAfterSplit(height))));
     finishedAtHeight = view.height();
     countedHeight = Optional.empty();
   }

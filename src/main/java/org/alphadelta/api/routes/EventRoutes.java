@@ -40,6 +40,7 @@ public final class EventRoutes {
   public List<Operation> endpoints() {
     Class<?>[] data =
         Stream.concat(Stream.of(Topic.values()).map(Topic::data), Stream.of(GapEventJson.class))
+            .distinct()
             .toArray(Class<?>[]::new);
     return List.of(
         Operation.get("/v1/events", "Follow the node as server-sent events", this::follow)

@@ -85,12 +85,12 @@ public record HistoryRoutes(NodeClient client) {
     return new BlocksJson(
         ChainIdJson.of(view.chain()),
         view.height(),
-        Json.list(found, HistoryRoutes::block),
+        Json.list(found, one -> block(view, one)),
         end.next(),
         end.pruned());
   }
 
-  private static BlockSummaryJson block(Summary summary) {
+  private static BlockSummaryJson block(LedgerView view, Summary summary) {
     Header header = summary.header();
     return new BlockSummaryJson(
         header.height(),
@@ -100,7 +100,8 @@ public record HistoryRoutes(NodeClient client) {
         summary.round(),
         summary.signers().size(),
         summary.transactions(),
-        header.upgrade());
+        header.upgrade(),
+        Json.flag(view.isAfterSplit(header.height())));
   }
 
   private SignaturesJson signatures(Call call, LedgerView view) {
@@ -130,7 +131,7 @@ public record HistoryRoutes(NodeClient client) {
                   marks));
         });
     return new SignaturesJson(
-        ChainIdJson.of(view.chain()), Json.list(found, HistoryRoutes::block), rows);
+        ChainIdJson.of(view.chain()), Json.list(found, one -> block(view, one)), rows);
   }
 
   private Column column(Summary summary, Map<Hash, Committee> committees) {
@@ -172,7 +173,7 @@ public record HistoryRoutes(NodeClient client) {
               searched.reversed().stream()
                   .filter(one -> account.map(key -> involves(one, key)).orElse(true))
                   .limit(BlockSummaries.KEPT_TRANSACTIONS)
-                  .forEach(one -> found.add(included(summary.header(), one)));
+                  .forEach(one -> found.add(included(view, summary.header(), one)));
               return found.size() < BlockSummaries.KEPT_TRANSACTIONS;
             });
     return new TransactionsJson(
@@ -185,8 +186,12 @@ public record HistoryRoutes(NodeClient client) {
             && transfer.recipient().equals(account));
   }
 
-  private static IncludedJson included(Header header, SignedTransaction transaction) {
-    return new IncludedJson(header.height(), header.timeMillis(), TransactionJson.of(transaction));
+  private static IncludedJson included(
+      LedgerView view, Header header, SignedTransaction transaction) {
+    return new IncludedJson(
+        header.height(),
+        header.timeMillis(),
+        TransactionJson.of(transaction, view.isAfterSplit(header.height())));
   }
 
   /** Visits at most {@code limit} blocks from {@code top} down, until the visitor returns false. */

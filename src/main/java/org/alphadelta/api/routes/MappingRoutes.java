@@ -111,8 +111,7 @@ public record MappingRoutes(NodeClient client) {
       String expected = "a key that has a value in " + at.mapping() + " at height " + height;
       throw NodeClient.unknown("key", at.key(), expected);
     }
-    Optional<SplitProof> split =
-        withProof ? view.split().filter(one -> one.header().height() < height) : Optional.empty();
+    Optional<SplitProof> split = view.isAfterSplit(height) ? view.split() : Optional.empty();
     Hash block = view.hash(height).orElseThrow();
     return Answer.ok(
         new Version(

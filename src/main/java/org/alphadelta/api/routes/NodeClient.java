@@ -16,6 +16,7 @@ import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * Queries the node on behalf of the HTTP routes. If a request names a chain that is unknown or not
@@ -97,6 +98,14 @@ public final class NodeClient {
                     () ->
                         (pair.equals(PairName.RUNNING) ? notOpen(kind) : notHere(pair))
                             .exception()));
+  }
+
+  /** Returns {@link LedgerView#missedSplit} of a transaction's own chain. It asks no actor. */
+  boolean missedSplit(SignedTransaction signed) {
+    return node.feed()
+        .view(signed.transaction().chain())
+        .filter(view -> view.missedSplit(signed.id()))
+        .isPresent();
   }
 
   private static Problem notOpen(ChainKind kind) {

@@ -16,6 +16,7 @@ import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.HistoryApi.MatchJson;
 import org.alphadelta.api.json.HistoryApi.MatchesJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -54,18 +55,20 @@ public record SearchRoutes(NodePort node) {
     List<MatchJson> found = new ArrayList<>();
     Optional<Hash> hash = parsed(() -> Hash.ofHex(text));
     parsed(() -> Digits.toLong(text))
-        .filter(height -> height >= 1 && height <= view.height())
         .or(() -> hash.flatMap(view::block).map(one -> one.block().height()))
-        .ifPresent(height -> found.add(match("block", view, height)));
-    hash.filter(id -> view.heightOf(id).isPresent())
-        .ifPresent(id -> found.add(match("transaction", view, id.hex())));
+        .filter(height -> height >= 1 && height <= view.height())
+        .ifPresent(height -> found.add(match("block", view, height, view.isAfterSplit(height))));
+    hash.filter(id -> view.heightOf(id).filter(height -> height <= view.height()).isPresent())
+        .ifPresent(id -> found.add(match("transaction", view, id.hex(), view.missedSplit(id))));
     hash.filter(id -> view.chain().kind() == ChainKind.ALPHA)
         .filter(id -> view.state().governance().proposal(id).isPresent())
-        .ifPresent(id -> found.add(match("proposal", view, id.hex())));
+        .ifPresent(id -> found.add(match("proposal", view, id.hex(), false)));
     parsed(() -> Address.parse(view.chain().network(), text).key())
         .or(() -> parsed(() -> PublicKey.ofHex(text)).filter(key -> isKnown(view, key)))
         .map(key -> new Address(view.chain().network(), key))
-        .ifPresent(address -> found.add(match("account", view, address)));
+        .ifPresent(
+            address ->
+                found.add(match("account", view, address, view.isAfterSplit(view.height()))));
     return found;
   }
 
@@ -80,11 +83,11 @@ public record SearchRoutes(NodePort node) {
   private Optional<MatchJson> inMempool(LedgerView view, String text) {
     return parsed(() -> Hash.ofHex(text))
         .flatMap(id -> node.fate(view.chain().kind(), id).toCompletableFuture().join())
-        .map(fate -> match("transaction", view, fate.id().hex()));
+        .map(fate -> match("transaction", view, fate.id().hex(), view.missedSplit(fate.id())));
   }
 
-  private static MatchJson match(String kind, LedgerView view, Object id) {
-    return new MatchJson(kind, ChainIdJson.of(view.chain()), id.toString());
+  private static MatchJson match(String kind, LedgerView view, Object id, boolean afterSplit) {
+    return new MatchJson(kind, ChainIdJson.of(view.chain()), id.toString(), Json.flag(afterSplit));
   }
 
   private static <T> Optional<T> parsed(Supplier<T> parser) {

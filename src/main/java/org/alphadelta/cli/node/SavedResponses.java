@@ -157,7 +157,7 @@ record SavedResponses(Path file, List<JsonNode> responses) {
       return proven.json();
     }
     if (response.has("header")) {
-      return rebuiltBlock(response);
+      return rebuiltBlock(response, proven);
     }
     if (response.has("members")) {
       return rebuiltCommittee(response, proven);
@@ -187,7 +187,7 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     return ChangeProofsJson.of(first.chain(), first.epoch(), changes);
   }
 
-  private BlockJson rebuiltBlock(JsonNode response) {
+  private BlockJson rebuiltBlock(JsonNode response, ProvenEntry proven) {
     Header header = header(response);
     List<SignedTransaction> transactions =
         Streams.stream(response.path("transactions"))
@@ -197,7 +197,14 @@ record SavedResponses(Path file, List<JsonNode> responses) {
         && !Block.transactionRoot(transactions).equals(header.transactionRoot())) {
       throw no("the transactions of block " + header.height() + " do not match its header.");
     }
-    return BlockJson.of(new CertifiedBlock(new Block(header, transactions), certificate(response)));
+    boolean afterSplit =
+        proven
+            .split()
+            .filter(
+                at -> at.header().chain().equals(header.chain()) && at.isBefore(header.height()))
+            .isPresent();
+    return BlockJson.of(
+        new CertifiedBlock(new Block(header, transactions), certificate(response)), afterSplit);
   }
 
   private CommitteeAtJson rebuiltCommittee(JsonNode response, ProvenEntry proven) {
@@ -213,6 +220,7 @@ record SavedResponses(Path file, List<JsonNode> responses) {
 
   private void compare(String path, JsonNode shown, JsonNode proven) {
     if (shown.isObject() && proven.isObject()) {
+      requireMark(shown, proven);
       for (Map.Entry<String, JsonNode> field : shown.properties()) {
         compare(path + "." + field.getKey(), field.getValue(), proven.path(field.getKey()));
       }
@@ -226,6 +234,16 @@ record SavedResponses(Path file, List<JsonNode> responses) {
       String value = proven.isContainerNode() ? "" : ", which has " + brief(proven.toString());
       throw no(
           "the field " + path.substring(1) + " differs from the canonical proof" + value + ".");
+    }
+  }
+
+  /** Without its mark, a balance or a transfer after the split would read as one that counts. */
+  private void requireMark(JsonNode shown, JsonNode proven) {
+    if (proven.has("after_split")
+        && !shown.has("after_split")
+        && (shown.has("value") || shown.has("payload"))) {
+      throw no(
+          "the field after_split was removed from data that does not count. Request it again.");
     }
   }
 

@@ -104,6 +104,7 @@ record TransactionReport(
       case PENDING -> "pending, not in a block yet";
       case INCLUDED -> "included" + block;
       case PRUNED -> "included" + block + ", which this node has pruned";
+      case AFTER_SPLIT -> "does not count: it is" + block + ", after the split";
       case DROPPED -> status.dropped().map(InclusionOption::explain).orElse("dropped");
     };
   }

@@ -101,7 +101,7 @@ class ProofCommandTest {
   }
 
   private static ObjectNode block(int height) {
-    return json(BlockJson.of(CHAINS.alphaBlocks.get(height - 1)));
+    return json(BlockJson.of(CHAINS.alphaBlocks.get(height - 1), height > ACTIVATION));
   }
 
   private static ObjectNode committee(long height, Committee committee) {
@@ -294,7 +294,7 @@ class ProofCommandTest {
   void deltaIsProvenAtAndAfterItsClosingBlock() {
     StateKey key = TestChains.accountKey(ChainKind.DELTA, Actors.v(1));
     JsonNode closing = json(BlockJson.of(CHAINS.deltaBlocks.get(1)));
-    JsonNode later = json(BlockJson.of(CHAINS.deltaBlocks.get(2)));
+    JsonNode later = json(BlockJson.of(CHAINS.deltaBlocks.get(2), true));
     assertThat(exitCode(entry(CLOSED_DELTA, key), closing)).isZero();
     assertThat(exitCode(entry(CHAINS.delta, key), later)).isZero();
     assertThat(exitCode(bare(CLOSED_DELTA.state().prove(key).orElseThrow()), block(4)))
@@ -445,5 +445,13 @@ class ProofCommandTest {
         ? json.properties().stream()
             .flatMap(f -> scalars(at.appendProperty(f.getKey()), f.getValue()))
         : Stream.of(at);
+  }
+
+  @Test
+  void theMarkOfDataAfterTheSplitCannotBeRemoved() {
+    JsonNode unmarked = json(BlockJson.of(CHAINS.alphaBlocks.getLast()));
+    assertThat(exitCode(entry(LATEST, ACCOUNT), block(LATEST))).isZero();
+    assertThat(exitCode(entry(LATEST, ACCOUNT), unmarked)).isEqualTo(3);
+    assertThat(exitCode(entry(LATEST, ACCOUNT).without("after_split"), block(LATEST))).isEqualTo(3);
   }
 }

@@ -115,8 +115,12 @@ class ProposalVerifyTest {
   void showsOldAgainstNewAndBeginsWithTheLossOfBalances() throws IOException {
     Hash id = serveProposal(serve(propose(terms)));
     ChainIdJson alpha = ChainIdJson.of(SOURCE.id().chain(ChainKind.ALPHA));
-    node.on("GET /testnet/alpha/supply?generation=0", new SupplyJson(alpha, 5, 4, 3_999));
-    node.on("GET /testnet/delta/supply?generation=0", new SupplyJson(alpha, 5, 4, 3_999));
+    node.on(
+        "GET /testnet/alpha/supply?generation=0",
+        new SupplyJson(alpha, 5, 4, 3_999, Optional.empty()));
+    node.on(
+        "GET /testnet/delta/supply?generation=0",
+        new SupplyJson(alpha, 5, 4, 3_999, Optional.empty()));
 
     Cli.Outcome json = verify(id, "-o", "json");
     JsonNode changes = json.json().path("changes");
@@ -367,7 +371,8 @@ class ProposalVerifyTest {
             json.hash(),
             json.header(),
             json.transactions(),
-            BlockJson.of(certificate).certificate()));
+            BlockJson.of(certificate).certificate(),
+            json.afterSplit()));
   }
 
   private void serveGenesis(GenesisPair pair) {

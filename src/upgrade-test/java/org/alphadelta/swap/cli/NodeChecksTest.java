@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +59,7 @@ class NodeChecksTest {
   }
 
   private HeadJson head(long height) {
-    return new HeadJson(ChainIdJson.of(chains.alpha.chain()), height, PROPOSAL);
+    return new HeadJson(ChainIdJson.of(chains.alpha.chain()), height, PROPOSAL, Optional.empty());
   }
 
   private String block(Address proposer) {

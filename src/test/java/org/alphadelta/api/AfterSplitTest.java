@@ -1,0 +1,101 @@
+package org.alphadelta.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RequestApi.BatchRequestJson;
+import org.alphadelta.api.json.RequestApi.TransferRequestJson;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.SplitChains;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.TransactionFate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Every answer about an old chain says what does not count. See also {@link EventTopicsTest}. */
+class AfterSplitTest {
+  @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
+  private static final String MARK = "after_split";
+
+  private static SplitView serve(ChainKind kind, boolean pruned) {
+    SplitView view = new SplitView(kind, pruned);
+    servers.node.ledger = Optional.of(view);
+    servers.node.feed().advanced(SplitChains.PAIR.id(), view, true);
+    return view;
+  }
+
+  private static JsonNode get(ChainKind kind, String route) {
+    return servers.getJson("/network/" + kind + "/" + route);
+  }
+
+  @Test
+  void aTransferIsNeitherIncludedNorPruned() {
+    for (ChainKind kind : ChainKind.values()) {
+      for (boolean pruned : List.of(false, true)) {
+        JsonNode found = get(kind, "transaction/" + serve(kind, pruned).lateTransfer().id().hex());
+        assertThat(found.path("status").asText()).isEqualTo("after-split");
+        assertThat(found.has("transaction")).isEqualTo(!pruned);
+      }
+    }
+  }
+
+  @Test
+  void theBlockOfTheSplitIsTheLastThatCounts() {
+    for (ChainKind kind : ChainKind.values()) {
+      SplitView view = serve(kind, false);
+      assertThat(get(kind, "block/" + (view.height() - 1)).has(MARK)).isFalse();
+      for (Object name : List.of("latest", view.height(), view.headHash().hex())) {
+        assertThat(get(kind, "block/" + name).findParents(MARK))
+            .as("the block and its transfer")
+            .hasSize(2);
+      }
+      assertThat(get(kind, "blocks?limit=2").path("blocks"))
+          .map(block -> block.has(MARK))
+          .containsExactly(true, false);
+      assertThat(get(kind, "transactions").findParents(MARK))
+          .map(one -> one.path("id").asText())
+          .containsExactly(view.lateTransfer().id().hex());
+    }
+  }
+
+  @Test
+  void balancesAndSearchResultsAreMarked() {
+    SplitView view = serve(ChainKind.ALPHA, false);
+    String key = Actors.v(1).hex();
+    assertThat(
+            List.of(
+                "/network/program/credits.alpha/mapping/account/" + key,
+                "/network/alpha/mempool/account/" + key,
+                "/network/alpha/supply",
+                "/network/alpha/height/latest",
+                "/v1/search?q=" + key,
+                "/v1/search?q=" + view.height(),
+                "/v1/search?q=" + view.lateTransfer().id().hex()))
+        .allMatch(path -> servers.getJson(path).findPath(MARK).asBoolean());
+  }
+
+  @Test
+  void aSenderLearnsThatItsTransferWillNotCount() {
+    SplitView view = serve(ChainKind.ALPHA, false);
+    SignedTransaction signed =
+        TestChains.sign(view.head(), Actors.pair(4), TestChains.pay(Actors.v(1), 1));
+    servers.node.fates = List.of(new TransactionFate.Pending(signed.id(), signed, 1000));
+    byte[] batch = Json.write(new BatchRequestJson(List.of(signed.canonical()))).toArray();
+    var transfer = new TransferRequestJson(ChainKind.ALPHA, Actors.v(1).hex(), 1, Optional.empty());
+    assertThat(
+            List.of(
+                servers.post(
+                    "/network/transaction/broadcast",
+                    "application/octet-stream",
+                    signed.canonical().toArray()),
+                servers.post("/network/transaction/batch", "application/json", batch),
+                servers.postAdmin("/v1/admin/transfers", Json.write(transfer).utf8()),
+                servers.get("/network/alpha/transaction/" + signed.id().hex())))
+        .allMatch(answer -> LoopbackServers.json(answer).findPath(MARK).asBoolean());
+  }
+}

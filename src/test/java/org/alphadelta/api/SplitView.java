@@ -1,0 +1,56 @@
+package org.alphadelta.api;
+
+import static org.alphadelta.ledger.SplitChains.CHAINS;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.chain.HeadView;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.SplitChains;
+
+/** One of the {@link SplitChains}. Only its newest block is after the split. */
+record SplitView(ChainKind kind, boolean pruned) implements HeadView {
+  private List<CertifiedBlock> blocks() {
+    return kind == ChainKind.ALPHA ? CHAINS.alphaBlocks : CHAINS.deltaBlocks;
+  }
+
+  SignedTransaction lateTransfer() {
+    return blocks().getLast().block().transactions().getFirst();
+  }
+
+  @Override
+  public Genesis genesis() {
+    return SplitChains.PAIR.of(kind);
+  }
+
+  @Override
+  public ChainHead head() {
+    return kind == ChainKind.ALPHA ? CHAINS.alpha : CHAINS.delta;
+  }
+
+  @Override
+  public BlockStore store() {
+    SimStore store = new SimStore();
+    if (!pruned) {
+      blocks().forEach(block -> store.append(block, nextCommittee(), state()));
+    }
+    return store;
+  }
+
+  @Override
+  public Optional<Long> heightOf(Hash id) {
+    return blocks().stream()
+        .map(CertifiedBlock::block)
+        .filter(block -> block.transactions().stream().anyMatch(one -> one.id().equals(id)))
+        .map(Block::height)
+        .findFirst();
+  }
+}
