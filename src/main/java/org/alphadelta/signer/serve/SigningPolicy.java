@@ -155,10 +155,10 @@ record SigningPolicy(
   }
 
   /**
-   * The approval of a plain transfer holds for any nonce, because the operator repeats the command,
-   * which draws a new one. All those transfers have one sequence number, so at most one is
-   * executed. The nonce of an idempotent transfer has an effect, and is therefore part of the
-   * approval.
+   * The approval of a transfer holds for any random nonce and any last valid height, because the
+   * operator repeats the command, which chooses both again. All those transfers have one sequence
+   * number, so at most one is executed. The nonce of an idempotent transfer has an effect, and is
+   * therefore part of the approval.
    */
   private static Ruling transfer(Transaction tx, Payload.TransferPublic transfer) {
     Bytes nonce = transfer.idempotent() ? transfer.nonce() : Bytes.EMPTY;
@@ -168,21 +168,18 @@ record SigningPolicy(
             transfer.amount(),
             transfer.memo(),
             nonce,
-            transfer.lastValidHeight(),
+            0,
             transfer.idempotent());
     return once(
         new Transaction(tx.chain(), tx.sender(), tx.sequence(), approved),
         lenientFormat(
-            "Transfer %s credits to %s%s%s%s",
+            "Transfer %s credits to %s%s%s",
             transfer.amount(),
             new Address(tx.chain().network(), transfer.recipient()),
             transfer.memo().isEmpty()
                 ? ""
                 : " with a memo of " + transfer.memo().length() + " bytes",
-            transfer.idempotent() ? ", with a receipt for the nonce " + nonce.hex() : "",
-            transfer.lastValidHeight() == 0
-                ? ""
-                : ", valid up to height " + transfer.lastValidHeight()));
+            transfer.idempotent() ? ", with a receipt for the nonce " + nonce.hex() : ""));
   }
 
   private static Ruling once(Transaction tx, String action) {
