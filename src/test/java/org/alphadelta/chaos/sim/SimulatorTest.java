@@ -19,6 +19,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.ledger.Payload;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -217,6 +218,21 @@ class SimulatorTest {
             sent ->
                 sent.transmission().to().equals("j1")
                     && sent.transmission().consensus().isPresent());
+  }
+
+  @Test
+  void repeatedAndExpiredTransfersAreNeverExecuted() {
+    Run run =
+        Run.of("end.height = 8, network.delta-starts-at = never, load.transfers-per-second = 200")
+            .valid();
+    assertThat(
+            run.events(Event.BlockStored.class).stream()
+                .flatMap(stored -> stored.block().block().transactions().stream()))
+        .anyMatch(
+            one ->
+                one.transaction().sequence() > 0
+                    && one.transaction().payload() instanceof Payload.TransferPublic transfer
+                    && transfer.idempotent());
   }
 
   @Test

@@ -1,6 +1,8 @@
 package org.alphadelta.chaos.check;
 
 import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Table;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -9,10 +11,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisParameters;
@@ -31,12 +35,19 @@ final class CreditsConserved extends NamedProperty {
   private final Table<ChainName, PublicKey, NavigableMap<Long, Long>> past =
       HashBasedTable.create();
 
+  /** The sender and nonce of each idempotent transfer. */
+  private final SetMultimap<ChainName, Payment> paid = HashMultimap.create();
+
+  private final SetMultimap<ChainName, Payment> paidAtSplit = HashMultimap.create();
+
+  private record Payment(PublicKey sender, Bytes nonce) {}
+
   private final List<Event.BalanceServed> served = new ArrayList<>();
 
   CreditsConserved() {
     super(
         "credits-conserved",
-        "Credits move only by transfers, and only the fees disappear. New chains inherit exactly the balances at the split, and real nodes serve the right balances at the end.");
+        "Credits move only by transfers, and only the fees disappear. An idempotency key pays once, and an expired transfer never. New chains inherit exactly the balances at the split, and real nodes serve the right balances at the end.");
   }
 
   @Override
@@ -60,6 +71,7 @@ final class CreditsConserved extends NamedProperty {
       PublicKey sender = signed.transaction().sender();
       touched.add(sender);
       if (signed.transaction().payload() instanceof Payload.TransferPublic transfer) {
+        checkConditions(block, sender, transfer, run, findings);
         long fee = fee(genesis.chain(), transfer, !books.containsKey(transfer.recipient()));
         books.merge(sender, -transfer.amount() - fee, Long::sum);
         books.merge(transfer.recipient(), transfer.amount(), Long::sum);
@@ -68,7 +80,10 @@ final class CreditsConserved extends NamedProperty {
         books.putIfAbsent(sender, 0L);
       }
     }
-    block.header().upgrade().ifPresent(any -> passedOn.put(block.chain(), Map.copyOf(books)));
+    if (block.header().upgrade().isPresent()) {
+      passedOn.put(block.chain(), Map.copyOf(books));
+      paidAtSplit.putAll(block.chain(), paid.get(block.chain()));
+    }
     for (PublicKey owner : touched) {
       enter(block.chain(), owner, block.height(), books.getOrDefault(owner, 0L));
       long found = block.change().get().after().account(owner).balance();
@@ -76,6 +91,28 @@ final class CreditsConserved extends NamedProperty {
           new Event.BalanceServed(block.node(), block.chain(), block.height(), owner, found),
           run,
           findings);
+    }
+  }
+
+  private void checkConditions(
+      FinalBlock block,
+      PublicKey sender,
+      Payload.TransferPublic transfer,
+      RunFacts run,
+      Findings findings) {
+    boolean late = transfer.lastValidHeight() > 0 && transfer.lastValidHeight() < block.height();
+    boolean again =
+        transfer.idempotent() && !paid.put(block.chain(), new Payment(sender, transfer.nonce()));
+    if (late || again) {
+      findings.violation(
+          block.chain(),
+          block.height(),
+          "A transfer of %s was executed at %s, although %s."
+              .formatted(
+                  run.nameOf(sender),
+                  Words.at(block.chain(), block.height()),
+                  late ? "it had expired" : "its idempotency key had already paid"),
+          block.node());
     }
   }
 
@@ -105,7 +142,9 @@ final class CreditsConserved extends NamedProperty {
 
   private Map<PublicKey, Long> opening(ChainName chain, GenesisParameters genesis) {
     Map<PublicKey, Long> books = new HashMap<>();
-    chain.previous().filter(any -> genesis.inherits()).map(passedOn::get).ifPresent(books::putAll);
+    Optional<ChainName> source = chain.previous().filter(any -> genesis.inherits());
+    source.map(passedOn::get).ifPresent(books::putAll);
+    source.ifPresent(old -> paid.putAll(chain, paidAtSplit.get(old)));
     genesis.accounts().forEach(account -> books.put(account.owner(), account.balance()));
     books.forEach((owner, credits) -> enter(chain, owner, 0, credits));
     return books;

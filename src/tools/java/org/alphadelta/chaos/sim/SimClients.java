@@ -7,23 +7,30 @@ import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
  * The clients of a simulated network. Each has one account and sends one transfer at a time to an
  * honest validator. A client that gets no answer sends the same transfer to another validator.
+ *
+ * <p>Some clients send idempotent transfers. They also slip a repeated and an expired transfer past
+ * the validator's mempool, which execution must then refuse.
  */
 final class SimClients {
   private static final int PATIENCE_MILLIS = 5_000;
 
   /** One in this many clients uses Delta, once that has started. */
   private static final int DELTA_EVERY = 4;
+
+  private static final int IDEMPOTENT_EVERY = 7;
 
   private record Account(ChainName chain, int client) {}
 
@@ -75,7 +82,7 @@ final class SimClients {
     if (before != null && world.time.now() - before.sentMillis() < PATIENCE_MILLIS) {
       return;
     }
-    SignedTransaction transfer = before == null ? transfer(account) : before.transaction();
+    SignedTransaction transfer = before == null ? next(account, chain) : before.transaction();
     open.put(account, new Open(transfer, world.time.now()));
     long id = requests++;
     world.record(new Event.ClientRequested(id, node.name(), account.chain(), transfer));
@@ -90,15 +97,28 @@ final class SimClients {
             });
   }
 
-  private SignedTransaction transfer(Account account) {
+  private SignedTransaction next(Account account, SimChain chain) {
+    long sequence = sequences.merge(account, 1L, Long::sum) - 1;
+    if (account.client() % IDEMPOTENT_EVERY != 0) {
+      return transfer(account, sequence, Bytes.EMPTY, 0);
+    }
+    if (sequence > 0 && chain.head().height() > 0) {
+      chain.pool().add(transfer(account, sequence, Receipt.nonceOf("payment 0"), 0));
+      chain.pool().add(transfer(account, sequence, Bytes.EMPTY, chain.head().height()));
+    }
+    return transfer(account, sequence, Receipt.nonceOf("payment " + sequence), 0);
+  }
+
+  private SignedTransaction transfer(
+      Account account, long sequence, Bytes nonce, long lastValidHeight) {
     Signer sender = world.cache.signer(world.genesis.client(account.client()));
     PublicKey recipient =
         world.genesis.client((account.client() + 1) % SimGenesis.CLIENTS).publicKey();
-    long sequence = sequences.merge(account, 1L, Long::sum) - 1;
+    var payload =
+        new Payload.TransferPublic(
+            recipient, 1, Bytes.EMPTY, nonce, lastValidHeight, !nonce.isEmpty());
     ChainId chain = world.genesis.origin(account.chain()).chain();
     return SignedTransaction.sign(
-        new Transaction(
-            chain, sender.publicKey(), sequence, new Payload.TransferPublic(recipient, 1)),
-        sender);
+        new Transaction(chain, sender.publicKey(), sequence, payload), sender);
   }
 }
