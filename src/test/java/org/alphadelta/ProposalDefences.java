@@ -169,7 +169,10 @@ final class ProposalDefences {
           row(
               "FEE_IN_BLOCKS",
               "ledger.FeesTest",
-              edit("ledger.WorkingState", "parameters(), existing.isEmpty()", "0, false")),
+              edit(
+                  "ledger.WorkingState",
+                  "transfer.fee(context.parameters(), existing.isEmpty())",
+                  "context.parameters().transferFee()")),
           row(
               "OFFERS_TO_A_NEW_PEER",
               "actor.chain.TransactionDeliveryTest#aValidatorThatComesBackGetsTheOldestTransactionToo",
@@ -263,7 +266,10 @@ final class ProposalDefences {
           row(
               "FEE_IN_THE_MEMPOOL",
               "ledger.FeesTest",
-              edit("ledger.pool.TransactionPool", "parameters(), newAccount", "0, false")),
+              edit(
+                  "ledger.pool.TransactionPool",
+                  "transfer.fee(next.parameters(), newAccount)",
+                  "next.parameters().transferFee()")),
           row(
               "CLOSED_PROPOSALS_ARE_SKIPPED",
               "ledger.ClosedProposalsTest",

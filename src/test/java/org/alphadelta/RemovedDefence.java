@@ -26,6 +26,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             ProofDefences.ROWS,
             WalletDefences.ROWS,
             TokenDefences.ROWS,
+            ReceiptDefences.ROWS,
             CompactDefences.ROWS,
             TunnelDefences.ROWS,
             SplitViewDefences.ROWS,

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.alphadelta.actor.machine.MachineAgent;
 import org.alphadelta.actor.machine.MachineView;
 import org.alphadelta.actor.machine.SeatCoordinator;
+import org.alphadelta.core.Digits;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -120,7 +121,7 @@ final class MachineMessages {
         Field.optional(
             3,
             "sequence",
-            FieldType.TEXT.<Long>as(Long::valueOf, Object::toString),
+            FieldType.TEXT.<Long>as(Digits::toLong, Object::toString),
             Draft::sequence),
         Field.oneOf(Payload.FAMILY, Draft::payload),
         Draft::new);

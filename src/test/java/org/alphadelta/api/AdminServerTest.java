@@ -10,9 +10,14 @@ import java.net.http.HttpResponse;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RequestApi;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.ledger.Draft;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Receipt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +99,39 @@ class AdminServerTest {
         transfer("alpha", key.hex(), "\"7\",\"from\":\"" + key.hex() + "\""));
     assertThat(servers.node.commands)
         .containsExactly("transfer 7 on alpha to " + key + " from " + key);
+  }
+
+  @Test
+  void everyFieldOfATransferReachesTheSigner() {
+    var key = world.key(6).publicKey();
+    var chain = world.transfer.transaction().chain();
+    var payload =
+        new Payload.TransferPublic(
+            key,
+            7,
+            Bytes.of(new byte[Payload.TransferPublic.MAX_MEMO_BYTES]),
+            Receipt.nonceOf("a"),
+            9,
+            true);
+    isAccepted(
+        "/v1/admin/transfers",
+        Json.write(RequestApi.TransferRequestJson.of(chain, key, 0, payload)).utf8());
+    assertThat(servers.node.lastDraft)
+        .isEqualTo(
+            new Draft(Optional.of(chain.genesis()), Optional.of(key), Optional.of(0L), payload));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "idempotency_key, 17, malformed-body",
+    "idempotent, true, malformed-nonce",
+    "sequence, -1, malformed-sequence",
+    "last_valid_height, 1.5, malformed-last-valid-height"
+  })
+  void signsNoTransferWithAFieldThatItCannotHonour(String field, String value, String code) {
+    String rest = "7,\"%s\":%s".formatted(field, value);
+    rejectsAMalformedRequest(
+        "/v1/admin/transfers", transfer("alpha", world.key(6).publicKey().hex(), rest), code);
   }
 
   @Test

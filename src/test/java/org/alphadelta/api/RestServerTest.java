@@ -74,6 +74,8 @@ class RestServerTest {
     "/network/program/credits.alpha/mapping/account/x, 400, malformed-key",
     "/network/program/credits.alpha/mapping/upgrade_votes/00, 400, malformed-key",
     "/network/program/credits.alpha/mapping/account/ZERO, 404, unknown-key",
+    "/network/program/credits.alpha/mapping/account/ZERO:00, 400, malformed-key",
+    "/network/program/credits.alpha/mapping/account/ZERO:000102030405060708090a0b0c0d0e0F, 404, unknown-key",
     "/network/genesis?chain=gamma, 400, unknown-chain",
     "/network/genesis?color=red, 400, unknown-query",
     "/v1/proposals?skip=-1, 400, malformed-skip",

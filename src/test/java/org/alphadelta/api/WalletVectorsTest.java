@@ -36,7 +36,9 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
@@ -106,8 +108,13 @@ class WalletVectorsTest {
     }
     ChainId mainnet = new ChainId(NetworkId.MAINNET, 0, ChainKind.DELTA, PAIR.delta().hash());
     all.putArray("transfers")
-        .add(transfer(PAIR.alpha().header().chain(), 0, 250, ""))
-        .add(transfer(mainnet, 300, Long.MAX_VALUE - 1, "invoice 42"));
+        .add(transfer(PAIR.alpha().header().chain(), 0, new TransferPublic(v(2), 250)))
+        .add(
+            transfer(
+                mainnet,
+                300,
+                new TransferPublic(v(2), Long.MAX_VALUE - 1, Bytes.utf8("invoice 42"))));
+    all.set("idempotent", idempotent());
     all.set("chains", Json.tree(GenesisApi.PairJson.of(PAIR.id())));
     ObjectNode genesis = all.putObject("genesis");
     for (ChainKind kind : ChainKind.values()) {
@@ -130,8 +137,32 @@ class WalletVectorsTest {
     json.put("height", "21").put("certified", history.block(21).canonical().hex());
   }
 
-  private static ObjectNode transfer(ChainId chain, long sequence, long amount, String memo) {
-    Payload payload = new Payload.TransferPublic(v(2), amount, Bytes.utf8(memo));
+  /** Returns a transfer that uses every field, and the proof of its receipt. */
+  private static ObjectNode idempotent() {
+    String key = "Müller 17";
+    var payload =
+        new TransferPublic(v(2), 250, Bytes.utf8("rent"), Receipt.nonceOf(key), 1200, true);
+    TestChains chains = Pairs.chains(PAIR);
+    Pairs.include(chains, 1, TestChains.pay(KEY.publicKey(), 500));
+    chains.alphaBlock(TestChains.sign(chains.alpha, KEY, payload));
+    ChainState state = chains.alpha.state();
+    StateProof proof =
+        state
+            .prove(
+                Mappings.receipt(state.network(), state.kind(), KEY.publicKey(), payload.nonce()))
+            .orElseThrow();
+    return transfer(chains.alpha.chain(), 0, payload)
+        .put("idempotency_key", key)
+        .put("nonce", payload.nonce().hex())
+        .put("last_valid_height", Long.toString(payload.lastValidHeight()))
+        .put("idempotent", true)
+        .put("terms", Receipt.termsOf(payload).hex())
+        .put("receipt", proof.value().orElseThrow().hex())
+        .put("state_root", state.root().hex())
+        .put("proof", proof.canonical().hex());
+  }
+
+  private static ObjectNode transfer(ChainId chain, long sequence, TransferPublic payload) {
     SignedTransaction signed = TestChains.sign(chain, KEY, sequence, payload);
     return JsonNodeFactory.instance
         .objectNode()
@@ -141,8 +172,8 @@ class WalletVectorsTest {
         .put("genesis_hash", chain.genesis().hex())
         .put("sequence", Long.toString(sequence))
         .put("recipient", new Address(chain.network(), v(2)).toString())
-        .put("amount", Long.toString(amount))
-        .put("memo", Bytes.utf8(memo).hex())
+        .put("amount", Long.toString(payload.amount()))
+        .put("memo", payload.memo().hex())
         .put("transaction", signed.transaction().canonical().hex())
         .put("signing_bytes", signed.transaction().signingBytes().hex())
         .put("signature", signed.signature().bytes().hex())

@@ -3,11 +3,10 @@ package org.alphadelta.harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
@@ -60,9 +59,7 @@ public final class TransferLoad implements AutoCloseable {
     try {
       JsonNode admin = from.admin();
       NodeHttpClient.admin(admin.path("port").asInt(), admin.path("token").asText())
-          .post(
-              "/v1/admin/transfers",
-              new TransferRequestJson(kind, to.address(), 1, Optional.empty()));
+          .post("/v1/admin/transfers", Map.of("chain", kind, "to", to.address(), "amount", "1"));
       return true;
     } catch (UncheckedIOException | OperatorError down) {
       return false;

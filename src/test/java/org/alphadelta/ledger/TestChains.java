@@ -15,6 +15,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
@@ -275,6 +276,16 @@ public final class TestChains {
 
   public static Payload pay(PublicKey to, long amount) {
     return new Payload.TransferPublic(to, amount);
+  }
+
+  /** Returns an idempotent transfer. */
+  public static Payload.TransferPublic payOnce(PublicKey to, long amount, String idempotencyKey) {
+    return new Payload.TransferPublic(
+        to, amount, Bytes.EMPTY, Receipt.nonceOf(idempotencyKey), 0, true);
+  }
+
+  public static Payload.TransferPublic payUntil(PublicKey to, long amount, long lastValidHeight) {
+    return new Payload.TransferPublic(to, amount, Bytes.EMPTY, Bytes.EMPTY, lastValidHeight, false);
   }
 
   /** Returns valid terms for an upgrade to {@link Actors#TARGET}. */

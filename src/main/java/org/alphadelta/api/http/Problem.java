@@ -36,7 +36,7 @@ public record Problem(
 
   /** Returns a 400 problem for malformed input, with the code {@code malformed-NAME}. */
   public static Problem malformed(String name, String found, String expected) {
-    return of(Status.BAD_REQUEST, "malformed-" + name, found, expected)
+    return of(Status.BAD_REQUEST, "malformed-" + name.replace('_', '-'), found, expected)
         .withDetail("Invalid " + name + ": " + Rejection.describe(found, expected));
   }
 

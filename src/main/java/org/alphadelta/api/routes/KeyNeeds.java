@@ -24,6 +24,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Payload;
 
 /**
  * Finds the reasons to keep each of a validator's private keys. Destroying a key is final, so
@@ -140,8 +141,10 @@ record KeyNeeds(
     Optional<PublicKey> current = own.stream().filter(alpha.nextCommittee()::contains).findFirst();
     boolean isNew = current.map(chain.state()::account).orElse(Account.EMPTY).equals(Account.EMPTY);
     // Credits that do not cover the fee cannot be moved.
+    var plain = new Payload.TransferPublic(current.orElse(key), 1);
     long amount =
-        chain.state().account(key).balance() - chain.genesis().parameters().chain().fee(0, isNew);
+        chain.state().account(key).balance()
+            - plain.fee(chain.genesis().parameters().chain(), isNew);
     String to =
         current.map(one -> new Address(alpha.chain().network(), one).toString()).orElse("ADDRESS");
     String kind = chain.chain().kind().label();

@@ -19,6 +19,7 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -198,6 +199,32 @@ class MempoolTest extends ActorSystemTest {
         new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.of(sender.getRef())));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 0).id()));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 1).id()));
+  }
+
+  /** Returns the id of the signed transaction, or the code of the refusal. */
+  private String submit(Hash genesis, int key, long sequence, Payload payload) {
+    var draft =
+        new Draft(Optional.of(genesis), Optional.of(Actors.v(key)), Optional.of(sequence), payload);
+    mempool.tell(new Mempool.Submit(draft, Optional.of(sender.getRef())));
+    return switch (sender.receiveMessage()) {
+      case CommandResult.Accepted(Hash id) -> id.hex();
+      case CommandResult.Refused refused -> refused.code();
+    };
+  }
+
+  @Test
+  void aRepeatedDraftPaysOnceWhateverTheKeyAndTheChain() {
+    Payload invoice = TestChains.payOnce(Actors.v(4), 1, "invoice");
+    SignedTransaction first = TestChains.sign(chains.alpha, Actors.pair(1), invoice);
+    Hash genesis = SOURCE.alpha().hash();
+    assertThat(submit(SOURCE.delta().hash(), 1, 0, invoice)).isEqualTo("wrong-chain");
+    assertThat(submit(genesis, 1, 0, invoice)).isEqualTo(first.id().hex());
+    assertThat(submit(genesis, 1, 0, invoice)).isEqualTo(first.id().hex());
+    environment.node().keys().orElseThrow().add(Actors.pair(2));
+    assertThat(submit(genesis, 2, 0, invoice)).isEqualTo("nonce-pending");
+    block(first);
+    assertThat(submit(genesis, 1, 0, invoice)).isEqualTo("wrong-sequence");
+    assertThat(submit(genesis, 2, 0, invoice)).isEqualTo("nonce-used");
   }
 
   @Test

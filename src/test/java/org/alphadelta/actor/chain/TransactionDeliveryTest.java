@@ -266,4 +266,50 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
     assertThat(List.of(fate(pay(2, 0)), fate(pay(2, 1)))).containsOnly("chain-left");
   }
+
+  private SignedTransaction payUntil(int from, long lastValidHeight) {
+    return TestChains.sign(
+        chains.alpha.chain(),
+        Actors.pair(from),
+        0,
+        TestChains.payUntil(Actors.v(4), 1, lastValidHeight));
+  }
+
+  @Test
+  void aLocalDropBecomesFinalAtTheLastValidHeightUnlessABlockHoldsTheTransfer() {
+    long last = chains.alpha.height() + 3;
+    post(payUntil(2, last));
+    post(payUntil(3, last));
+    pass(Pairs.MEMPOOL_LIFETIME);
+    block();
+    block();
+    assertThat(fate(payUntil(2, last))).isEqualTo("expired");
+    block(payUntil(3, last));
+    assertThat(fate(payUntil(2, last))).isEqualTo("transaction-expired");
+    assertThat(fate(payUntil(3, last))).isEqualTo("none");
+  }
+
+  @Test
+  void aSavedTransferHasExpiredOnlyIfItsNumberIsUnused() {
+    long last = chains.alpha.height() + 3;
+    post(payUntil(2, last));
+    post(payUntil(3, last));
+    chains.alphaBlock(payUntil(3, last));
+    chains.alphaTo(last);
+    restartAfter(Duration.ZERO);
+    assertThat(fate(payUntil(2, last))).isEqualTo("transaction-expired");
+    assertThat(fate(payUntil(3, last))).isEqualTo("sequence-used");
+  }
+
+  @Test
+  void aPeerThatIsBehindMayRelayExpiredAndRepeatedTransfers() {
+    var once = TestChains.payOnce(Actors.v(4), 1, "invoice");
+    block(TestChains.sign(chains.alpha, Actors.pair(1), once));
+    SignedTransaction repeat = TestChains.sign(chains.alpha, Actors.pair(1), once);
+    gossips(
+        peer("behind", PeerClass.STRANGER), payUntil(2, chains.alpha.height()), repeat, pay(3, 0));
+    assertThat(fate(payUntil(2, chains.alpha.height()))).isEqualTo("none");
+    assertThat(fate(repeat)).isEqualTo("none");
+    assertThat(fate(pay(3, 0))).isEqualTo("pending");
+  }
 }

@@ -14,7 +14,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,7 +26,7 @@ class PlantedFaultsTest {
   private CertifiedBlock begin(boolean relays) {
     run.withRelays(relays);
     Block block =
-        run.next(ALPHA, run.transaction("v1", 0, new Payload.TransferPublic(key("v2"), 10)));
+        run.next(ALPHA, run.transaction("v1", 0, TestChains.payOnce(key("v2"), 10, "invoice")));
     if (relays) {
       run.proposes("v2", ALPHA, 0, block);
       run.votes(ALPHA, HandMadeRun.prevote(1, 0), block.hash(), "v1", "v2", "v3");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
@@ -35,6 +36,8 @@ import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.signer.SignerMessage;
@@ -204,5 +207,29 @@ class SigningPolicyTest {
         };
     assertThat(shown.apply(change.id(ALPHA, KEY.publicKey(), 3))).contains(NEXT.publicKey().hex());
     assertThat(shown.apply(hash("another"))).doesNotContain(NEXT.publicKey().hex());
+  }
+
+  private Hash permission(long sequence, Payload payload) {
+    return ((Ruling.Attended) policy.judge(transaction(sequence, payload))).permission().id();
+  }
+
+  @Test
+  void anApprovalFixesEverythingThatDecidesWhatATransferPays() {
+    var once = TestChains.payOnce(NEXT.publicKey(), 1, "a");
+    var plain = Records.with(once, "idempotent", false);
+    Bytes other = Receipt.nonceOf("b");
+    assertThat(permission(0, Records.with(plain, "nonce", other)))
+        .isEqualTo(permission(0, plain))
+        .isEqualTo(permission(0, Records.with(plain, "lastValidHeight", 5L)));
+    assertThat(
+            List.of(
+                permission(0, plain),
+                permission(1, plain),
+                permission(0, Records.with(plain, "amount", 2L)),
+                permission(0, Records.with(plain, "recipient", KEY.publicKey())),
+                permission(0, Records.with(plain, "memo", other)),
+                permission(0, once),
+                permission(0, Records.with(once, "nonce", other))))
+        .doesNotHaveDuplicates();
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
@@ -19,8 +20,10 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Execution;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
@@ -38,13 +41,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three of four validators leave at height 30, and their new Alpha inherits the accounts. */
+/** Three of four validators leave at height 31, and their new Alpha inherits the accounts. */
 @Tag("slow")
 class InheritedStoresTest {
   private static final Retention SHORT = new Retention(1, 2, 0);
-  private static final int ACTIVATION = 30;
+  private static final int ACTIVATION = 31;
   private static final GenesisPair SOURCE = Pairs.testnet(4);
   private static final GenesisPair TARGET = inheriting(Pairs.successor(SOURCE, 3, 1));
+  private static final Payload INVOICE = TestChains.payOnce(Actors.v(1), 1, "invoice");
   private static final TestChains OLD = source();
   private static final ChainHead SPLIT = OLD.alphaHeads.get(ACTIVATION);
   private static final StateTree ACCOUNTS = SPLIT.state().trees().getFirst();
@@ -64,6 +68,7 @@ class InheritedStoresTest {
 
   private static TestChains source() {
     TestChains chains = Pairs.chains(SOURCE);
+    Pairs.include(chains, 4, INVOICE);
     chains.upgrade(
         Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false),
         List.of(1, 2, 3));
@@ -80,7 +85,7 @@ class InheritedStoresTest {
 
   private static TestChains paying(TestChains chains) {
     for (int i = 0; i < 6; i++) {
-      Pairs.include(chains, 4, TestChains.pay(Actors.v(1), 1));
+      Pairs.include(chains, 4, TestChains.payOnce(Actors.v(1), 1, "after the split " + i));
     }
     return chains;
   }
@@ -123,7 +128,7 @@ class InheritedStoresTest {
   }
 
   private static void assertInherited(StateTree tree) {
-    assertThat(tree.leaves()).toIterable().hasSize(4).containsExactlyElementsOf(ACCOUNTS::leaves);
+    assertThat(tree.leaves()).toIterable().hasSize(5).containsExactlyElementsOf(ACCOUNTS::leaves);
   }
 
   private void assertReady() {
@@ -133,8 +138,19 @@ class InheritedStoresTest {
     try (LevelBlockStore store = LevelBlockStore.open(blocks())) {
       assertThat(origin(store).inherited()).contains(PROOF.root());
       assertThat(store.inheritance()).contains(PROOF);
+      assertInvoiceIsPaid(ChainHead.restore(origin(store), store));
       assertInherited(store.inheritedAccounts().orElseThrow());
     }
+  }
+
+  private static void assertInvoiceIsPaid(ChainHead head) {
+    var again = List.of(TestChains.sign(head, Actors.pair(4), INVOICE));
+    assertThat(
+            Execution.select(head.state(), head.next(Optional.empty()), again, TestChains.VERIFIER)
+                .refused()
+                .values())
+        .extracting(Rejection::code)
+        .containsExactly("nonce-used");
   }
 
   private StateOutline writeChunks(StateTree tree) {

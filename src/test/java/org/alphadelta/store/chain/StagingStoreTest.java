@@ -33,7 +33,10 @@ class StagingStoreTest {
   private StateTree changed(StateTree tree, int count, int keys) {
     Map<Bytes, Bytes> changes = new HashMap<>();
     for (int i = 0; i < count; i++) {
-      changes.put(Bytes.utf8("key " + random.nextInt(keys)), Bytes.utf8("v" + random.nextLong()));
+      int key = random.nextInt(keys);
+      // Some entries are as large as receipts, which have records of their own.
+      String value = "v".repeat(key % 64 == 0 ? 150 : 1) + random.nextLong();
+      changes.put(Bytes.utf8("key " + key), Bytes.utf8(value));
     }
     return tree.with(changes);
   }
