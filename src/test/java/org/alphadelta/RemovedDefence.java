@@ -25,6 +25,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             StateDefences.ROWS,
             ProofDefences.ROWS,
             WalletDefences.ROWS,
+            FeedDefences.ROWS,
             TokenDefences.ROWS,
             ReceiptDefences.ROWS,
             CompactDefences.ROWS,

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.console.ConsoleFiles;
 import org.alphadelta.api.console.VerifierFiles;
+import org.alphadelta.api.feed.FeedRoutes;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Operation;
@@ -89,6 +90,7 @@ public final class RestServer {
     all.addAll(new MappingRoutes(client).endpoints());
     all.addAll(new ChainRoutes(client).endpoints());
     all.addAll(new HistoryRoutes(client).endpoints());
+    all.addAll(new FeedRoutes(node).endpoints());
     all.addAll(new SearchRoutes(node).endpoints());
     all.addAll(new SupplyRoutes(client).endpoints());
     all.addAll(new GovernanceRoutes(client).endpoints());

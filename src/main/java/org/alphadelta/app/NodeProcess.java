@@ -26,6 +26,7 @@ import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainSettings;
+import org.alphadelta.actor.node.ArchivedChains;
 import org.alphadelta.actor.node.LiveNode;
 import org.alphadelta.actor.node.Node;
 import org.alphadelta.actor.node.NodeSetup;
@@ -350,8 +351,11 @@ final class NodeProcess {
     } catch (IOException e) {
       throw new BindFailure(peers.listen().host(), peers.listen().port(), e);
     }
+    ArchivedChains archive = new ArchivedChains(disk, home, indexesAccounts());
+    system.classicSystem().registerOnTermination((Runnable) archive::close);
     LiveNode node =
-        new LiveNode(system, () -> network, services, states, new ParameterStore(disk, home));
+        new LiveNode(
+            system, () -> network, services, states, new ParameterStore(disk, home), archive);
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown)
             .open(system, node, storage.others().commands().apply(node), restSettings);
@@ -386,6 +390,10 @@ final class NodeProcess {
     }
   }
 
+  private boolean indexesAccounts() {
+    return config.settings().get(ConfigKeys.ACCOUNT_INDEX).orElse(self.isEmpty());
+  }
+
   private NodeSetup setup(PeerSettings peers, List<String> recovered) {
     ProposalBudget budget =
         new ProposalBudget(
@@ -413,7 +421,8 @@ final class NodeProcess {
             settings.timeouts(),
             config.mempoolMaxTransactions(),
             config.mempoolLifetime(),
-            Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights()),
+            Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights())
+                .withAccountIndex(indexesAccounts()),
             nodeKey.publicKey(),
             clock,
             MonotonicClock.system(),

@@ -202,6 +202,17 @@ public final class ConfigKeys {
               + "blocks that prove an upgrade are never pruned. Peers cannot sync pruned "
               + "blocks from this node. A joining node that prunes starts from a peer's "
               + "snapshot. So does one whose peers have pruned the first blocks.");
+  public static final Setting<Optional<Boolean>> ACCOUNT_INDEX =
+      Setting.of(
+          "adn.ledger.account-index",
+          "auto",
+          ValueFormat.oneOf(
+              Map.of(
+                  "auto", Optional.empty(), "true", Optional.of(true), "false", Optional.of(false)),
+              List.of("auto", "true", "false")),
+          "Whether to index transfers by account, which 'adn account history' needs. With auto, "
+              + "only nodes that are not validators do. If it is switched on later, the node "
+              + "indexes its stored blocks in the background.");
   public static final Setting<Integer> SNAPSHOT_HEIGHTS =
       Setting.of(
           "adn.state.snapshot-heights",
@@ -309,6 +320,7 @@ public final class ConfigKeys {
           MEMPOOL_LIFETIME,
           KEPT_STATES,
           KEPT_BLOCKS,
+          ACCOUNT_INDEX,
           SNAPSHOT_HEIGHTS,
           DISK_WARN,
           PROPOSAL_MIB,

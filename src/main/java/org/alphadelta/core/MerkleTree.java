@@ -1,9 +1,11 @@
 package org.alphadelta.core;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** Computes Merkle tree hashes (RFC 6962, section 2.1). */
 public final class MerkleTree {
@@ -94,6 +96,32 @@ public final class MerkleTree {
     }
     int split = Integer.highestOneBit(size - 1);
     return node(root(leaves.subList(0, split)), root(leaves.subList(split, size)));
+  }
+
+  /** Hashes a tree once, and returns the audit path of each leaf: PATH(m, D[n]) in the RFC. */
+  public static IntFunction<List<Hash>> paths(List<Hash> leaves) {
+    List<List<Hash>> levels = new ArrayList<>();
+    for (List<Hash> level = leaves; level.size() > 1; level = parents(level)) {
+      levels.add(level);
+    }
+    return index -> {
+      List<Hash> path = new ArrayList<>();
+      for (int depth = 0; depth < levels.size(); depth++) {
+        int sibling = (index >> depth) ^ 1;
+        if (sibling < levels.get(depth).size()) {
+          path.add(levels.get(depth).get(sibling));
+        }
+      }
+      return path;
+    };
+  }
+
+  private static List<Hash> parents(List<Hash> level) {
+    List<Hash> parents = new ArrayList<>();
+    for (int i = 0; i < level.size(); i += 2) {
+      parents.add(i + 1 < level.size() ? node(level.get(i), level.get(i + 1)) : level.get(i));
+    }
+    return parents;
   }
 
   private static Hash node(Hash left, Hash right) {

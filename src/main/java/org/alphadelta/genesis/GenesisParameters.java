@@ -3,10 +3,13 @@ package org.alphadelta.genesis;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -142,6 +145,20 @@ public record GenesisParameters(
             "The parameter file has %s bytes, and the limit is %s (2 MiB). Give the accounts to"
                 + " 'adn genesis create --accounts FILE', which puts only their root in the file.",
             bytes, MAX_FILE_BYTES));
+  }
+
+  /**
+   * Returns a key's balance in credits, or empty if the accounts are inherited or stored
+   * separately.
+   */
+  public Optional<Long> listedBalance(PublicKey owner) {
+    if (inherits || stored.isPresent()) {
+      return Optional.empty();
+    }
+    int at =
+        Collections.binarySearch(
+            accounts, new GenesisAccount(owner, 0), Comparator.comparing(GenesisAccount::owner));
+    return Optional.of(at < 0 ? 0 : accounts.get(at).balance());
   }
 
   public Cid cid() {

@@ -126,4 +126,17 @@ public interface BlockStore {
 
   /** Returns the committee with this hash, if the genesis or a stored block refers to it. */
   Optional<Committee> committee(Hash hash);
+
+  /** Returns the index by account, or empty if it is off. */
+  default Optional<AccountIndex> accountIndex() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether the state at height 0 stays readable. It does if the genesis does not list its
+   * accounts, unless the store began from a snapshot.
+   */
+  default boolean keepsGenesisState() {
+    return false;
+  }
 }

@@ -163,6 +163,8 @@ public enum LogCode {
   STORAGE_MEMPOOL_DAMAGED(WARN, FEW, "Saved pending transactions cannot be read."),
   STORAGE_PRUNED(INFO, FEW, "A chain has deleted its old blocks."),
   STORAGE_PRUNING_FAILED(WARN, FEW, "Old blocks cannot be deleted. Check the disk."),
+  STORAGE_INDEXED(INFO, FEW, "A chain's index by account has caught up with its blocks."),
+  STORAGE_INDEXING_FAILED(WARN, FEW, "The index by account is unfinished. A restart continues it."),
   STORAGE_SNAPSHOT_WRITTEN(INFO, FEW, "A snapshot of both chains is ready for joining nodes."),
   STORAGE_SNAPSHOT_SKIPPED(WARN, FEW, "A snapshot of the chains cannot be written."),
   STORAGE_STAGED(INFO, FEW, "The accounts that an upgrade inherits have been copied in advance."),

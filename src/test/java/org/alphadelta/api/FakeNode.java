@@ -1,6 +1,7 @@
 package org.alphadelta.api;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
@@ -34,6 +36,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.KeyPair;
@@ -53,6 +56,7 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Draft;
@@ -160,6 +164,12 @@ public final class FakeNode implements NodePort {
                 ? ledger.or(() -> Optional.of(view(kind)))
                 : Optional.<LedgerView>empty())
         .thenApply(view -> view.map(question));
+  }
+
+  @Override
+  public CompletionStage<List<GenesisPairId>> pairs() {
+    return CompletableFuture.completedFuture(
+        genesisAccepted ? List.of(world.pair.id()) : List.of());
   }
 
   @Override
@@ -343,7 +353,32 @@ public final class FakeNode implements NodePort {
       List<CertifiedBlock> blocks,
       Committee nextCommittee,
       boolean pruned)
-      implements LedgerView {
+      implements LedgerView, AccountIndex {
+    @Override
+    public Optional<AccountIndex> accountIndex() {
+      return Optional.of(this);
+    }
+
+    @Override
+    public long floor() {
+      return pruned ? height() : 0;
+    }
+
+    @Override
+    public LongStream upFrom(PublicKey owner, long least) {
+      return LongStream.rangeClosed(least, height());
+    }
+
+    @Override
+    public LongStream downFrom(PublicKey owner, long most) {
+      return LongStream.iterate(most, at -> at > floor(), at -> at - 1);
+    }
+
+    @Override
+    public BitSet newAccounts(long height) {
+      return new BitSet();
+    }
+
     @Override
     public long height() {
       return blocks.size();

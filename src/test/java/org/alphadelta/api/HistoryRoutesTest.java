@@ -42,21 +42,15 @@ class HistoryRoutesTest {
   }
 
   @Test
-  void listsWhatAnAccountHasSentOrReceived() {
-    assertThat(transactions("").findValuesAsText("id")).hasSize(4);
-    assertThat(transactions("?address=" + address(6)).findValuesAsText("id"))
-        .containsExactly(world.transfer.id().hex());
-    assertThat(transactions("?address=" + address(4)).findValuesAsText("id"))
-        .containsExactly(world.vote.id().hex());
+  void listsTheTransactionsOfAllBlocks() {
+    assertThat(servers.getJson("/network/alpha/transactions").findValuesAsText("id")).hasSize(4);
   }
 
   @Test
-  void aSearchThroughLargeBlocksEndsEarly() {
+  void aPageOfLargeBlocksEndsEarly() {
     try (LoopbackServers large = chainOf(1, 6, 2000)) {
-      JsonNode page = large.getJson("/network/alpha/transactions?address=" + address(4));
-
-      assertThat(page.path("transactions")).isEmpty();
-      assertThat(page.path("next").asText()).isEqualTo("6");
+      JsonNode page = large.getJson("/network/alpha/blocks");
+      assertThat(page.path("next").asText()).isEqualTo("5");
       assertThat(reads).hasValueLessThanOrEqualTo(2);
     }
   }
@@ -93,10 +87,6 @@ class HistoryRoutesTest {
     other.node.ledger =
         Optional.of(new GrowingChain(world, world.pair.alpha(), oldest, height, transfers, reads));
     return other;
-  }
-
-  private static JsonNode transactions(String query) {
-    return servers.getJson("/network/alpha/transactions" + query).path("transactions");
   }
 
   private static String marks(int validator) {

@@ -142,6 +142,7 @@ class HandoverIT {
       asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
     }
     List<LinkChain> last = anchor(home).newest();
+    asked.indexAccounts();
     try (Adn.RunningNode node = run(mainnet, home, "mainnet")) {
       asked.until(node, "/network/delta/height/latest", a -> a.body().path("height").asInt() > 0);
       JsonNode hash = asked.get(node, "/network/genesis/hash?chain=alpha").body();
@@ -152,6 +153,7 @@ class HandoverIT {
       assertThat(last).isNotEmpty();
       assertThat(first.path("payload").asText())
           .isEqualTo(new NodeEvent.JournalBegan(last).canonical().hex());
+      theFeedCrossesTheHandover(asked, node);
       node.kill();
     }
     assertThat(upgrades("start", "--home", home.toString()).exitCode()).isEqualTo(OTHER_BUILD);
@@ -165,6 +167,7 @@ class HandoverIT {
     HomeSetup.pin(directory.resolve("genesis1"), home);
     try (Adn.RunningNode again = run(mainnet, home, "mainnet-again")) {
       asked.until(again, "/mainnet/alpha/height/latest", a -> a.status() == 200);
+      theFeedCrossesTheHandover(asked, again);
     }
     assertThat(anchor(home).journal()).as("the name of the new journal").isPresent();
     assertThat(anchor(home).before()).isEmpty();
@@ -561,5 +564,20 @@ class HandoverIT {
 
   private static Adn.Outcome upgrades(String... arguments) {
     return OtherBuild.run(BuildInfo.Kind.NETWORK_UPGRADES, arguments);
+  }
+
+  private static void theFeedCrossesTheHandover(SoleValidator asked, Adn.RunningNode node) {
+    JsonNode block = asked.get(node, "/testnet/alpha/block/1").body();
+    PublicKey payer = Address.parse(NetworkId.TESTNET, block.findValue("sender").asText()).key();
+    String feed = "/testnet/account/" + new Address(NetworkId.TESTNET, payer) + "/transfers";
+    JsonNode old = asked.until(node, feed, a -> a.status() != 503).body();
+    assertThat(old.findValuesAsText("type"))
+        .as(old.toString())
+        .containsSubsequence("balance", "transfer", "upgrade");
+    JsonNode next = asked.get(node, feed + "?cursor=" + old.path("cursor").asText()).body();
+    assertThat(next.at("/entries/0/chain/network").asText()).isEqualTo("mainnet");
+    JsonNode found =
+        asked.get(node, "/network/alpha/transaction/" + old.findValue("id").asText()).body();
+    assertThat(found.at("/chain/network").asText()).isEqualTo("testnet");
   }
 }

@@ -46,6 +46,7 @@ class RestExamplesIT {
   static void bringEverythingIntoTheChain() throws IOException {
     SoleValidator validator = SoleValidator.onDemand(directory);
     started = Optional.of(validator);
+    validator.indexAccounts();
     validator.start();
     validator.startDelta();
     String transaction = transfer(); // This comes first, while the node signs no transactions of

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -53,6 +54,7 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * A devnet whose only validator is a real process. Its home is a copy of a prepared one, so all
@@ -237,6 +239,14 @@ final class SoleValidator implements AutoCloseable {
     return new Address(
             NETWORK, KeyFile.publicKey(home.resolve("keys").resolve("validator.key")).orElseThrow())
         .toString();
+  }
+
+  /** Switches on the index by account, which a validator lacks by default. */
+  void indexAccounts() throws IOException {
+    Files.writeString(
+        new HomeLayout(home).config(),
+        "\nadn.ledger.account-index = true\n",
+        StandardOpenOption.APPEND);
   }
 
   /** Starts the node and returns when both chains are open. */

@@ -8,6 +8,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -103,5 +104,20 @@ public interface HeadView extends LedgerView {
   @Override
   default Optional<Committee> committee(Hash hash) {
     return store().committee(hash);
+  }
+
+  @Override
+  default Optional<AccountIndex> accountIndex() {
+    return store().accountIndex();
+  }
+
+  @Override
+  default Optional<ChainState> genesisState() {
+    return store().keepsGenesisState() ? Optional.of(head().origin().state()) : Optional.empty();
+  }
+
+  @Override
+  default Optional<Header> header(long height) {
+    return height > height() ? Optional.empty() : store().header(height);
   }
 }

@@ -8,7 +8,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Genesis;
+import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommitteeChange;
@@ -106,4 +108,21 @@ public interface LedgerView {
 
   /** Returns the current or former committee of this chain that has the given hash. */
   Optional<Committee> committee(Hash hash);
+
+  /** Returns the index by account, or empty if it is off. */
+  default Optional<AccountIndex> accountIndex() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the state at height 0; see {@link org.alphadelta.ledger.BlockStore#keepsGenesisState}.
+   */
+  default Optional<ChainState> genesisState() {
+    return Optional.empty();
+  }
+
+  /** Returns the header at a height, also of a pruned block. */
+  default Optional<Header> header(long height) {
+    return block(height).map(certified -> certified.block().header());
+  }
 }

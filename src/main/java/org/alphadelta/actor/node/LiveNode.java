@@ -2,6 +2,7 @@ package org.alphadelta.actor.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
@@ -11,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.StreamStates;
@@ -28,6 +31,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
@@ -54,13 +58,16 @@ public final class LiveNode implements NodePort {
   private final StreamStates states;
   private final JournalQueries journal;
   private final ParameterStore parameters;
+  private final ArchivedChains archive;
 
   public LiveNode(
       ActorSystem<Node.Command> system,
       Supplier<NetworkId> network,
       Node.Services services,
       StreamStates states,
-      ParameterStore parameters) {
+      ParameterStore parameters,
+      ArchivedChains archive) {
+    this.archive = archive;
     this.parameters = parameters;
     this.system = system;
     this.network = network;
@@ -99,7 +106,27 @@ public final class LiveNode implements NodePort {
       PairName pair, ChainKind kind, java.util.function.Function<LedgerView, T> question) {
     CompletionStage<Optional<LedgerView>> view =
         ask(replyTo -> new NodeQueries.AskView(pair, kind, replyTo));
+    if (pair.network().filter(network()::isLaterThan).isPresent()) {
+      view = view.thenApplyAsync(found -> found.or(() -> archive.view(pair, kind)), blocking());
+    }
     return view.thenApply(found -> found.map(question));
+  }
+
+  @Override
+  public CompletionStage<List<GenesisPairId>> pairs() {
+    CompletionStage<List<GenesisPairId>> open = ask(NodeQueries.AskPairs::new);
+    return open.thenApplyAsync(
+        own ->
+            own.isEmpty()
+                ? own
+                : Stream.concat(
+                        own.stream(), archive.pairs().stream().filter(own.getLast()::isLaterThan))
+                    .toList(),
+        blocking());
+  }
+
+  private Executor blocking() {
+    return system.dispatchers().lookup(DispatcherSelector.blocking());
   }
 
   @Override

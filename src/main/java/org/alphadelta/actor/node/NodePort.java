@@ -16,6 +16,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
@@ -53,6 +54,9 @@ public interface NodePort extends ValidatorPort {
    */
   <T> CompletionStage<Optional<T>> read(
       PairName pair, ChainKind kind, Function<LedgerView, T> question);
+
+  /** Returns the pairs that {@link #read} can find: the running one, and then ever earlier ones. */
+  CompletionStage<List<GenesisPairId>> pairs();
 
   /** Returns the running genesis pair with its attestations, or empty if none is accepted yet. */
   CompletionStage<Optional<ServedGenesis>> genesis();

@@ -19,6 +19,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
@@ -40,6 +41,8 @@ record NodeQueries(
   record AskStatus(ActorRef<NodeStatus> replyTo) implements Query {}
 
   record AskGenesis(ActorRef<Optional<ServedGenesis>> replyTo) implements Query {}
+
+  record AskPairs(ActorRef<List<GenesisPairId>> replyTo) implements Query {}
 
   record AskEvidence(ActorRef<List<Offence>> replyTo) implements Query {}
 
@@ -72,6 +75,7 @@ record NodeQueries(
       }
       case PeersAre are -> evaluate(are);
       case AskEvidence ask -> ask.replyTo().tell(board.offences());
+      case AskPairs ask -> ask.replyTo().tell(pairs.line());
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);

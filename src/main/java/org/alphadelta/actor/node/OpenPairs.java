@@ -3,6 +3,7 @@ package org.alphadelta.actor.node;
 import akka.actor.typed.ActorRef;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.chain.ChainPair;
@@ -37,6 +38,14 @@ final class OpenPairs {
   /** Records that this validator has left both chains of the chain pair. */
   void close(GenesisPairId id) {
     pairs.computeIfPresent(id, (key, open) -> new OpenPair(id, open.ref(), true));
+  }
+
+  /** Returns the current pair and the earlier ones, the newest first. */
+  List<GenesisPairId> line() {
+    return pairs.keySet().stream()
+        .filter(id -> current.filter(now -> now.equals(id) || now.isLaterThan(id)).isPresent())
+        .sorted(GenesisPairId.BY_SUCCESSION.reversed())
+        .toList();
   }
 
   Optional<GenesisPairId> current() {

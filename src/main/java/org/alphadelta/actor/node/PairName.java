@@ -15,6 +15,10 @@ public record PairName(Optional<NetworkId> network, Optional<Integer> generation
   /** Selects the running chain pair. */
   public static final PairName RUNNING = new PairName(Optional.empty(), Optional.empty());
 
+  public static PairName of(GenesisPairId pair) {
+    return new PairName(Optional.of(pair.network()), Optional.of(pair.generation()));
+  }
+
   boolean fits(GenesisPairId pair, GenesisPairId running) {
     return pair.network() == network.orElse(running.network())
         && generation.filter(wanted -> wanted != pair.generation()).isEmpty();

@@ -116,7 +116,7 @@ record StartGate(
    * reached. The newest comes first. Chain pairs that were prepared for an upgrade but never
    * activated are left out.
    */
-  private static List<GenesisPair> predecessors(GenesisPair pair, List<GenesisPair> home) {
+  static List<GenesisPair> predecessors(GenesisPair pair, List<GenesisPair> home) {
     List<GenesisPair> line = new ArrayList<>();
     Optional<Hash> before = pair.alpha().header().predecessor();
     while (before.isPresent() && line.size() < home.size()) {

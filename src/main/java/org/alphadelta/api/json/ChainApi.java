@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.FeedApi.InclusionProofJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -238,6 +239,8 @@ public interface ChainApi {
    * @param index its zero-based position in the block, if the node stores the block
    * @param transaction the transaction, if it is pending or in a stored block
    * @param expiresInMs the time until this node drops it, if it is pending
+   * @param chain the chain of its block
+   * @param proof present on request, if the node stores the block
    */
   record TransactionStatusJson(
       TransactionStatus status,
@@ -246,7 +249,23 @@ public interface ChainApi {
       @JsonInclude(NON_ABSENT) Optional<Integer> index,
       @JsonInclude(NON_ABSENT) Optional<TransactionJson> transaction,
       @JsonInclude(NON_ABSENT) Optional<Long> expiresInMs,
-      @JsonInclude(NON_ABSENT) Optional<DropJson> dropped) {
+      @JsonInclude(NON_ABSENT) Optional<DropJson> dropped,
+      @JsonInclude(NON_ABSENT) Optional<ChainIdJson> chain,
+      @JsonInclude(NON_ABSENT) Optional<InclusionProofJson> proof) {
+
+    /** Adds the chain that holds the transaction, and its proof. */
+    public TransactionStatusJson on(ChainId holder, Optional<InclusionProofJson> inclusion) {
+      return new TransactionStatusJson(
+          status,
+          height,
+          block,
+          index,
+          transaction,
+          expiresInMs,
+          dropped,
+          Optional.of(ChainIdJson.of(holder)),
+          inclusion);
+    }
 
     /** Returns this status for a transaction that has, or has not, missed its chain's split. */
     public TransactionStatusJson marked(boolean afterSplit) {
@@ -257,7 +276,9 @@ public interface ChainApi {
           index,
           transaction.map(one -> one.marked(afterSplit)),
           expiresInMs,
-          dropped);
+          dropped,
+          chain,
+          proof);
     }
 
     public static TransactionStatusJson included(
@@ -269,6 +290,8 @@ public interface ChainApi {
           Optional.of(index),
           Optional.of(transaction),
           Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 
@@ -277,6 +300,8 @@ public interface ChainApi {
           TransactionStatus.PRUNED,
           Optional.of(height),
           block,
+          Optional.empty(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -291,6 +316,8 @@ public interface ChainApi {
           Optional.empty(),
           Optional.of(transaction),
           Optional.of(expiresInMs),
+          Optional.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 
@@ -314,7 +341,9 @@ public interface ChainApi {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.of(drop));
+          Optional.of(drop),
+          Optional.empty(),
+          Optional.empty());
     }
   }
 

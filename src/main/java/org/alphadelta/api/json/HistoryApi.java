@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -67,8 +68,14 @@ public interface HistoryApi {
       ChainIdJson chain,
       long height,
       List<IncludedJson> transactions,
-      Optional<Long> next,
+      Optional<String> next,
       boolean pruned) {}
+
+  /**
+   * The canonical bytes of consecutive headers. Fewer than were requested means that the node has
+   * no older one.
+   */
+  record HeadersJson(ChainIdJson chain, List<Bytes> headers) {}
 
   /** A transaction with the height and the time of its block. */
   record IncludedJson(long height, @Numeric long timeMillis, TransactionJson transaction) {}

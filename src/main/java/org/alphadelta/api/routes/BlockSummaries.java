@@ -126,11 +126,16 @@ final class BlockSummaries {
       return found;
     }
 
-    /** Returns all transactions of a block, or empty if it has been pruned in the meantime. */
-    Optional<List<SignedTransaction>> transactions(Summary summary) {
-      return summary.newest().size() == summary.transactions()
-          ? Optional.of(summary.newest())
-          : read(summary.header().height()).map(found -> found.block().transactions());
+    /**
+     * Returns a block's transactions from {@code start} to before {@code end}, or empty if it has
+     * been pruned in the meantime.
+     */
+    Optional<List<SignedTransaction>> transactions(Summary summary, int start, int end) {
+      int omitted = summary.transactions() - summary.newest().size();
+      return start >= omitted
+          ? Optional.of(summary.newest().subList(start - omitted, end - omitted))
+          : read(summary.header().height())
+              .map(found -> found.block().transactions().subList(start, end));
     }
 
     private Optional<CertifiedBlock> read(long height) {

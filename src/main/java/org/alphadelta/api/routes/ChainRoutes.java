@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.chain.LedgerView;
@@ -21,6 +22,7 @@ import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.FeedApi.InclusionProofJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.BatchJson;
@@ -73,7 +75,8 @@ public record ChainRoutes(NodeClient client) {
                 "Get a transaction's status: pending, included, dropped, pruned or after-split",
                 this::transaction)
             .named("getTransaction", TransactionStatusJson.class)
-            .ofGeneration(),
+            .with("proof", "If true, a transaction in a stored block comes with a proof.")
+            .with("generation", "Search only this generation. Default: all that this node stores."),
         Operation.get(
                 "/{network}/{chain}/mempool/account/{address}",
                 "Get an account as it will be after its pending transactions",
@@ -195,39 +198,41 @@ public record ChainRoutes(NodeClient client) {
   }
 
   /**
-   * Looks in the chain, then in the mempool, and then in the chain again, because a block may have
-   * taken the transaction out of the mempool in between. Blocking is simpler here, and the
-   * request's thread waits anyway.
+   * Looks in the chain, then in the mempool, and then in the chain again and in its predecessors,
+   * because a block may have taken the transaction out of the mempool in between. Blocking is
+   * simpler here, and the request's thread waits anyway.
    */
   private CompletionStage<Answer> transaction(Call call) {
     Hash id = call.hash("id");
-    return CompletableFuture.completedFuture(
-        inChain(call, id)
-            .or(() -> inMempool(call, id))
-            .or(() -> inChain(call, id))
-            .orElseThrow(() -> unknownTransaction(id)));
+    boolean withProof = call.flag("proof");
+    Function<LedgerView, Optional<Answer>> lookup = view -> inChain(view, id, withProof);
+    Optional<Answer> found =
+        lookup.apply(client.chainOf(call, view -> view).toCompletableFuture().join());
+    if (found.isEmpty()) {
+      Optional<TransactionStatusJson> unconfirmed = inMempool(call, id);
+      found =
+          unconfirmed
+              .filter(status -> status.dropped().isEmpty())
+              .map(Answer::ok)
+              .or(() -> client.generations(call).map(lookup).flatMap(Optional::stream).findFirst())
+              .or(() -> unconfirmed.map(Answer::ok));
+    }
+    return CompletableFuture.completedFuture(found.orElseThrow(() -> unknownTransaction(id)));
   }
 
-  private Optional<Answer> inChain(Call call, Hash id) {
-    return client
-        .chainOf(
-            call,
-            view ->
-                view.heightOf(id)
-                    .filter(height -> height <= view.height())
-                    .map(height -> inBlock(view, height, id)))
-        .toCompletableFuture()
-        .join();
+  private static Optional<Answer> inChain(LedgerView view, Hash id, boolean withProof) {
+    return view.heightOf(id)
+        .filter(height -> height <= view.height())
+        .map(height -> inBlock(view, height, id, withProof));
   }
 
-  private Optional<Answer> inMempool(Call call, Hash id) {
+  private Optional<TransactionStatusJson> inMempool(Call call, Hash id) {
     return client
         .node()
         .fate(call.chain(), id)
         .toCompletableFuture()
         .join()
-        .flatMap(this::unconfirmed)
-        .map(Answer::ok);
+        .flatMap(this::unconfirmed);
   }
 
   private Optional<TransactionStatusJson> unconfirmed(TransactionFate fate) {
@@ -245,20 +250,29 @@ public record ChainRoutes(NodeClient client) {
 
   private static ProblemException unknownTransaction(Hash id) {
     return Problem.of(Status.NOT_FOUND, "unknown-transaction", id.hex(), "the id of a transaction")
-        .withDetail("This node has no record of transaction " + id.hex() + " on this chain.")
+        .withDetail(
+            "This node has no record of transaction "
+                + id.hex()
+                + " in the chains that it has searched.")
         .withHint(
             "It may not have reached this node, or be older than the node's records. The sender's next_sequence shows whether its sequence number is used.")
         .exception();
   }
 
-  private static Answer inBlock(LedgerView view, long height, Hash id) {
+  private static Answer inBlock(LedgerView view, long height, Hash id, boolean withProof) {
     boolean afterSplit = view.isAfterSplit(height);
-    return view.block(height)
-        .map(certified -> Answer.immutable(included(certified.block(), id).marked(afterSplit)))
-        .orElseGet(
-            () ->
-                Answer.ok(
-                    TransactionStatusJson.pruned(height, view.hash(height)).marked(afterSplit)));
+    Optional<CertifiedBlock> certified = view.block(height);
+    TransactionStatusJson status =
+        certified
+            .map(one -> included(one.block(), id))
+            .orElseGet(() -> TransactionStatusJson.pruned(height, view.hash(height)))
+            .marked(afterSplit);
+    Optional<InclusionProofJson> proof =
+        certified
+            .filter(one -> withProof)
+            .map(one -> InclusionProofJson.of(one).apply(status.index().orElseThrow()));
+    TransactionStatusJson json = status.on(view.chain(), proof);
+    return certified.isPresent() ? Answer.immutable(json) : Answer.ok(json);
   }
 
   private static TransactionStatusJson included(Block block, Hash id) {

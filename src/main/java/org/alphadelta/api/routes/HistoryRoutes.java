@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -19,6 +20,7 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.HistoryApi.BlockSummaryJson;
 import org.alphadelta.api.json.HistoryApi.BlocksJson;
+import org.alphadelta.api.json.HistoryApi.HeadersJson;
 import org.alphadelta.api.json.HistoryApi.IncludedJson;
 import org.alphadelta.api.json.HistoryApi.SignaturesJson;
 import org.alphadelta.api.json.HistoryApi.SignerJson;
@@ -26,6 +28,7 @@ import org.alphadelta.api.json.HistoryApi.TransactionsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.routes.BlockSummaries.Reader;
 import org.alphadelta.api.routes.BlockSummaries.Summary;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
@@ -33,8 +36,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
-import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.metrics.RecentVotes;
 
 /**
@@ -45,8 +48,10 @@ public record HistoryRoutes(NodeClient client) {
   private static final int DEFAULT_BLOCKS = 20;
   private static final int MAX_BLOCKS = 100;
 
-  /** The most blocks that one request searches for transactions. */
-  private static final int MAX_SEARCHED = 500;
+  private static final int MAX_HEADERS = 1_000;
+
+  /** The most blocks, empty ones included, that one page of transactions covers. */
+  private static final int MAX_COVERED = 400;
 
   private static final String BEFORE = "Only blocks below this height. Default: all.";
 
@@ -64,8 +69,14 @@ public record HistoryRoutes(NodeClient client) {
             .with("limit", "The most blocks, from 1 to 100. Default: 20."),
         get("transactions", "List the transactions in blocks, the newest first", this::transactions)
             .named("listTransactions", TransactionsJson.class)
+            .with("before", "A height, or the value of 'next' in the previous page. Default: all."),
+        get(
+                "headers",
+                "List headers, the newest first, also of pruned blocks",
+                HistoryRoutes::headers)
+            .named("listHeaders", HeadersJson.class)
             .with("before", BEFORE)
-            .with("address", "Only transactions that this account has sent or received."));
+            .with("limit", "The most headers, from 1 to 1000. Default: 20."));
   }
 
   /** The page is made on the request's thread, so that no thread of the actors is held up. */
@@ -157,33 +168,57 @@ public record HistoryRoutes(NodeClient client) {
     }
   }
 
-  private TransactionsJson transactions(Call call, LedgerView view) {
-    Optional<PublicKey> account =
-        call.text("address").map(text -> Call.key("address", view.chain().network(), text));
-    Reader reader = client.summaries().reader(view);
-    List<IncludedJson> found = new ArrayList<>();
-    End end =
-        walk(
-            reader,
-            top(call, view),
-            MAX_SEARCHED,
-            summary -> {
-              List<SignedTransaction> searched =
-                  account.flatMap(any -> reader.transactions(summary)).orElse(summary.newest());
-              searched.reversed().stream()
-                  .filter(one -> account.map(key -> involves(one, key)).orElse(true))
-                  .limit(BlockSummaries.KEPT_TRANSACTIONS)
-                  .forEach(one -> found.add(included(view, summary.header(), one)));
-              return found.size() < BlockSummaries.KEPT_TRANSACTIONS;
-            });
-    return new TransactionsJson(
-        ChainIdJson.of(view.chain()), view.height(), found, end.next(), end.pruned());
+  private static HeadersJson headers(Call call, LedgerView view) {
+    List<Bytes> found =
+        LongStream.iterate(top(call, view), height -> height - 1)
+            .limit(call.number("limit", DEFAULT_BLOCKS, 1, MAX_HEADERS))
+            .mapToObj(view::header)
+            .takeWhile(Optional::isPresent)
+            .map(header -> header.orElseThrow().canonical())
+            .toList();
+    return new HeadersJson(ChainIdJson.of(view.chain()), found);
   }
 
-  private static boolean involves(SignedTransaction signed, PublicKey account) {
-    return signed.transaction().sender().equals(account)
-        || (signed.transaction().payload() instanceof Payload.TransferPublic transfer
-            && transfer.recipient().equals(account));
+  private TransactionsJson transactions(Call call, LedgerView view) {
+    TransactionLocation before = before(call);
+    Reader reader = client.summaries().reader(view);
+    List<IncludedJson> found = new ArrayList<>();
+    long top = Math.min(view.height(), before.height() - (before.index() == 0 ? 1 : 0));
+    ChainIdJson chain = ChainIdJson.of(view.chain());
+    for (long height = top; height > 0; height--) {
+      Optional<Summary> summary = reader.summary(height);
+      int size = summary.map(Summary::transactions).orElse(0);
+      int end = height == before.height() ? Math.min(size, before.index()) : size;
+      int start = Math.max(0, end - (BlockSummaries.KEPT_TRANSACTIONS - found.size()));
+      Optional<List<SignedTransaction>> part =
+          summary.flatMap(one -> reader.transactions(one, start, end));
+      if (part.isEmpty()) {
+        return new TransactionsJson(chain, view.height(), found, Optional.empty(), true);
+      }
+      part.get()
+          .reversed()
+          .forEach(one -> found.add(included(view, summary.orElseThrow().header(), one)));
+      boolean isFull =
+          found.size() == BlockSummaries.KEPT_TRANSACTIONS
+              || top - height + 1 == MAX_COVERED
+              || reader.exhausted();
+      if (isFull && (start > 0 || height > 1)) {
+        return new TransactionsJson(
+            chain,
+            view.height(),
+            found,
+            Optional.of(height + (start > 0 ? "-" + start : "")),
+            false);
+      }
+    }
+    return new TransactionsJson(chain, view.height(), found, Optional.empty(), false);
+  }
+
+  /** Parses {@code HEIGHT} or {@code HEIGHT-INDEX}. */
+  private static TransactionLocation before(Call call) {
+    String[] parts = call.text("before").orElse(Long.toString(Long.MAX_VALUE)).split("-", 2);
+    long index = parts.length == 1 ? 0 : Call.number("before", parts[1], 0, Integer.MAX_VALUE);
+    return new TransactionLocation(Call.number("before", parts[0], 1, Long.MAX_VALUE), (int) index);
   }
 
   private static IncludedJson included(
@@ -194,15 +229,16 @@ public record HistoryRoutes(NodeClient client) {
         TransactionJson.of(transaction, view.isAfterSplit(header.height())));
   }
 
-  /** Visits at most {@code limit} blocks from {@code top} down, until the visitor returns false. */
-  private static End walk(Reader reader, long top, long limit, Predicate<Summary> visitor) {
+  /** Visits at most {@code limit} blocks from {@code top} down. */
+  private static End walk(Reader reader, long top, long limit, Consumer<Summary> visitor) {
     long height = top;
     for (boolean more = true; more && height > 0; height--) {
       Optional<Summary> summary = reader.summary(height);
       if (summary.isEmpty()) {
         return new End(Optional.empty(), true);
       }
-      more = visitor.test(summary.get()) && top - height + 1 < limit && !reader.exhausted();
+      visitor.accept(summary.get());
+      more = top - height + 1 < limit && !reader.exhausted();
     }
     return new End(height > 0 ? Optional.of(height + 1) : Optional.empty(), false);
   }

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.node.NodePort;
@@ -106,6 +107,23 @@ public final class NodeClient {
         .view(signed.transaction().chain())
         .filter(view -> view.missedSplit(signed.id()))
         .isPresent();
+  }
+
+  /**
+   * Returns the request's chain in each stored pair that the request does not rule out, the newest
+   * first. Blocks.
+   */
+  Stream<LedgerView> generations(Call call) {
+    PairName named = pair(call);
+    String network = call.pathParam("network");
+    Stream<PairName> pairs =
+        named.generation().isPresent()
+            ? Stream.of(named)
+            : node.pairs().toCompletableFuture().join().stream()
+                .filter(pair -> network.equals(ANY) || network.equals(pair.network().label()))
+                .map(PairName::of);
+    return pairs.flatMap(
+        pair -> node.read(pair, call.chain(), view -> view).toCompletableFuture().join().stream());
   }
 
   private static Problem notOpen(ChainKind kind) {

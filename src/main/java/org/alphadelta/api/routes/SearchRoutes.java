@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.PairName;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -22,6 +21,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.Account;
 
 /** The route that finds what a height, a hash or an address names, by a few lookups per chain. */
@@ -36,16 +36,16 @@ public record SearchRoutes(NodePort node) {
   /** Reads on the request's thread, so that no thread of the actors is held up. */
   private CompletionStage<Answer> search(Call call) {
     String text = Call.brief(call.text("q").orElse(""));
-    NodeStatus status = node.status().toCompletableFuture().join();
+    List<GenesisPairId> pairs = node.pairs().toCompletableFuture().join();
     List<MatchJson> matches = new ArrayList<>();
-    for (NodeStatus.ChainProgress chain : status.chains()) {
-      PairName pair =
-          new PairName(Optional.of(chain.pair().network()), Optional.of(chain.pair().generation()));
-      Optional<LedgerView> view =
-          node.read(pair, chain.kind(), open -> open).toCompletableFuture().join();
-      view.ifPresent(open -> matches.addAll(inChain(open, text)));
-      if (matches.isEmpty() && status.pair().equals(Optional.of(chain.pair()))) {
-        view.flatMap(open -> inMempool(open, text)).ifPresent(matches::add);
+    for (GenesisPairId pair : pairs.reversed()) {
+      for (ChainKind kind : ChainKind.values()) {
+        Optional<LedgerView> view =
+            node.read(PairName.of(pair), kind, open -> open).toCompletableFuture().join();
+        view.ifPresent(open -> matches.addAll(inChain(open, text)));
+        if (matches.isEmpty() && pair.equals(pairs.getFirst())) {
+          view.flatMap(open -> inMempool(open, text)).ifPresent(matches::add);
+        }
       }
     }
     return CompletableFuture.completedFuture(Answer.ok(new MatchesJson(matches)));

@@ -37,6 +37,11 @@ public enum NetworkId implements Numbered, Labeled {
     return addressPrefix;
   }
 
+  /** Returns whether upgrades lead from {@code other} towards this network. */
+  public boolean isLaterThan(NetworkId other) {
+    return number < other.number;
+  }
+
   public static Optional<NetworkId> ofLabel(String label) {
     return Labeled.of(NetworkId.class, label);
   }

@@ -1,6 +1,5 @@
 package org.alphadelta.store.chain;
 
-import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -39,16 +38,18 @@ record BacklogPruning(CheckedRecords database, BlockPruning pruning, LongSupplie
       compacted = compactBlocksAfter(compacted);
     }
     compactBlocksAfter(compacted);
-    compactTransactionIndex();
+    compactIndexes();
     database.compact(BlockKeys.prunedTransaction(0), BlockKeys.prunedTransaction(Long.MAX_VALUE));
     database.commit(batch -> batch.delete(BlockKeys.BACKLOG));
   }
 
   private void deleteBatch() {
     long before = deletedBytes();
+    LevelAccountIndex index = new LevelAccountIndex(database::get, database::damaged);
     database.commit(
         batch -> {
-          long bytes = pruning.put(batch, newest.getAsLong(), BATCH_BLOCKS, BATCH_BYTES);
+          long bytes =
+              pruning.put(batch, index.in(batch), newest.getAsLong(), BATCH_BLOCKS, BATCH_BYTES);
           return batch.put(BlockKeys.BACKLOG, BlockKeys.number(before + bytes));
         });
   }
@@ -64,14 +65,12 @@ record BacklogPruning(CheckedRecords database, BlockPruning pruning, LongSupplie
     return pruned;
   }
 
-  /** Transaction ids are hashes, so the deleted entries are spread over the whole index. */
-  private void compactTransactionIndex() {
+  /** Ids and keys are random, so the deleted entries are spread over the whole of both indexes. */
+  private void compactIndexes() {
     int slices = Math.clamp(deletedBytes() / COMPACTION_BYTES, 1, HASH_PREFIXES);
     for (int slice = 0; slice < slices; slice++) {
-      List<byte[]> range =
-          BlockKeys.transactions(
-              slice * HASH_PREFIXES / slices, (slice + 1) * HASH_PREFIXES / slices - 1);
-      database.compact(range.getFirst(), range.getLast());
+      BlockKeys.indexes(slice * HASH_PREFIXES / slices, (slice + 1) * HASH_PREFIXES / slices - 1)
+          .forEach(range -> database.compact(range.getFirst(), range.getLast()));
     }
   }
 }

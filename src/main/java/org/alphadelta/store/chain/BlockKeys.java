@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.TransactionLocation;
 
 /**
@@ -44,6 +45,17 @@ final class BlockKeys {
    * their disk space is free.
    */
   static final byte[] BACKLOG = {'m', 'b'};
+
+  /** The key of the newest height in the index by account. */
+  static final byte[] INDEXED = {'m', 'a'};
+
+  /** The key of the height above which {@link #newAccounts} have been noted. */
+  static final byte[] INDEXABLE = {'m', 'n'};
+
+  /**
+   * The key of an empty record, which says that the genesis accounts were loaded from state files.
+   */
+  static final byte[] LOADED_GENESIS = {'m', 'g'};
 
   /** The first byte of a witness's key. It sorts far from the indexes and the head. */
   private static final byte WITNESS = '!';
@@ -94,19 +106,45 @@ final class BlockKeys {
   }
 
   /**
-   * Returns the first and the last key of the transactions whose id starts with a byte in a range.
+   * Returns the first and the last key of the transactions, and of the accounts, that start with a
+   * byte in a range.
    */
-  static List<byte[]> transactions(int fromByte, int toByte) {
+  static List<List<byte[]>> indexes(int fromByte, int toByte) {
+    return List.of(range('t', fromByte, toByte), range('a', fromByte, toByte));
+  }
+
+  private static List<byte[]> range(char kind, int fromByte, int toByte) {
     byte[] last = new byte[1 + Hash.LENGTH];
     Arrays.fill(last, (byte) 0xff);
-    last[0] = 't';
+    last[0] = (byte) kind;
     last[1] = (byte) toByte;
-    return List.of(new byte[] {'t', (byte) fromByte}, last);
+    return List.of(new byte[] {(byte) kind, (byte) fromByte}, last);
   }
 
   /** Returns the key of the proof of a validator change. The first change has the index 0. */
   static byte[] change(long index) {
     return numbered('v', index);
+  }
+
+  /** Returns the key of the range of numbers that an account's index entries have. */
+  static byte[] accountSpan(PublicKey owner) {
+    return ByteBuffer.allocate(1 + PublicKey.LENGTH)
+        .put((byte) 'a')
+        .put(owner.bytes().toArray())
+        .array();
+  }
+
+  /** Returns the key of the height of a block with transfers from or to an account. */
+  static byte[] accountEntry(PublicKey owner, long number) {
+    return ByteBuffer.allocate(1 + PublicKey.LENGTH + Long.BYTES)
+        .put(accountSpan(owner))
+        .putLong(number)
+        .array();
+  }
+
+  /** Returns the key of the bitmap of a block's transfers that created an account, if any did. */
+  static byte[] newAccounts(long height) {
+    return numbered('n', height);
   }
 
   static byte[] committee(Hash hash) {

@@ -44,15 +44,20 @@ final class BlockPruning {
    * Adds the deletion of blocks that are too old to keep to {@code batch}, the write batch of the
    * new block at height {@code newest}.
    */
-  void put(WriteBatch batch, long newest) {
-    put(batch, newest, AT_ONCE, Long.MAX_VALUE);
+  void put(WriteBatch batch, LevelAccountIndex.Changes index, long newest) {
+    put(batch, index, newest, AT_ONCE, Long.MAX_VALUE);
   }
 
   /**
    * Adds the deletion of the oldest blocks to {@code batch}, until one of the limits is reached.
    * Returns the size of the blocks that it has read, in bytes.
    */
-  long put(WriteBatch batch, long newest, int maxBlocks, long maxBytes) {
+  long put(
+      WriteBatch batch,
+      LevelAccountIndex.Changes index,
+      long newest,
+      int maxBlocks,
+      long maxBytes) {
     long pruned = pruned();
     List<Hash> transactions = new ArrayList<>();
     long until = kept == 0 ? pruned : Math.min(newest - kept, pruned + maxBlocks);
@@ -63,9 +68,11 @@ final class BlockPruning {
       byte[] key = BlockKeys.block(height);
       Optional<byte[]> stored = database.apply(key);
       bytes += stored.map(block -> block.length).orElse(0);
-      stored
-          .map(block -> CertifiedBlock.CODEC.decode(blocks.unpack(at, block)).orThrow().block())
-          .filter(block -> !isProof(block))
+      Optional<Block> old =
+          stored.map(
+              block -> CertifiedBlock.CODEC.decode(blocks.unpack(at, block)).orThrow().block());
+      old.ifPresent(index::prune);
+      old.filter(block -> !isProof(block))
           .ifPresent(
               block -> {
                 block.transactions().forEach(signed -> transactions.add(signed.id()));

@@ -21,6 +21,8 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.ledger.AccountIndex;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
@@ -31,6 +33,7 @@ import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +52,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final LevelState state;
   private final BlockRecords blocks;
   private final BlockPruning pruning;
+  private final LevelAccountIndex index;
+  private final boolean isIndexing;
   private volatile long height;
+
+  /** The state that {@link #append} returned last. Its cache holds the next block's recipients. */
+  private Optional<ChainState> newest = Optional.empty();
 
   /** The heights of the blocks that change the committee; null until they are first needed. */
   private @Nullable TreePSet<Long> changeHeights;
@@ -59,6 +67,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     this.state = new LevelState(database::get, database::damaged, retention);
     this.blocks = new BlockRecords(database::get, database::damaged);
     this.pruning = new BlockPruning(database::get, blocks, retention);
+    this.index = new LevelAccountIndex(database::get, database::damaged);
+    this.isIndexing = retention.accountIndex();
     this.height = get(BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
   }
 
@@ -145,7 +155,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * The trees hold the genesis state. A crash before this call leaves the store uninitialized.
    */
   ChainOrigin begin(Genesis genesis, List<StateTree> loaded) {
-    return initialize(origin(genesis, loaded));
+    database.commit(
+        batch -> found(batch, origin(genesis, loaded)).put(BlockKeys.LOADED_GENESIS, new byte[0]));
+    return begun(genesis).orElseThrow();
   }
 
   /**
@@ -208,20 +220,45 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     database.commit(
         batch -> {
           putBlock(batch, block, members);
+          LevelAccountIndex.Changes indexed = putIndex(batch, block.block());
           if (header.endsEpoch()) {
             putCommittee(batch, next);
           }
           SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
           CommitteeChange.of(block, next).ifPresent(change -> putChanges(batch, List.of(change)));
           state.put(batch, header.height(), after);
-          pruning.put(batch, header.height());
+          pruning.put(batch, indexed, header.height());
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
         });
     if (!header.nextCommittee().equals(header.committee())) {
       noteChange(header.height());
     }
     height = header.height();
-    return after.in(state.trees(height));
+    newest = Optional.of(after.in(state.trees(height)));
+    return newest.get();
+  }
+
+  private LevelAccountIndex.Changes putIndex(WriteBatch batch, Block block) {
+    ChainId chain = block.header().chain();
+    LevelAccountIndex.Changes changes = index.in(batch);
+    changes.noteNewAccounts(
+        block,
+        newest.orElseGet(
+            () -> ChainState.lazy(chain.network(), chain.kind(), state.trees(height))));
+    if (isIndexing && index.height() == height) {
+      changes.add(block);
+    }
+    return changes;
+  }
+
+  @Override
+  public Optional<AccountIndex> accountIndex() {
+    return isIndexing ? Optional.of(index) : Optional.empty();
+  }
+
+  @Override
+  public boolean keepsGenesisState() {
+    return state.pinsGenesis();
   }
 
   @Override
@@ -389,19 +426,41 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   public void pruneBacklog(Runnable done, Consumer<RuntimeException> stopped) {
     BacklogPruning backlog = new BacklogPruning(database, pruning, this::height);
     if (backlog.isDue()) {
-      Thread.ofPlatform()
-          .daemon()
-          .name("block-pruning")
-          .start(
-              () -> {
-                try {
-                  backlog.run();
-                  done.run();
-                } catch (RuntimeException e) {
-                  stopped.accept(e);
-                }
-              });
+      inBackground("block-pruning", backlog::run, done, stopped);
     }
+  }
+
+  /**
+   * If the index by account is on but lacks blocks, adds them on a background thread and logs the
+   * outcome.
+   */
+  public void indexBacklog(ChainId chain) {
+    BacklogIndexing backlog = new BacklogIndexing(database, index, blocks);
+    if (isIndexing && backlog.isDue()) {
+      inBackground(
+          "account-index",
+          backlog::run,
+          () -> LogCode.STORAGE_INDEXED.log("{} has indexed its blocks by account", chain),
+          failure ->
+              LogCode.STORAGE_INDEXING_FAILED.log(
+                  "{} stopped indexing its blocks: {}", chain, failure.getMessage()));
+    }
+  }
+
+  private static void inBackground(
+      String name, Runnable work, Runnable done, Consumer<RuntimeException> stopped) {
+    Thread.ofPlatform()
+        .daemon()
+        .name(name)
+        .start(
+            () -> {
+              try {
+                work.run();
+                done.run();
+              } catch (RuntimeException e) {
+                stopped.accept(e);
+              }
+            });
   }
 
   /** Waits for running reads and closes the store. Later calls are refused. */

@@ -32,7 +32,8 @@ import org.iq80.leveldb.WriteBatch;
  * later, when the old states that use them are no longer kept.
  *
  * <p>Two states are <em>pinned</em> and kept forever, because an upgrade passes accounts from one
- * to the other: the state after the committee split, and an inherited state at height 0.
+ * to the other: the state after the committee split, and an inherited state at height 0. A genesis
+ * state from state files is pinned too, because feeds begin with its balances.
  */
 final class LevelState {
   /**
@@ -140,8 +141,17 @@ final class LevelState {
 
   /** Returns the heights of the pinned states that this store holds, in ascending order. */
   private List<Long> pinned() {
-    Optional<Long> inherited = database.apply(BlockKeys.INHERITANCE).map(proof -> 0L);
-    return Stream.concat(inherited.stream(), splitHeight().filter(this::keeps).stream()).toList();
+    return Stream.concat(
+            Stream.of(0L).filter(genesis -> pinsGenesis()),
+            splitHeight().filter(this::keeps).stream())
+        .toList();
+  }
+
+  boolean pinsGenesis() {
+    return database
+        .apply(BlockKeys.INHERITANCE)
+        .or(() -> database.apply(BlockKeys.LOADED_GENESIS))
+        .isPresent();
   }
 
   private Optional<Long> splitHeight() {

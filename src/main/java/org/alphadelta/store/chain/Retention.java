@@ -10,8 +10,9 @@ import com.google.common.math.LongMath;
  * @param states the number of heights below the newest whose state can be read
  * @param blocks the number of recent blocks to keep, or 0 for all
  * @param snapshots the number of Alpha heights between snapshots, or 0 for no snapshots
+ * @param accountIndex whether the kept blocks are indexed by account
  */
-public record Retention(long states, long blocks, long snapshots) {
+public record Retention(long states, long blocks, long snapshots, boolean accountIndex) {
   public static final Retention STANDARD = new Retention(1_000, 0, 0);
 
   /** A node that comes no later than this after the start of a chain is never late. */
@@ -24,6 +25,15 @@ public record Retention(long states, long blocks, long snapshots) {
         states,
         blocks,
         snapshots);
+  }
+
+  /** Creates settings without an index by account. */
+  public Retention(long states, long blocks, long snapshots) {
+    this(states, blocks, snapshots, false);
+  }
+
+  public Retention withAccountIndex(boolean isOn) {
+    return new Retention(states, blocks, snapshots, isOn);
   }
 
   /**

@@ -126,6 +126,11 @@ public record HomeLayout(Path home, Path records) {
     return chains().resolve(pairDirectory).resolve(kind.label()).resolve("blocks");
   }
 
+  /** Returns the mainnet node's copy of an archived chain's LevelDB. Each start replaces it. */
+  public Path readerCopy(GenesisPairId pair, ChainKind kind) {
+    return home.resolve("reader").resolve(pair.directory() + "-" + kind.label());
+  }
+
   /** Returns the consensus write-ahead log of one chain. */
   public Path consensusLog(GenesisPairId pair, ChainKind kind) {
     return records

@@ -27,15 +27,20 @@ import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -101,6 +106,34 @@ class ChainStartTest {
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
     accounts.parts().forEach(files()::remove);
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
+  }
+
+  @Test
+  void aGenesisStateFromChunksOutlastsPruning() {
+    GenesisPair listed = Pairs.testnet(4);
+    StateTree tree = GenesisGenerator.origin(listed.alpha()).state().trees().getFirst();
+    files().write(tree, () -> {});
+    GenesisPair pair = pair(files().outline(tree.root().hash()).orElseThrow());
+    try (LevelBlockStore store =
+        LevelBlockStore.open(directory.resolve("blocks"), new Retention(1, 0, 0))) {
+      ChainOrigin origin = new ChainStart(store, snapshots()).open(pair.id(), pair.alpha());
+      TestChains chains = new TestChains(List.of(origin, GenesisGenerator.origin(listed.delta())));
+      for (int i = 0; i < 5; i++) {
+        CertifiedBlock block =
+            TestChains.certify(
+                chains.alpha,
+                chains.build(
+                    chains.alpha,
+                    TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(owner(1), 1))));
+        chains.alpha =
+            ((LedgerStep.Applied)
+                    Ledger.apply(chains.alpha, block, chains.view, TestChains.VERIFIER))
+                .storeIn(store);
+      }
+      assertThat(store.keepsGenesisState()).isTrue();
+      assertThat(store.begun(pair.alpha()).orElseThrow().state().account(Actors.v(1)).balance())
+          .isEqualTo(1000);
+    }
   }
 
   @Test

@@ -1,0 +1,225 @@
+package org.alphadelta.api.feed;
+
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.LongStream;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.api.feed.FeedCursor.Position;
+import org.alphadelta.api.feed.FeedCursor.Scope;
+import org.alphadelta.api.http.ProblemException;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.FeedApi.BalanceEntryJson;
+import org.alphadelta.api.json.FeedApi.FeedEntryJson;
+import org.alphadelta.api.json.FeedApi.InclusionProofJson;
+import org.alphadelta.api.json.FeedApi.TransferEntryJson;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.AccountIndex;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.tree.StateKey;
+
+/** Reads one chain's part of a page, up to the chain's split. Not thread-safe. */
+final class ChainFeed {
+  private static final int BLOCK_WORK = 10;
+
+  /** An entry that still needs its cursor. */
+  private record Item(Position at, long timeMillis, Function<String, FeedEntryJson> json) {}
+
+  private final LedgerView view;
+  private final Scope scope;
+  private final boolean withProofs;
+  private final AccountIndex index;
+  private final long last;
+  private final PrimitiveIterator.OfLong heights;
+  private final Deque<Item> ready = new ArrayDeque<>();
+  private Position position;
+  private boolean isDrained;
+  private int work;
+
+  /** Seeks a position. Throws a {@link ProblemException} if the node cannot continue from there. */
+  ChainFeed(LedgerView view, Scope scope, Position from, boolean withProofs) {
+    this.view = view;
+    this.scope = scope;
+    this.withProofs = withProofs;
+    this.index = view.accountIndex().orElseThrow(FeedProblems::indexOff);
+    this.last = lastCounting(view);
+    this.position = from.equals(Position.END) ? Position.after(last) : from;
+    if (Position.after(last).isBefore(position)) {
+      throw FeedProblems.behind(view);
+    }
+    if (index.height() < last) {
+      throw FeedProblems.building(view.chain(), index.height(), last);
+    }
+    this.heights =
+        (scope.newestFirst()
+                ? index.downFrom(scope.owner(), Math.min(last, position.height()))
+                : upwards())
+            .iterator();
+  }
+
+  /** Returns the height of the newest block that counts. */
+  static long lastCounting(LedgerView view) {
+    return view.splitHeight().orElse(view.height());
+  }
+
+  private LongStream upwards() {
+    long first = position.isBalance() ? position.height() + 1 : position.height();
+    if (position.isBalance()) {
+      ready.add(balance(position.height()));
+    }
+    if (first > last) {
+      return LongStream.empty();
+    }
+    LongStream found = index.upFrom(scope.owner(), first);
+    requireKept(first);
+    return found.takeWhile(height -> height <= last);
+  }
+
+  ChainKind kind() {
+    return view.chain().kind();
+  }
+
+  Position position() {
+    return position;
+  }
+
+  /**
+   * Returns the number of transactions and signatures that were decoded, plus 10 for each block.
+   */
+  int work() {
+    return work;
+  }
+
+  boolean hasEntry() {
+    return !ready.isEmpty();
+  }
+
+  boolean needsBlock() {
+    return ready.isEmpty() && !isDrained;
+  }
+
+  long nextTimeMillis() {
+    return ready.element().timeMillis();
+  }
+
+  /** Moves past the next entry, and returns it with {@code cursor} moved likewise. */
+  FeedEntryJson take(FeedCursor cursor) {
+    Item item = ready.remove();
+    position = scope.past(item.at());
+    return item.json().apply(cursor.with(kind(), position).text(scope));
+  }
+
+  /** Reads until there is an entry, or else moves the position as far as this node has blocks. */
+  void fill() {
+    while (needsBlock()) {
+      if (heights.hasNext()) {
+        read(heights.nextLong());
+      } else if (scope.newestFirst()) {
+        reachFloor();
+      } else {
+        isDrained = true;
+        position = Position.after(last);
+      }
+    }
+  }
+
+  private void reachFloor() {
+    isDrained = true;
+    Position floor = Position.after(index.floor());
+    position = floor.isBefore(position) ? floor : position;
+    if (position.equals(Position.after(0)) && !view.genesis().header().inherits()) {
+      ready.add(balance(0));
+    }
+  }
+
+  /** Returns why a drained feed has not reached the genesis or the split, if it has not. */
+  Optional<ProblemException> shortfall() {
+    if (scope.newestFirst()) {
+      return Position.after(0).isBefore(position) ? Optional.of(notKept()) : Optional.empty();
+    }
+    return view.split().isEmpty() ? Optional.of(FeedProblems.behind(view)) : Optional.empty();
+  }
+
+  private void read(long height) {
+    BitSet newAccounts = index.newAccounts(height);
+    Optional<CertifiedBlock> found = view.block(height);
+    requireKept(height);
+    CertifiedBlock certified = found.orElseThrow();
+    Block block = certified.block();
+    int size = block.transactions().size();
+    work += BLOCK_WORK + size + certified.certificate().signatures().size();
+    Optional<IntFunction<InclusionProofJson>> proofs =
+        withProofs ? Optional.of(InclusionProofJson.of(certified)) : Optional.empty();
+    for (int i = 0; i < size; i++) {
+      Position at = new Position(height, scope.newestFirst() ? size - 1 - i : i);
+      SignedTransaction signed = block.transactions().get(at.index());
+      if (scope.awaits(position, at) && AccountIndex.parties(signed).contains(scope.owner())) {
+        var transfer = (Payload.TransferPublic) signed.transaction().payload();
+        long fee = transfer.fee(view.genesis().parameters().chain(), newAccounts.get(at.index()));
+        ready.add(
+            new Item(
+                at,
+                block.header().timeMillis(),
+                cursor ->
+                    TransferEntryJson.of(
+                        cursor,
+                        scope.owner(),
+                        block,
+                        at.index(),
+                        fee,
+                        proofs.map(all -> all.apply(at.index())))));
+      }
+    }
+  }
+
+  private Item balance(long height) {
+    return new Item(Position.balance(height), 0, cursor -> balance(cursor, height));
+  }
+
+  private BalanceEntryJson balance(String cursor, long height) {
+    ChainIdJson chain = ChainIdJson.of(view.chain());
+    Optional<Long> listed = view.genesis().parameters().listedBalance(scope.owner());
+    if (height == 0 && listed.isPresent()) {
+      return new BalanceEntryJson(cursor, chain, 0, listed.get(), Optional.empty());
+    }
+    ChainState state =
+        (height == 0 ? view.genesisState() : view.state(height))
+            .orElseThrow(
+                () ->
+                    FeedProblems.notKept(
+                        "the balances of " + view.chain() + " at height " + height));
+    StateKey key =
+        new StateKey(
+            Mappings.program(kind()),
+            Mappings.ACCOUNT,
+            new Address(chain.network(), scope.owner()).toString());
+    return new BalanceEntryJson(
+        cursor,
+        chain,
+        height,
+        state.account(scope.owner()).balance(),
+        withProofs ? state.prove(key).map(StateProof::canonical) : Optional.empty());
+  }
+
+  private void requireKept(long height) {
+    if (height <= index.floor()) {
+      throw notKept();
+    }
+  }
+
+  private ProblemException notKept() {
+    return FeedProblems.notKept(
+        "the transfers of " + view.chain() + " up to block " + index.floor());
+  }
+}

@@ -1,0 +1,235 @@
+package org.alphadelta.api.feed;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.PairName;
+import org.alphadelta.api.feed.FeedCursor.Position;
+import org.alphadelta.api.feed.FeedCursor.Scope;
+import org.alphadelta.api.http.ProblemException;
+import org.alphadelta.api.json.FeedApi.FeedEntryJson;
+import org.alphadelta.api.json.FeedApi.FeedJson;
+import org.alphadelta.api.json.FeedApi.TransferEntryJson;
+import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+
+/**
+ * Builds one page of a feed, on the request's thread. A page stays in one generation, and ends with
+ * the upgrade once it has passed every transfer of that generation. Methods throw a {@link
+ * ProblemException} rather than skip anything.
+ */
+final class FeedPage {
+  /** The {@link ChainFeed#work} after which a page reads no further block. */
+  private static final int MAX_WORK = 20_000;
+
+  /** A page ends once its proofs hold this many bytes of commit certificates. */
+  private static final int MAX_PROOF_BYTES = 512 * 1024;
+
+  private final NodePort node;
+  private final Scope scope;
+  private final List<GenesisPairId> pairs;
+  private final List<FeedEntryJson> entries = new ArrayList<>();
+
+  FeedPage(NodePort node, Scope scope) {
+    this.node = node;
+    this.scope = scope;
+    this.pairs = node.pairs().toCompletableFuture().join();
+    if (pairs.isEmpty()) {
+      throw FeedProblems.notOpen(ChainKind.ALPHA);
+    }
+  }
+
+  /** Returns the start of the whole feed, in the scope's order. */
+  FeedCursor start() {
+    if (scope.newestFirst()) {
+      LedgerView alpha = open(pairs.getFirst(), ChainKind.ALPHA);
+      return alpha.split().isPresent() && unfinished(pairs.getFirst()).isEmpty()
+          ? upgrade(alpha)
+          : FeedCursor.of(alpha.chain(), Position.END);
+    }
+    LedgerView oldest = open(pairs.getLast(), ChainKind.ALPHA);
+    if (oldest.genesis().header().predecessor().isPresent()) {
+      throw lacksPredecessor(oldest);
+    }
+    return FeedCursor.of(oldest.chain(), Position.balance(0));
+  }
+
+  FeedCursor genesis() {
+    return FeedCursor.of(pairs.getFirst().chain(ChainKind.ALPHA), Position.balance(0));
+  }
+
+  FeedCursor now() {
+    FeedCursor cursor = genesis();
+    for (ChainKind kind : scope.kinds()) {
+      cursor =
+          cursor.with(kind, Position.balance(ChainFeed.lastCounting(open(pairs.getFirst(), kind))));
+    }
+    return cursor;
+  }
+
+  FeedJson read(FeedCursor from, int limit, boolean withProofs) {
+    GenesisPairId pair = pairOf(from);
+    if (scope.newestFirst() && !pair.equals(pairs.getFirst())) {
+      requireFinished(pair);
+    }
+    List<ChainFeed> chains =
+        scope.kinds().stream()
+            .flatMap(
+                kind ->
+                    view(pair, kind)
+                        .map(view -> new ChainFeed(view, scope, from.on(kind), withProofs))
+                        .stream())
+            .toList();
+    boolean isDrained = merge(chains, from, limit);
+    FeedCursor reached = reached(chains, from);
+    if (!isDrained) {
+      return page(reached, true);
+    }
+    try {
+      return finish(pair, chains, reached);
+    } catch (ProblemException obstacle) {
+      if (entries.isEmpty() && reached.equals(from)) {
+        throw obstacle;
+      }
+      // The client gets what comes before the obstacle, and the refusal with its next request.
+      return page(reached, true);
+    }
+  }
+
+  /** Takes entries in the order of their blocks' times. Returns false if the page is full first. */
+  private boolean merge(List<ChainFeed> chains, FeedCursor from, int limit) {
+    Comparator<ChainFeed> byTime = Comparator.comparingLong(ChainFeed::nextTimeMillis);
+    int proofBytes = 0;
+    while (entries.size() < limit && proofBytes < MAX_PROOF_BYTES && mayFill(chains)) {
+      chains.forEach(ChainFeed::fill);
+      Optional<ChainFeed> next =
+          chains.stream()
+              .filter(ChainFeed::hasEntry)
+              .min(scope.newestFirst() ? byTime.reversed() : byTime);
+      if (next.isEmpty()) {
+        return true;
+      }
+      entries.add(next.get().take(reached(chains, from)));
+      if (entries.getLast() instanceof TransferEntryJson transfer) {
+        proofBytes += transfer.proof().map(proof -> proof.certificate().length()).orElse(0);
+      }
+    }
+    return false;
+  }
+
+  private static boolean mayFill(List<ChainFeed> chains) {
+    return chains.stream().mapToInt(ChainFeed::work).sum() < MAX_WORK
+        || chains.stream().noneMatch(ChainFeed::needsBlock);
+  }
+
+  private static FeedCursor reached(List<ChainFeed> chains, FeedCursor from) {
+    FeedCursor cursor = from;
+    for (ChainFeed chain : chains) {
+      cursor = cursor.with(chain.kind(), chain.position());
+    }
+    return cursor;
+  }
+
+  /** Ends a page that has everything that this node can give of a generation. */
+  private FeedJson finish(GenesisPairId pair, List<ChainFeed> chains, FeedCursor reached) {
+    if (chains.size() < scope.kinds().size()) {
+      throw FeedProblems.notOpen(scope.kinds().get(chains.size()));
+    }
+    Optional<ProblemException> shortfall =
+        chains.stream().flatMap(chain -> chain.shortfall().stream()).findFirst();
+    if (shortfall.isPresent()) {
+      if (scope.newestFirst() || !pair.equals(pairs.getFirst())) {
+        throw shortfall.get();
+      }
+      return page(reached, false);
+    }
+    LedgerView alpha = open(pair, ChainKind.ALPHA);
+    if (!scope.newestFirst()) {
+      return page(upgrade(alpha), true);
+    }
+    Optional<Hash> predecessor = alpha.genesis().header().predecessor();
+    if (predecessor.isEmpty()) {
+      return page(reached, false);
+    }
+    GenesisPairId source =
+        pairs.stream()
+            .filter(one -> one.alpha().equals(predecessor.get()))
+            .findFirst()
+            .orElseThrow(() -> lacksPredecessor(alpha));
+    return page(upgrade(open(source, ChainKind.ALPHA)), true);
+  }
+
+  /** Adds the entry for the upgrade that ends an Alpha chain, and returns its cursor. */
+  private FeedCursor upgrade(LedgerView source) {
+    Header activation = source.split().orElseThrow(() -> FeedProblems.behind(source)).header();
+    GenesisHeader target =
+        activation
+            .upgrade()
+            .flatMap(source.state().governance()::proposal)
+            .orElseThrow()
+            .terms()
+            .alphaHeader();
+    FeedCursor past = FeedCursor.pastUpgrade(scope, source.chain(), target);
+    entries.add(UpgradeEntryJson.of(past.text(scope), activation, target));
+    return past;
+  }
+
+  private FeedJson page(FeedCursor cursor, boolean more) {
+    return new FeedJson(entries, cursor.text(scope), more);
+  }
+
+  private GenesisPairId pairOf(FeedCursor cursor) {
+    for (GenesisPairId pair : pairs) {
+      if (cursor.isIn(pair.chain(ChainKind.ALPHA))) {
+        if (!pair.alpha().brief().equals(cursor.genesis())) {
+          throw FeedProblems.otherGenesis(cursor, pair);
+        }
+        return pair;
+      }
+    }
+    GenesisPairId running = pairs.getFirst();
+    boolean isLater =
+        cursor.network() == running.network()
+            ? cursor.generation() > running.generation()
+            : cursor.network().isLaterThan(running.network());
+    throw isLater
+        ? FeedProblems.notFollowed(cursor, running)
+        : FeedProblems.notKept("the chains of " + cursor.network() + " g" + cursor.generation());
+  }
+
+  private void requireFinished(GenesisPairId pair) {
+    Optional<LedgerView> lagging = unfinished(pair);
+    if (lagging.isPresent()) {
+      throw FeedProblems.behind(lagging.get());
+    }
+  }
+
+  /** Returns a chain in the scope that has not reached its split on this node. */
+  private Optional<LedgerView> unfinished(GenesisPairId pair) {
+    return scope.kinds().stream()
+        .map(kind -> open(pair, kind))
+        .filter(view -> view.split().isEmpty())
+        .findFirst();
+  }
+
+  private static ProblemException lacksPredecessor(LedgerView alpha) {
+    return alpha.accountIndex().isEmpty()
+        ? FeedProblems.indexOff()
+        : FeedProblems.notKept("the chains before " + alpha.chain());
+  }
+
+  private LedgerView open(GenesisPairId pair, ChainKind kind) {
+    return view(pair, kind).orElseThrow(() -> FeedProblems.notOpen(kind));
+  }
+
+  private Optional<LedgerView> view(GenesisPairId pair, ChainKind kind) {
+    return node.read(PairName.of(pair), kind, view -> view).toCompletableFuture().join();
+  }
+}

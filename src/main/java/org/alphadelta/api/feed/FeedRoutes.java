@@ -1,0 +1,94 @@
+package org.alphadelta.api.feed;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.api.feed.FeedCursor.Scope;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.FeedApi.FeedJson;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
+
+/** The route of an account's feed. */
+public record FeedRoutes(NodePort node) {
+  private static final int DEFAULT_ENTRIES = 100;
+  private static final int MAX_ENTRIES = 1_000;
+
+  public List<Operation> endpoints() {
+    return List.of(
+        Operation.get(
+                "/{network}/account/{address}/transfers",
+                "List an account's transfers on both chains and across upgrades",
+                this::transfers)
+            .named("listTransfers", FeedJson.class)
+            .with(
+                "cursor",
+                "The cursor of a page or an entry, 'now' or 'genesis'. Default: the start of the feed.")
+            .with("limit", "The most entries, from 1 to 1000. Default: 100.")
+            .with("order", "'oldest' or 'newest' first. Default: oldest.")
+            .with("chain", "Only 'alpha' or 'delta'. Default: both.")
+            .with("proof", "If true, transfers and balances come with proofs."));
+  }
+
+  private CompletionStage<Answer> transfers(Call call) {
+    Scope scope = new Scope(owner(call), call.chainQuery(), isNewestFirst(call));
+    int limit = (int) call.number("limit", DEFAULT_ENTRIES, 1, MAX_ENTRIES);
+    FeedPage page = new FeedPage(node, scope);
+    FeedCursor from =
+        call.text("cursor").map(text -> cursor(text, scope, page)).orElseGet(page::start);
+    return CompletableFuture.completedFuture(Answer.ok(page.read(from, limit, call.flag("proof"))));
+  }
+
+  private static FeedCursor cursor(String text, Scope scope, FeedPage page) {
+    if (!scope.newestFirst() && text.equals(FeedCursor.NOW)) {
+      return page.now();
+    }
+    if (!scope.newestFirst() && text.equals(FeedCursor.GENESIS)) {
+      return page.genesis();
+    }
+    return FeedCursor.parse(text, scope)
+        .orElseThrow(
+            () ->
+                Problem.malformed(
+                        "cursor",
+                        Call.brief(text),
+                        "a cursor from a feed with the same account, chain and order")
+                    .exception());
+  }
+
+  private static boolean isNewestFirst(Call call) {
+    return switch (call.text("order").orElse("oldest")) {
+      case "oldest" -> false;
+      case "newest" -> true;
+      case String other ->
+          throw Problem.malformed("order", Call.brief(other), "oldest or newest").exception();
+    };
+  }
+
+  /**
+   * The URL of an earlier network outlasts a handover. That of a later one must not show test
+   * credits.
+   */
+  private PublicKey owner(Call call) {
+    NetworkId running = node.network();
+    Predicate<NetworkId> isReached = network -> !network.isLaterThan(running);
+    String named = call.pathParam("network");
+    if (!named.equals("network") && NetworkId.ofLabel(named).filter(isReached).isEmpty()) {
+      throw Problem.of(
+              Status.NOT_FOUND, "other-network", Call.brief(named), "network or " + running)
+          .exception();
+    }
+    String text = call.pathParam("address");
+    return Call.key(
+        "address",
+        Address.ofAnyNetwork(text).map(Address::network).filter(isReached).orElse(running),
+        text);
+  }
+}

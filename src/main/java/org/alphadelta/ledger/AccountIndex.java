@@ -1,0 +1,40 @@
+package org.alphadelta.ledger;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.alphadelta.core.PublicKey;
+
+/**
+ * Finds the blocks of one chain that hold transfers from or to an account. It covers every block
+ * above {@link #floor} up to {@link #height}. Any thread may read, and every call may block on the
+ * disk. Pruning raises the floor at any time, so check it <em>after</em> a read.
+ */
+public interface AccountIndex {
+  /** Returns the highest height that is not covered, or 0. It never falls. */
+  long floor();
+
+  /**
+   * Returns the newest covered height, which is below the chain's while the index is being built.
+   */
+  long height();
+
+  /**
+   * Returns the heights from {@code least} upwards, read lazily. One that is pruned meanwhile reads
+   * as 0.
+   */
+  LongStream upFrom(PublicKey owner, long least);
+
+  /** Like {@link #upFrom}, from {@code most} downwards. */
+  LongStream downFrom(PublicKey owner, long most);
+
+  /** Returns the indexes of the transfers in a covered block that paid for a new account. */
+  BitSet newAccounts(long height);
+
+  /** Returns the sender and the recipient of a transfer, and nobody for any other transaction. */
+  static List<PublicKey> parties(SignedTransaction signed) {
+    return signed.transaction().payload() instanceof Payload.TransferPublic transfer
+        ? List.of(signed.transaction().sender(), transfer.recipient())
+        : List.of();
+  }
+}

@@ -1,0 +1,180 @@
+package org.alphadelta.api;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.alphadelta.Records;
+import org.alphadelta.actor.chain.ChainLedger;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.genesis.ServedGenesis;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.PairName;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.HttpGateway;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.RouteTable;
+import org.alphadelta.api.json.FeedApi.FeedJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.HomeLayout;
+import org.awaitility.Awaitility;
+
+/**
+ * The real public port in front of real block stores, which execute the blocks of {@link
+ * FeedStory}.
+ */
+final class FeedNode implements AutoCloseable {
+  static final Retention INDEXED = Retention.STANDARD.withAccountIndex(true);
+  private static final NodePort OTHERWISE = new FakeNode();
+
+  private final Path directory;
+  private final Retention retention;
+  private final List<GenesisPair> pairs = new CopyOnWriteArrayList<>();
+  private final Map<ChainId, ChainLedger.View> views = new ConcurrentHashMap<>();
+  private final org.alphadelta.api.http.HttpServer server;
+  final NodeHttpClient client;
+
+  /** Changes the responses of the feed. */
+  volatile UnaryOperator<FeedJson> lie = page -> page;
+
+  FeedNode(Path directory, Retention retention) {
+    this.directory = directory;
+    this.retention = retention;
+    NodePort port =
+        (NodePort)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {NodePort.class},
+                (self, method, arguments) -> answer(method, arguments));
+    List<Operation> routes =
+        Json.list(RestServer.endpoints(port, NodeEvents.codecs(), List.of()), this::lying);
+    HttpGateway gateway =
+        new HttpGateway(
+            new RouteTable(routes),
+            token -> Optional.empty(),
+            RestSettings.STANDARD.clients(),
+            Optional.empty());
+    server =
+        org.alphadelta.api.http.HttpServer.listen(
+                "127.0.0.1", 0, gateway, RestSettings.STANDARD.connections(), Optional.empty())
+            .serve();
+    client = NodeHttpClient.at(URI.create("http://" + server));
+  }
+
+  private Operation lying(Operation route) {
+    Operation.Handler changed =
+        call ->
+            route
+                .handler()
+                .handle(call)
+                .thenApply(
+                    answer ->
+                        Answer.ok(lie.apply(Json.read(answer.body().utf8(), FeedJson.class))));
+    return route.contract().id().equals("listTransfers")
+        ? Records.with(route, "handler", changed)
+        : route;
+  }
+
+  /** Executes all blocks of these generations. */
+  FeedNode with(FeedStory.Era... eras) {
+    for (FeedStory.Era era : eras) {
+      upTo(era, ChainKind.ALPHA, Long.MAX_VALUE).upTo(era, ChainKind.DELTA, Long.MAX_VALUE);
+    }
+    return this;
+  }
+
+  /** Opens a chain, and executes its blocks up to a height. */
+  FeedNode upTo(FeedStory.Era era, ChainKind kind, long height) {
+    ChainLedger.View view =
+        views.computeIfAbsent(
+            era.pair().id().chain(kind),
+            chain -> {
+              LevelBlockStore store =
+                  LevelBlockStore.open(
+                      new HomeLayout(directory).blocks(era.pair().id(), kind), retention);
+              return new ChainLedger.View(
+                  era.pair().of(kind),
+                  ChainHead.restore(store.initialize(era.head(kind).origin()), store),
+                  store,
+                  0);
+            });
+    ChainHead head = view.head();
+    while (head.height() < Math.min(height, era.head(kind).height())) {
+      LedgerStep step =
+          Ledger.apply(
+              head,
+              era.blocks(kind).get((int) head.height()),
+              era.chains().view,
+              TestChains.VERIFIER);
+      head = ((LedgerStep.Applied) step).storeIn(view.store());
+    }
+    views.put(head.chain(), Records.with(view, "head", head));
+    if (!pairs.contains(era.pair())) {
+      pairs.addFirst(era.pair());
+    }
+    return this;
+  }
+
+  void indexBacklog() {
+    views.forEach(
+        (chain, view) -> {
+          ((LevelBlockStore) view.store()).indexBacklog(chain);
+          Awaitility.await()
+              .pollInterval(Duration.ofMillis(5))
+              .until(() -> view.accountIndex().orElseThrow().height() == view.height());
+        });
+  }
+
+  @SuppressWarnings("unchecked")
+  private Object answer(Method method, Object[] arguments) throws ReflectiveOperationException {
+    return switch (method.getName()) {
+      case "pairs" -> CompletableFuture.completedFuture(Json.list(pairs, GenesisPair::id));
+      case "read" ->
+          CompletableFuture.completedFuture(view((PairName) arguments[0], (ChainKind) arguments[1]))
+              .thenApply(view -> view.map((Function<LedgerView, ?>) arguments[2]));
+      case "genesis" ->
+          CompletableFuture.completedFuture(
+              Optional.of(
+                  new ServedGenesis(
+                      pairs.getFirst(),
+                      List.of(),
+                      FeedStory.CERTIFICATES.subList(0, pairs.getFirst().id().generation()))));
+      default -> method.invoke(OTHERWISE, arguments);
+    };
+  }
+
+  private Optional<LedgerView> view(PairName name, ChainKind kind) {
+    return pairs.stream()
+        .map(GenesisPair::id)
+        .filter(pair -> name.generation().orElse(pair.generation()) == pair.generation())
+        .findFirst()
+        .map(pair -> views.get(pair.chain(kind)));
+  }
+
+  @Override
+  public void close() {
+    client.shutdown();
+    server.close();
+    views.values().forEach(view -> ((LevelBlockStore) view.store()).close());
+  }
+}
