@@ -375,8 +375,10 @@ public class ArchitectureTest {
                       + new TreeMap<>(LOCAL_CUSTOMS)
                       + ")",
                   access ->
-                      LOCAL_CUSTOMS.keySet().stream()
-                          .anyMatch(access.getTarget().getFullName()::startsWith)))
+                      // Unicode normalization takes no locale.
+                      !access.getTargetOwner().getName().startsWith("java.text.Normalizer")
+                          && LOCAL_CUSTOMS.keySet().stream()
+                              .anyMatch(access.getTarget().getFullName()::startsWith)))
           .because("output must be the same on every machine");
 
   private static ClassesShouldConjunction knowsNone(String subpackage, String... others) {

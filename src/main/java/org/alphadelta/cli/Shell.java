@@ -97,6 +97,17 @@ public record Shell(
         });
   }
 
+  /** Reads a line without showing it, or returns empty if there is no terminal. */
+  @SuppressWarnings("SystemConsoleNull") // System.console() can be null on JDK 21
+  public Optional<String> askSecret(String question) {
+    Console console = System.console();
+    if (console == null || terminal.isEmpty()) {
+      return Optional.empty();
+    }
+    char[] answer = console.readPassword("%s ", question);
+    return Optional.of(answer == null ? "" : new String(answer));
+  }
+
   private static String answer(BufferedReader terminal) {
     try {
       String line = terminal.readLine();

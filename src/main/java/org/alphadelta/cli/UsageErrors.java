@@ -31,6 +31,9 @@ final class UsageErrors {
       what = unknownOption(command, first.replaceFirst("=.*", "")); // the value may be a secret
     } else if (!unmatched.isEmpty() && !command.subcommands().isEmpty()) {
       what = unknownCommand(command, first);
+    } else if (!unmatched.isEmpty() && command.findOption("--phrase-file") != null) {
+      what =
+          "Too many arguments. A phrase belongs in --phrase-file, because other users can see arguments";
     } else if (mistake.getMessage() instanceof String message
         && message.startsWith("Missing required subcommand")) {
       what = message + ": give one of " + String.join(", ", command.subcommands().keySet());

@@ -47,14 +47,7 @@ public final class KeyFile {
    */
   public static void write(Path file, KeyPair key, Passphrase passphrase, SecureRandom random)
       throws KeyFileException {
-    if (Files.exists(file)) {
-      throw new KeyFileException(KeyFileProblem.exists(file));
-    }
-    Path directory = file.toAbsolutePath().getParent();
-    if (directory == null || !Files.isDirectory(directory)) {
-      throw new KeyFileException(
-          KeyFileProblem.unusable(file, "no directory " + directory, "an existing directory"));
-    }
+    Path directory = requireFree(file);
     String text =
         PUBLIC_KEY_LINE
             + key.publicKey().hex()
@@ -78,6 +71,23 @@ public final class KeyFile {
       throw new KeyFileException(
           KeyFileProblem.unusable(file, reason(e), "a file that can be written and synced"));
     }
+  }
+
+  /**
+   * Checks that a key file could be created, and returns its directory.
+   *
+   * @throws KeyFileException if the file exists, or its directory does not
+   */
+  public static Path requireFree(Path file) throws KeyFileException {
+    if (Files.exists(file)) {
+      throw new KeyFileException(KeyFileProblem.exists(file));
+    }
+    Path directory = file.toAbsolutePath().getParent();
+    if (directory == null || !Files.isDirectory(directory)) {
+      throw new KeyFileException(
+          KeyFileProblem.unusable(file, "no directory " + directory, "an existing directory"));
+    }
+    return directory;
   }
 
   /**

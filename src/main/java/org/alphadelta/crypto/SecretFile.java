@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** Checks that a file with a secret is accessible only to its owner. */
-final class SecretFile {
+public final class SecretFile {
   private static final Set<PosixFilePermission> OWNER =
       EnumSet.of(
           PosixFilePermission.OWNER_READ,
@@ -25,7 +25,7 @@ final class SecretFile {
    *
    * @throws KeyFileException if the permissions are too open
    */
-  static void requirePrivate(Path file) throws IOException, KeyFileException {
+  public static void requirePrivate(Path file) throws IOException, KeyFileException {
     if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       return;
     }

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.toolbox.CommandTree;
 import org.assertj.core.api.SoftAssertions;
@@ -158,6 +159,8 @@ class HelpExamplesIT {
   private void prepareWallet(SoleValidator sole) throws IOException {
     Wallet wallet = Wallet.of(sole);
     files.put("my.key", wallet.key());
+    files.put("words.txt", directory.resolve("words.txt"));
+    HomeFiles.write(files.get("words.txt"), "abandon ".repeat(11) + "about", true);
     Path signed = wallet.sign(directory.resolve("pay.tx"), sole.pair(), sole.nextSequence());
     files.put("pay.tx", signed);
     JsonNode sent = Wallet.type("tx send %s --home %s --wait", signed, sole.home()).json();

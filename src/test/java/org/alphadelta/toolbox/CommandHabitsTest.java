@@ -127,8 +127,7 @@ class CommandHabitsTest {
 
   @Test
   void secretsComeOnlyFromFiles() {
-    Predicate<String> isSecret =
-        Pattern.compile("passw|passphrase|secret|token|private").asPredicate();
+    Predicate<String> isSecret = Pattern.compile("passw|phrase|secret|token|private").asPredicate();
 
     assertThat(options().filter(option -> isSecret.test(option.longestName())))
         .isNotEmpty()

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,6 +14,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -19,6 +22,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.RecoveryPhrase;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +32,7 @@ import picocli.CommandLine.Parameters;
 /** {@code adn keys}: generates and inspects encrypted key files. It never prints a private key. */
 @Command(
     name = "keys",
-    description = "Generate and show keys.",
+    description = "Generate, recover and show keys.",
     footer = "  adn keys list --home node1")
 public final class KeysCommand extends CommandGroup {
   private KeysCommand() {}
@@ -36,6 +40,7 @@ public final class KeysCommand extends CommandGroup {
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new KeysCommand())
         .addSubcommand(new Generate(context.shell()))
+        .addSubcommand(new KeysRecover(context.shell()))
         .addSubcommand(new Show(context.shell()))
         .addSubcommand(new KeysList(context))
         .addSubcommand(new KeysNewValidator(context));
@@ -76,7 +81,10 @@ public final class KeysCommand extends CommandGroup {
   @Command(
       name = "generate",
       description = "Generate a key and write it to an encrypted file.",
-      footer = "  adn keys generate validator.key --passphrase-file passphrase --network testnet")
+      footer = {
+        "  adn keys generate validator.key --passphrase-file passphrase --network testnet",
+        "  adn keys generate wallet.key --passphrase-file passphrase --phrase-file new-phrase.txt"
+      })
   static final class Generate extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");
@@ -88,6 +96,14 @@ public final class KeysCommand extends CommandGroup {
         description = "File whose first line is the passphrase that encrypts the key.")
     private Path passphraseFile = Path.of("");
 
+    @Option(
+        names = "--phrase-file",
+        paramLabel = "FILE",
+        description =
+            "Derive the key from a new BIP-39 phrase, and write its 24 words to this file. Must not exist.")
+    private Optional<Path> phraseFile = Optional.empty();
+
+    @Mixin private final DerivationOptions derivation = new DerivationOptions();
     @Mixin private final Addresses addresses = new Addresses();
 
     Generate(Shell shell) {
@@ -95,11 +111,43 @@ public final class KeysCommand extends CommandGroup {
     }
 
     @Override
-    protected int run() throws KeyFileException {
-      KeyPair pair = KeyPair.generate(shell().random());
-      KeyFile.write(file, pair, Passphrase.read(passphraseFile), shell().random());
+    protected int run() throws KeyFileException, IOException {
+      if (derivation.isGiven() && phraseFile.isEmpty()) {
+        throw OperatorError.usage(
+            "--account, --path and --bip39-passphrase-file need --phrase-file.");
+      }
+      Passphrase passphrase = Passphrase.read(passphraseFile);
+      KeyFile.requireFree(file);
+      KeyPair pair =
+          phraseFile.isPresent()
+              ? fromNewPhrase(phraseFile.get())
+              : KeyPair.generate(shell().random());
+      KeyFile.write(file, pair, passphrase, shell().random());
       print(addresses.text(pair.publicKey()), addresses.json(pair.publicKey()));
+      phraseFile.ifPresent(
+          words ->
+              shell()
+                  .say(
+                      "note: "
+                          + words
+                          + " holds the unencrypted phrase ("
+                          + derivation.describe()
+                          + "). Copy it to paper, then delete the file."));
       return ExitCode.DONE;
+    }
+
+    /** The phrase is written before the key, so that no crash leaves a key without its phrase. */
+    private KeyPair fromNewPhrase(Path words) throws KeyFileException, IOException {
+      if (words.toString().matches("-|(\\p{Alpha}+\\s+){11}.*")
+          || Files.exists(words)
+          || words.toAbsolutePath().normalize().equals(file.toAbsolutePath().normalize())) {
+        throw OperatorError.usage(
+            "--phrase-file must name a new file of its own. To use a phrase that you have, run 'adn keys recover'.");
+      }
+      RecoveryPhrase phrase = RecoveryPhrase.generate(shell().random());
+      KeyPair pair = derivation.key(phrase);
+      phrase.write(words);
+      return pair;
     }
   }
 
