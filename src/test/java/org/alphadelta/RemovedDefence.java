@@ -28,6 +28,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             FeedDefences.ROWS,
             TokenDefences.ROWS,
             ReceiptDefences.ROWS,
+            InputDefences.ROWS,
             CompactDefences.ROWS,
             TunnelDefences.ROWS,
             SplitViewDefences.ROWS,

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.node.JournaledActors;
 import org.alphadelta.actor.peer.Dial;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.cluster.cli.ClusterCommand;
@@ -18,7 +19,8 @@ import picocli.CommandLine;
 public final class Main {
   private Main() {}
 
-  public static void main(String[] args) {
+  public static void main(String[] decoded) {
+    String[] args = ProcessText.arguments(decoded);
     Dial.disableNameCache();
     Shell shell = Shell.ofProcess();
     boolean isNode = args.length > 0 && args[0].equals("start");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.http.HttpServer;
@@ -124,6 +125,7 @@ class AdminServerTest {
   @ParameterizedTest
   @CsvSource({
     "idempotency_key, 17, malformed-body",
+    "amount, 9, malformed-body",
     "idempotent, true, malformed-nonce",
     "sequence, -1, malformed-sequence",
     "last_valid_height, 1.5, malformed-last-valid-height"

@@ -8,8 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.alphadelta.core.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts nodes through the installed launcher script. */
@@ -52,12 +55,38 @@ class LauncherIT {
     assertThat(lines).noneMatch(line -> line.matches("\\[[0-9.,]+s].*"));
   }
 
+  /** The shell makes the memo's bytes, so that they do not depend on this JVM's locale. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aMemoIsSignedAsGivenInAnAsciiLocale() throws Exception {
+    String script =
+        """
+        LC_ALL=C "$0" tx sign pay.tx --key v1/keys/validator.key --passphrase-file v1/keys/passphrase \
+          --genesis "$1" --chain alpha --to "$2" --amount 1 --sequence 0 --memo "$(printf 'M\\303\\274ller 17')"
+        """;
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      Path log = directory.resolve("log");
+      ProcessBuilder sign =
+          new ProcessBuilder(
+              "sh", "-c", script, installed().toString(), sole.pair().toString(), sole.address());
+
+      int exitCode = start(sign.directory(directory.toFile()), log, "-Xshare:auto").waitFor();
+
+      assertThat(exitCode).as(Files.readString(log)).isZero();
+      assertThat(directory.resolve("pay.tx"))
+          .content()
+          .contains(Bytes.utf8("M\u00fcller 17").hex());
+    }
+  }
+
   private static Process start(Path launcher, Path log, String javaOption, String argument)
       throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(launcher.toString(), "start", argument)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
+    return start(new ProcessBuilder(launcher.toString(), "start", argument), log, javaOption);
+  }
+
+  private static Process start(ProcessBuilder builder, Path log, String javaOption)
+      throws IOException {
+    builder.redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("ADN_BUILD", build());
     builder.environment().put("ADN_JAVA_OPTS", javaOption);

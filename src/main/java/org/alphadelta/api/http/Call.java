@@ -123,20 +123,39 @@ public record Call(
     JsonNode json = MissingNode.getInstance();
     try {
       json = Json.parse(body.utf8());
-      return Json.read(json, type);
+      T request = Json.read(json, type);
+      requireKnownKeys(json, type);
+      return request;
     } catch (Json.MalformedException e) {
       for (RecordComponent field : type.getRecordComponents()) {
-        if (CaseFormat.LOWER_CAMEL
-            .to(CaseFormat.LOWER_UNDERSCORE, field.getName())
-            .equals(e.field())) {
+        if (jsonKey(field).equals(e.field())) {
           JsonNode value = json.path(e.field());
           String text = value.isTextual() ? value.textValue() : value.toString();
           String found = value.isMissingNode() ? "no field " + e.field() : brief(text);
           throw Problem.malformed(e.field(), found, Json.describe(field)).exception();
         }
       }
-      throw Problem.malformed("body", body.length() + " bytes", "a JSON object").exception();
+      throw Problem.malformed(
+              "body", body.length() + " bytes", "a JSON object without repeated fields")
+          .exception();
     }
+  }
+
+  /** With a mistyped {@code memo} ignored, the node would sign another transfer than was meant. */
+  private static void requireKnownKeys(JsonNode json, Class<? extends Record> type) {
+    List<String> known = Json.list(List.of(type.getRecordComponents()), Call::jsonKey);
+    json.forEachEntry(
+        (key, value) -> {
+          if (!known.contains(key)) {
+            throw Problem.malformed(
+                    "body", "the field " + brief(key), "only " + String.join(", ", known))
+                .exception();
+          }
+        });
+  }
+
+  private static String jsonKey(RecordComponent field) {
+    return CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_UNDERSCORE, field.getName());
   }
 
   /**

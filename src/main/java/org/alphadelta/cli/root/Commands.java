@@ -17,6 +17,7 @@ import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HelpSections;
 import org.alphadelta.cli.HomeDefault;
+import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.backup.BackupCommand;
 import org.alphadelta.cli.genesis.CertificateCommand;
@@ -43,6 +44,7 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.DerivationPath;
 import org.alphadelta.governance.Ballot;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -156,6 +158,7 @@ public final class Commands {
   private static CommandLine configured(CommandLine root, Shell shell) {
     converters(root);
     root.setExpandAtFiles(false)
+        .setTrimQuotes(false)
         .setParameterExceptionHandler(new Failures())
         .setExecutionStrategy(Commands::execute)
         .setDefaultValueProvider(new HomeDefault(shell.environment()))
@@ -214,6 +217,23 @@ public final class Commands {
     }
     root.registerConverter(URI.class, Commands::url);
     root.registerConverter(Path.class, Commands::path);
+    root.registerConverter(String.class, Commands::exact);
+    root.registerConverter(
+        DerivationPath.class,
+        text ->
+            read(
+                text,
+                DerivationPath::parse,
+                "a path of hardened indexes below 2^31, such as m/44h/1h/0h/0h/0h"));
+  }
+
+  /** Refuses text that may not be what the user gave. Every option that takes text passes here. */
+  private static String exact(String text) {
+    Optional<String> problem = ProcessText.problem(text);
+    if (problem.isPresent()) {
+      throw new TypeConversionException(problem.get());
+    }
+    return text;
   }
 
   /** Parses a URL. A password in it would be visible to every user of the machine. */
@@ -226,6 +246,9 @@ public final class Commands {
 
   /** Parses a path. Fails if the character set of the process's locale cannot encode it. */
   private static Path path(String text) {
+    if (ProcessText.isDamaged(text)) {
+      throw new TypeConversionException(ProcessText.problem(text).orElseThrow());
+    }
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {

@@ -1,12 +1,12 @@
 package org.alphadelta.cli.signer;
 
-import java.io.Console;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
@@ -126,10 +126,9 @@ final class KeyLoader {
         : pin(given);
   }
 
-  @SuppressWarnings("SystemConsoleNull") // System.console() can be null on JDK 21
   private Passphrase prompt(String token) {
-    Console console = System.console();
-    if (console == null || shell.terminal().isEmpty()) {
+    Optional<String> answer = shell.askSecret("PIN of token '" + token + "':");
+    if (answer.isEmpty()) {
       throw OperatorError.usage(
           "Token '"
               + token
@@ -137,11 +136,14 @@ final class KeyLoader {
               + PIN_VARIABLE
               + ", or add pin-source=FILE to the URI.");
     }
-    char[] answer = console.readPassword("PIN of token '%s': ", token);
-    return pin(answer == null ? "" : new String(answer));
+    return pin(answer.get());
   }
 
   private static Passphrase pin(String text) {
+    Optional<String> problem = ProcessText.problem(text);
+    if (problem.isPresent()) {
+      throw OperatorError.usage("The PIN was not tried: " + problem.get() + ".");
+    }
     try {
       return Passphrase.of(text);
     } catch (IllegalArgumentException malformed) {
