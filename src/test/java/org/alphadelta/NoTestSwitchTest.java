@@ -27,7 +27,7 @@ class NoTestSwitchTest {
   private static final Path PRODUCT = Path.of(property("adn.classes"));
   private static final JavaClasses CLASSES = new ClassFileImporter().importPath(PRODUCT);
 
-  /** Akka, Logback and picocli instantiate these classes by reflection. */
+  /** Akka, Jackson, Logback and picocli instantiate these classes by reflection. */
   private static final List<String> MADE_BY_REFLECTION =
       List.of(
           "ClusterTls",
@@ -35,7 +35,8 @@ class NoTestSwitchTest {
           "Credits",
           "DatabaseLease",
           "GovernorSnapshotStore",
-          "LogAppender");
+          "LogAppender",
+          "TagSerializer");
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */
   private static final List<String> MADE_TO_BE_EXTENDED =
@@ -49,6 +50,7 @@ class NoTestSwitchTest {
           "LevelEngine",
           "NativeEd25519",
           "NativeLibrary",
+          "ProcessText",
           "ProgressLine",
           "VersionCommand");
 

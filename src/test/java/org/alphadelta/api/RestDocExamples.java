@@ -261,7 +261,7 @@ public final class RestDocExamples {
     return PLACEHOLDER.matcher(all).results().map(m -> m.group(1)).collect(Collectors.toSet());
   }
 
-  private static String filled(String template, Map<String, String> values) {
+  static String filled(String template, Map<String, String> values) {
     return PLACEHOLDER
         .matcher(template)
         .replaceAll(place -> Matcher.quoteReplacement(values.getOrDefault(place.group(1), "")));

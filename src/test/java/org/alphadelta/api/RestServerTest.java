@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -257,7 +258,8 @@ class RestServerTest {
             .path("value");
     List<String> fields = new ArrayList<>();
     value.fieldNames().forEachRemaining(fields::add);
-    assertThat((Object) value).isEqualTo(servers.getJson("/v1/proposals/" + id));
+    ObjectNode proposal = servers.getJson("/v1/proposals/" + id).deepCopy();
+    assertThat((Object) value).isEqualTo(proposal.put("type", "proposal"));
     assertThat(fields)
         .contains(
             "proposal_id",

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.NodeJs;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.GeneratedClient;
 import org.alphadelta.api.RestDocExamples;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
@@ -25,8 +26,12 @@ import org.alphadelta.governance.Application;
 import org.alphadelta.ledger.SignedTransaction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Fetches every example of docs/rest.md from a node that has a transfer, a proposal and a vote in
@@ -168,6 +173,46 @@ class RestExamplesIT {
                 .readOnly()
                 .differences(validator.admin(), Optional.of(validator.token()), places))
         .isEmpty();
+  }
+
+  @Tag("full")
+  @EnabledIfEnvironmentVariable(
+      named = "TEST_CLIENTS",
+      matches = "built",
+      disabledReason = "'.ci/full clients' runs it")
+  @ParameterizedTest
+  @ValueSource(strings = {"okhttp-gson", "native", "go", "python"})
+  void aGeneratedClientReadsEveryAnswerAndSendsTransfers(String name) throws IOException {
+    SoleValidator validator = started.orElseThrow();
+    try (var client =
+            new GeneratedClient(name, URI.create(validator.node().rest()), Optional.empty());
+        var admin = new GeneratedClient(name, validator.admin(), Optional.of(validator.token()))) {
+      client.readEveryRoute(EXAMPLES.publicPort(), places);
+      admin.readEveryRoute(EXAMPLES.adminPort(), places);
+      client.readEverySchema();
+      admin.readEverySchema();
+
+      Map<String, String> order =
+          Map.of("chain", "alpha", "to", validator.address(), "amount", "17", "memo", "c3bc");
+      String id = admin.post("/v1/admin/transfers", "TransferRequest", order).path("id").asText();
+      validator.included(id);
+      JsonNode paid = client.get("/network/alpha/transaction/" + id).at("/transaction/payload");
+      assertThat(paid.path("amount").asText()).isEqualTo("17");
+      assertThat(paid.path("memo").asText()).isEqualTo("c3bc");
+
+      SignedTransaction signed = validator.transfer(validator.alpha());
+      client.post(
+          "/network/transaction/broadcast",
+          "BroadcastRequest",
+          Map.of("transaction", signed.canonical()));
+      validator.included(signed.id().hex());
+      long head = Long.parseLong(height("alpha"));
+      for (long height = 1; height <= head; height++) {
+        client.get("/network/alpha/block/" + height);
+      }
+      assertThat(client.differences()).isEmpty();
+      assertThat(admin.differences()).isEmpty();
+    }
   }
 
   /** Sends on Delta, where the node itself never uses a sequence number of the validator's key. */

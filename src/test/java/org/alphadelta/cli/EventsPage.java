@@ -57,6 +57,7 @@ final class EventsPage {
     Class<?> plain = (Class<?>) type;
     return switch (plain.getSimpleName()) {
       case "long" -> "decimal string";
+      case "PairJson" -> "ChainPair";
       case "int" -> "number";
       case "Hash", "PublicKey", "Bytes" -> "hexadecimal string";
       case "String", "Address", "boolean" -> plain.getSimpleName().toLowerCase(Locale.ROOT);

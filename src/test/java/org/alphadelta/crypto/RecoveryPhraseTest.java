@@ -75,7 +75,7 @@ class RecoveryPhraseTest {
       disabledReason = "'.ci/full clients' runs it")
   void derivesTheKeysOfTheJavaScriptLibraries() {
     Path modules = Path.of("target/clients/node_modules").toAbsolutePath();
-    NodeJs.Result result = NodeJs.run(List.of("src/test/clients/phrases.mjs", modules.toString()));
+    NodeJs.Result result = NodeJs.run(List.of(".ci/drivers/phrases.mjs", modules.toString()));
 
     assertThat(result.exit()).as(result.output()).isZero();
     assertThat(result.output().lines().map(line -> line.split("\\|")))

@@ -28,7 +28,7 @@ public interface NodeApi {
       NetworkId network, int generation, PublicKey nodeKey, Optional<KeyJson> validator) {}
 
   /** The running software. {@code heapBytes} is the JVM's maximum heap size. */
-  record VersionJson(String version, String build, String java, long heapBytes) {}
+  record VersionJson(String version, String build, String javaVersion, long heapBytes) {}
 
   /**
    * The node's overall status.

@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
@@ -41,7 +42,7 @@ public interface StateApi {
       String mapping,
       String key,
       long height,
-      Optional<T> value,
+      @JsonSerialize(contentUsing = Tagged.TagSerializer.class) Optional<T> value,
       @JsonInclude(NON_ABSENT) Optional<ProofJson> proof,
       @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 

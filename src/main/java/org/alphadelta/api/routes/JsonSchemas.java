@@ -2,6 +2,7 @@ package org.alphadelta.api.routes;
 
 import com.fasterxml.classmate.ResolvedType;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,21 +17,20 @@ import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
 import com.github.victools.jsonschema.module.jackson.JacksonModule;
 import com.github.victools.jsonschema.module.jackson.JacksonOption;
+import com.google.common.base.CaseFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.governance.Ballot;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Derives JSON schemas from the API's Java record types, following the mapping rules of {@link
- * Json}.
+ * Json}. It keeps to the forms from which openapi-generator makes working clients.
  */
 final class JsonSchemas {
   private static final Map<Class<?>, String> PATTERNS =
@@ -44,26 +44,46 @@ final class JsonSchemas {
           Address.class,
           "^[a-z]+1[0-9a-z]+$");
 
+  static final String LOCATION = "components/schemas";
+
+  /** Classes whose plain names would clash with another schema, or with a client's own class. */
+  private static final Map<String, String> RENAMED =
+      Map.of(
+          "Ballot",
+          "BallotChoice",
+          "TransactionStatus",
+          "TransactionStage",
+          "NumberJson",
+          "ConditionNumber",
+          "PairJson",
+          "ChainPair");
+
+  private final Alternatives alternatives = new Alternatives();
   private final SchemaBuilder builder;
 
   JsonSchemas() {
     var config =
         new SchemaGeneratorConfigBuilder(SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
-            .with(new JacksonModule(JacksonOption.INLINE_TRANSFORMED_SUBTYPES))
+            .with(
+                new JacksonModule(
+                    JacksonOption.SKIP_SUBTYPE_LOOKUP, JacksonOption.IGNORE_TYPE_INFO_TRANSFORM))
             .with(Option.DEFINITIONS_FOR_ALL_OBJECTS, Option.FLATTENED_ENUMS_FROM_TOSTRING)
-            .with(Option.INLINE_NULLABLE_SCHEMAS)
+            .with(
+                Option.INLINE_NULLABLE_SCHEMAS,
+                Option.EXTRA_OPEN_API_FORMAT_VALUES,
+                Option.ENUM_KEYWORD_FOR_SINGLE_VALUES)
             .without(Option.FLATTENED_OPTIONALS);
     config
         .forTypesInGeneral()
         .withPropertySorter((first, second) -> 0)
         .withDefinitionNamingStrategy((key, context) -> name(key.getType().getErasedType()))
-        .withCustomDefinitionProvider(JsonSchemas::definition);
+        .withCustomDefinitionProvider(this::definition);
     config
         .forFields()
         .withPropertyNameOverrideResolver(
             field -> PropertyNamingStrategies.SnakeCaseStrategy.INSTANCE.translate(field.getName()))
         .withTargetTypeOverridesResolver(JsonSchemas::writtenType)
-        .withRequiredCheck(field -> !mayBeAbsent(field))
+        .withRequiredCheck(field -> !mayBeAbsent(field) && !isOptionalInRequest(field))
         .withNullableCheck(
             field -> field.getRawMember().getType() == Optional.class && !mayBeAbsent(field));
     builder = new SchemaGenerator(config.build()).buildMultipleSchemaDefinitions();
@@ -77,13 +97,12 @@ final class JsonSchemas {
     return builder.createSchemaReference(type);
   }
 
-  ObjectNode anyOf(List<Class<?>> types) {
-    if (types.size() == 1) {
-      return of(types.getFirst());
-    }
-    ObjectNode schema = JsonNodeFactory.instance.objectNode();
-    schema.putArray("anyOf").addAll(Json.list(types, this::of));
-    return schema;
+  /** Returns the schema of a response. Several types must be written as {@code Tagged}. */
+  ObjectNode oneOf(List<Class<?>> types) {
+    List<ObjectNode> references = Json.list(types, this::of);
+    return types.size() == 1
+        ? references.getFirst()
+        : alternatives.oneOf(Alternatives.tagged(types));
   }
 
   /**
@@ -91,15 +110,28 @@ final class JsonSchemas {
    * after the last call of {@link #of}.
    */
   ObjectNode definitions() {
-    return builder.collectDefinitions("components/schemas");
+    ObjectNode definitions = builder.collectDefinitions(LOCATION);
+    alternatives.define(definitions);
+    definitions.forEachEntry((name, schema) -> nameConstants(name, (ObjectNode) schema));
+    return definitions;
   }
 
-  /**
-   * Returns a type's schema name, which is its class name without the suffix "Json". The enum
-   * {@code Ballot} gets a different name, because it would clash with {@code BallotJson}.
-   */
-  private static String name(Class<?> type) {
-    return type == Ballot.class ? "BallotChoice" : type.getSimpleName().replace("Json", "");
+  /** Puts an enum's name before its constants, because those of all enums share a scope in Go. */
+  private static void nameConstants(String name, ObjectNode schema) {
+    for (JsonNode label : schema.path("enum")) {
+      String constant = CaseFormat.LOWER_HYPHEN.to(CaseFormat.UPPER_CAMEL, label.asText());
+      schema.withArrayProperty("x-enum-varnames").add(name + constant);
+    }
+  }
+
+  /** Returns a type's schema name, which is usually its class name without the suffix "Json". */
+  static String name(Class<?> type) {
+    return RENAMED.getOrDefault(type.getSimpleName(), type.getSimpleName().replace("Json", ""));
+  }
+
+  private static boolean isOptionalInRequest(FieldScope field) {
+    return field.getRawMember().getType() == Optional.class
+        && name(field.getRawMember().getDeclaringClass()).endsWith("Request");
   }
 
   private static boolean mayBeAbsent(FieldScope field) {
@@ -122,20 +154,24 @@ final class JsonSchemas {
     return type.equals(field.getType()) ? null : List.of(type);
   }
 
-  private static @Nullable CustomDefinition definition(
+  private @Nullable CustomDefinition definition(
       ResolvedType type, SchemaGenerationContext context) {
     ObjectNode schema = JsonNodeFactory.instance.objectNode();
-    if (type.getErasedType() == StateValueJson.class) {
-      for (Class<?> value : StateValueJson.class.getPermittedSubclasses()) {
-        schema
-            .withArrayProperty("anyOf")
-            .add(context.createDefinitionReference(context.getTypeContext().resolve(value)));
-      }
-      return new CustomDefinition(schema);
+    if (type.isInterface() && type.getErasedType().isSealed()) {
+      List<Alternatives.Variant> variants = Alternatives.of(type.getErasedType());
+      variants.forEach(
+          variant ->
+              context.createDefinitionReference(context.getTypeContext().resolve(variant.type())));
+      return new CustomDefinition(alternatives.oneOf(variants));
     }
     String pattern = PATTERNS.get(type.getErasedType());
-    return pattern == null
-        ? null
-        : new CustomDefinition(schema.put("type", "string").put("pattern", pattern));
+    if (pattern == null) {
+      return null;
+    }
+    // Validators apply a conditional pattern, and generators ignore it. With a plain one, a Go
+    // client refuses every oneOf that contains an optional field of this type.
+    schema.put("type", "string").putObject("if").put("type", "string");
+    schema.putObject("then").put("pattern", pattern);
+    return new CustomDefinition(schema);
   }
 }

@@ -18,6 +18,7 @@ import org.alphadelta.api.json.GenesisApi.GovernorsJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.Tagged;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
@@ -70,6 +71,7 @@ public record NetworkRoutes(NodeClient client) {
         .thenApply(
             pair ->
                 kind.isPresent() ? GenesisJson.of(pair.of(kind.get())) : GenesisPairJson.of(pair))
+        .thenApply(Tagged::of)
         .thenApply(Answer::immutable);
   }
 
@@ -88,6 +90,7 @@ public record NetworkRoutes(NodeClient client) {
         .genesis()
         .thenApply(served -> served.pair().id())
         .thenApply(id -> kind.isPresent() ? ChainIdJson.of(id.chain(kind.get())) : PairJson.of(id))
+        .thenApply(Tagged::of)
         .thenApply(Answer::immutable);
   }
 

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
 import org.alphadelta.api.json.RequestApi.ProblemJson;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +90,10 @@ public final class OpenApi {
     for (Operation.Query query : operation.queries()) {
       parameter(parameters, query.name(), "query").put("description", query.meaning());
     }
-    for (String type : operation.body().contentTypes()) {
+    // A generated client sends the first media type.
+    List<String> types = new ArrayList<>(operation.body().contentTypes());
+    types.sort(Comparator.comparing(type -> !type.equals(Answer.JSON)));
+    for (String type : types) {
       ObjectNode body = json.withObjectProperty("requestBody").put("required", true);
       content(
           body,
@@ -116,12 +121,14 @@ public final class OpenApi {
   private static void describeSuccess(
       Operation.Contract contract, ObjectNode success, JsonSchemas schemas) {
     if (contract.mediaType().filter(EventStream.MEDIA_TYPE::equals).isPresent()) {
-      success.put("description", "Server-sent events. The schema is that of one event's data.");
-      content(success, EventStream.MEDIA_TYPE, schemas.anyOf(contract.responses()));
+      success.put(
+          "description", "Server-sent events. x-event-data lists the schemas of their data.");
+      success.putArray("x-event-data").addAll(Json.list(contract.responses(), schemas::of));
+      content(success, EventStream.MEDIA_TYPE, raw(EventStream.MEDIA_TYPE));
       return;
     }
     if (!contract.responses().isEmpty()) {
-      content(success, Answer.JSON, schemas.anyOf(contract.responses()));
+      content(success, Answer.JSON, schemas.oneOf(contract.responses()));
     }
     contract.mediaType().ifPresent(type -> content(success, type, raw(type)));
   }
@@ -146,6 +153,9 @@ public final class OpenApi {
   /** Returns the OpenAPI schema for a request or response body that no Java record describes. */
   private static ObjectNode raw(String mediaType) {
     ObjectNode schema = JsonNodeFactory.instance.objectNode();
+    if (mediaType.equals(ChainRoutes.BINARY)) {
+      schema.put("format", "binary");
+    }
     return mediaType.equals(Answer.JSON)
         ? schema.put("type", "object").put("additionalProperties", true)
         : schema.put("type", "string").put("contentMediaType", mediaType);
