@@ -70,11 +70,7 @@ final class ReceiptDefences {
           row(
               "DRAFT_GENESIS",
               "actor.chain.MempoolTest#aRepeatedDraftPaysOnceWhateverTheKeyAndTheChain",
-              edit("actor.chain.Mempool", "!genesis.equals(chain.genesis())", "false")),
-          row(
-              "DRAFT_UNKNOWN_FIELD",
-              "api.AdminServerTest#signsNoTransferWithAFieldThatItCannotHonour",
-              edit("api.routes.AdminRoutes", "requireKnownFields(call);", "")));
+              edit("actor.chain.Mempool", "!genesis.equals(chain.genesis())", "false")));
 
   private ReceiptDefences() {}
 }

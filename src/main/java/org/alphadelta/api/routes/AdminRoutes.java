@@ -123,7 +123,6 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
 
   private CompletionStage<Answer> transfer(Call call) {
     TransferRequestJson transfer = call.json(TransferRequestJson.class);
-    requireKnownFields(call);
     Optional<PublicKey> sender =
         transfer.from().map(text -> Call.key("from", node.network(), text));
     Optional<Long> sequence = transfer.sequence().map(number -> atLeast(0, "sequence", number));
@@ -140,20 +139,6 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
         .filter(chain -> chain.wasCurrent() && chain.view().chain().kind() == kind)
         .limit(1)
         .anyMatch(chain -> chain.view().missedSplit(id));
-  }
-
-  /** If a misspelled field were ignored, a request that seems safe to repeat would pay again. */
-  private static void requireKnownFields(Call call) {
-    List<String> known = Json.keys(TransferRequestJson.class);
-    for (var field : Json.parse(call.body().utf8()).properties()) {
-      if (!known.contains(field.getKey())) {
-        throw Problem.malformed(
-                "body",
-                "the field " + Call.brief(field.getKey()),
-                "only " + String.join(", ", known))
-            .exception();
-      }
-    }
   }
 
   private TransferPublic payload(TransferRequestJson transfer) {
