@@ -7,6 +7,7 @@ import java.util.List;
 
 /** The defences of the wallet and the other verifying commands. See {@link RemovedDefence}. */
 final class WalletDefences {
+  private static final String PAYMENT = "cli.wallet.PaymentTest#";
   private static final String TX = "cli.wallet.TxCommandsTest#";
 
   static final List<RemovedDefence> ROWS =
@@ -70,7 +71,58 @@ final class WalletDefences {
           row(
               "WALLET_AFTER_THE_SPLIT",
               TX + "afterAnUpgradeOnlyABlockUpToTheSplitCounts",
-              edit("cli.wallet.Delivery", "!lookup().isAfterSplit(signedFor, at)", "true")));
+              edit("cli.client.ProvenChain", "last.height() < height", "false")),
+          row(
+              "WALLET_NONCE",
+              PAYMENT + "aSecondEqualPaymentThroughANodeThatIsBehindIsPaidToo",
+              edit("cli.wallet.TransferOptions", "random.nextBytes(drawn);", "")),
+          row(
+              "WALLET_REFUSAL_UNPROVEN",
+              PAYMENT + "aTransferThatTheNodeDeniesAndKeepsIsPaidOnce",
+              edit("cli.wallet.Delivery", "payer instanceof Payer.Validator", "true")),
+          row(
+              "WALLET_BLOCK_BODY",
+              PAYMENT + "aForgedRivalGetsNoSecondSignature",
+              edit("cli.client.ChainReader", "!certified.block().matchesHeader()", "false")),
+          row(
+              "WALLET_BLOCK_CERTIFICATE",
+              PAYMENT + "aForgedInclusionIsNoSuccess",
+              edit(
+                  "cli.client.ProvenChain",
+                  "head.trust().checkHeader(header, certified.certificate(), head.split())",
+                  "Optional.empty()")),
+          row(
+              "WALLET_BLOCK_LINKS",
+              PAYMENT + "keysThatHaveLeftCannotRewriteABlockBelowTheSplit",
+              edit("cli.client.ProvenChain", "requireLinked(header, deadline);", "")),
+          row(
+              "WALLET_RIVAL_SIGNATURE",
+              PAYMENT + "aForgedRivalGetsNoSecondSignature",
+              edit("cli.wallet.Fates", "one.verify(Ed25519.verifier())", "true")),
+          row(
+              "WALLET_NUMBER_KEPT",
+              PAYMENT + "onlyARivalChangesTheNumber",
+              edit("cli.wallet.Payment", "if (terms.idempotent())", "if (true)")),
+          row(
+              "WALLET_HEIR_ONLY",
+              PAYMENT + "aTransferBeforeTheSplitIsNeverSignedAgain",
+              edit("cli.wallet.Fates", "!chains.inherits(sent.chain())", "false")),
+          row(
+              "WALLET_UPGRADE_CERTIFIED",
+              PAYMENT + "anUpgradeWithoutACertificateIsNotFollowed",
+              edit("cli.client.LightClient", "return follows", "return true")),
+          row(
+              "WALLET_RECEIPT_TERMS",
+              PAYMENT + "anIdempotencyKeyWithOtherTermsIsRefused",
+              edit("cli.wallet.Verdicts", "!receipt.matches(terms)", "false")),
+          row(
+              "WALLET_RECEIPT_BEFORE_RESET",
+              PAYMENT + "anIdempotencyKeyPaysOnceAcrossAnUpgrade",
+              edit("cli.wallet.ReceiptSearch", "line.get(i).generation() > since", "false")),
+          row(
+              "WALLET_RECEIPT_PROOF",
+              PAYMENT + "aForgedStateAtTheSplitHidesNoReceipt",
+              edit("cli.client.ChainReader", "!proof.verify(after.stateRoot())", "false")));
 
   private WalletDefences() {}
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.BatchRequestJson;
-import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.SignedTransaction;
@@ -86,7 +86,7 @@ class AfterSplitTest {
         TestChains.sign(view.head(), Actors.pair(4), TestChains.pay(Actors.v(1), 1));
     servers.node.fates = List.of(new TransactionFate.Pending(signed.id(), signed, 1000));
     byte[] batch = Json.write(new BatchRequestJson(List.of(signed.canonical()))).toArray();
-    var transfer = new TransferRequestJson(ChainKind.ALPHA, Actors.v(1).hex(), 1, Optional.empty());
+    var transfer = Map.of("chain", "alpha", "to", Actors.v(1).hex(), "amount", "1");
     assertThat(
             List.of(
                 servers.post(

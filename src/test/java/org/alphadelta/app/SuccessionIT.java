@@ -91,7 +91,14 @@ class SuccessionIT {
     JsonNode shown = Wallet.type("tx show %s --node %s", paid, node).json();
     assertThat(shown.path("status").asText()).isEqualTo("included");
     Path late = wallet.sign(directory.resolve("late.tx"), validator.pair(), 77);
-    Wallet.type("tx send %s --node %s", late, node).isRefused(3, "--sequence 77");
+    assertThat(Wallet.type("tx send %s --node %s", late, node).exitsWith(3).out())
+        .contains("chain-left");
+    assertThat(
+            Wallet.type("tx show %s --node %s --pins %s", paid, node, pins)
+                .json()
+                .path("proven")
+                .asBoolean())
+        .isTrue();
     wallet.transfer(validator.node(), wallet.address(), 1).exitsWith(0);
   }
 

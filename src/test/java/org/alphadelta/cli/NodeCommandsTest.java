@@ -66,7 +66,6 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.signing.AnchorFile;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -370,49 +369,22 @@ class NodeCommandsTest {
     refused(run(command + " --home " + home), 2, "admin.json");
   }
 
-  @Test
-  void aTransferWaitsForItsBlock() {
-    TestChains chains = Pairs.chains(Pairs.testnet(4));
-    TransactionJson transfer =
-        TransactionJson.of(
-            TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
-    node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}")
-        .on(
-            "GET /network/delta/transaction/" + ID,
-            TransactionStatusJson.included(9, Responses.ID, 0, transfer));
-
-    Cli.Outcome sent =
-        run("tx transfer --home HOME --chain delta --to ADDRESS --amount 12 --wait").exitsWith(0);
-    assertThat(sent.out()).contains("in block 9");
-    assertThat(node.asked())
-        .filteredOn(request -> request.startsWith("POST"))
-        .singleElement(InstanceOfAssertFactories.STRING)
-        .endsWith(
-            "{\"chain\":\"delta\",\"to\":\"" + address + "\",\"amount\":\"12\",\"from\":null}");
-  }
-
   @ParameterizedTest
   @CsvSource({"expired, 4", "chain-left, 4", "sequence-used, 3"})
-  void aDroppedTransferEndsTheWait(String reason, int exitCode) {
-    node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}")
+  void aDroppedVoteEndsTheWait(String reason, int exitCode) {
+    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}")
         .on(
             "GET /network/alpha/transaction/" + ID,
             TransactionStatusJson.dropped(Rejection.of(reason, "Why.")));
 
-    refused(
-        run("tx transfer --home HOME --chain alpha --to ADDRESS --amount 12 --wait"),
-        exitCode,
-        reason);
+    refused(run("proposal vote ID no --home HOME --wait"), exitCode, reason);
   }
 
   @Test
-  void aTransferThatTimesOutExitsWithFour() {
-    node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}");
+  void aVoteThatTimesOutExitsWithFour() {
+    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
 
-    refused(
-        run("tx transfer --home HOME --chain alpha --to ADDRESS --amount 12 --wait --timeout 0"),
-        4,
-        ID);
+    refused(run("proposal vote ID no --home HOME --wait --timeout 0"), 4, ID);
   }
 
   @ParameterizedTest

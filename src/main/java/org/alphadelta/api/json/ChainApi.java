@@ -369,7 +369,7 @@ public interface ChainApi {
     @JsonSubTypes.Type(name = "confirm_sync", value = ConfirmSyncJson.class)
   })
   sealed interface PayloadJson {
-    private static PayloadJson of(NetworkId network, Payload payload) {
+    static PayloadJson of(NetworkId network, Payload payload) {
       return switch (payload) {
         case Payload.TransferPublic p -> TransferJson.of(network, p);
         case Payload.SubmitProposal p -> new SubmitProposalJson(TermsJson.of(p.terms()));

@@ -57,21 +57,6 @@ public interface RequestApi {
       Optional<Boolean> idempotent,
       Optional<Long> sequence,
       Optional<Hash> genesisHash) {
-    /** Asks for a new payment each time that it is sent. */
-    public TransferRequestJson(ChainKind chain, String to, long amount, Optional<String> from) {
-      this(
-          chain,
-          to,
-          amount,
-          from,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
-    }
-
     /** Asks for exactly one transaction, however often it is sent. */
     public static TransferRequestJson of(
         ChainId chain, PublicKey sender, long sequence, Payload.TransferPublic transfer) {

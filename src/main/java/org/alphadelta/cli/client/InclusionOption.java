@@ -1,15 +1,13 @@
 package org.alphadelta.cli.client;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.api.json.ChainApi.DropJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.pool.DropReasons;
 import picocli.CommandLine.Option;
 
@@ -17,12 +15,10 @@ import picocli.CommandLine.Option;
  * A picocli mixin for {@code --wait} and {@code --timeout}, in commands that send a transaction.
  */
 public final class InclusionOption {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-
   @Option(
       names = "--wait",
       description =
-          "Wait until the transaction is in a finalized block. Exits with 3 if another transaction took its sequence number, and with 4 if the node dropped it for another reason.")
+          "Wait until the transaction is in a final block that counts. Exits with 3 if it never can be, and with 4 if that is unknown.")
   private boolean wait;
 
   @Option(
@@ -36,73 +32,48 @@ public final class InclusionOption {
     return wait;
   }
 
-  /**
-   * Polls a node until it has the transaction in a block or, without {@code --wait}, until it knows
-   * the transaction. A standby machine knows it only from the block.
-   */
-  public TransactionStatusJson await(NodeHttpClient node, ChainKind chain, Hash id)
-      throws InterruptedException {
-    String path = "/network/" + chain.label() + "/transaction/" + id;
-    return poll(id, () -> node.find(path, TransactionStatusJson.class));
+  /** Starts the time of {@code --timeout}. */
+  public Deadline start() {
+    return new Deadline(timeout);
   }
 
   /**
-   * Like {@link #await(NodeHttpClient, ChainKind, Hash)}, but it outlasts a node that restarts or
-   * switches chains.
+   * Polls the operator's own node until it has a governance transaction in a block or, without
+   * {@code --wait}, until it knows the transaction. A standby machine knows it only from the block.
+   * The wait outlasts a restart.
    */
   public TransactionStatusJson await(Hash id, Supplier<Optional<TransactionStatusJson>> lookup)
       throws InterruptedException {
-    return poll(
-        id,
-        () -> {
-          try {
-            return lookup.get();
-          } catch (OperatorError failure) {
-            if (failure.exitCode() == ExitCode.UNREACHABLE) {
-              return Optional.empty();
-            }
-            throw failure;
-          }
-        });
-  }
-
-  private TransactionStatusJson poll(Hash id, Supplier<Optional<TransactionStatusJson>> lookup)
-      throws InterruptedException {
-    MonotonicClock clock = MonotonicClock.system();
-    long end = clock.millis() + Duration.ofSeconds(timeout).toMillis();
+    Deadline deadline = start();
     do {
-      Optional<TransactionStatusJson> found = lookup.get();
-      Optional<DropJson> drop = found.flatMap(TransactionStatusJson::dropped);
-      if (drop.isPresent()) {
-        throw dropped(id, drop.get());
-      }
+      Optional<TransactionStatusJson> found = deadline.attempt(lookup);
+      found.ifPresent(status -> requireAlive(id, status));
       if (found.isPresent() && (!wait || found.get().height().isPresent())) {
         return found.get();
       }
-      Thread.sleep(POLL_INTERVAL);
-    } while (clock.millis() <= end);
-    throw new OperatorError(
-        ExitCode.CANNOT_TELL,
-        "Transaction "
-            + id
-            + " is not in a block after "
-            + timeout
-            + " s. It may still be included, so check before you send it again.");
+    } while (deadline.pause());
+    throw deadline.exceeded(
+        "a block with transaction " + id,
+        "It may still be included, so check before you send it again.");
   }
 
-  /** Only a used sequence number proves that no node will include the transaction. */
-  private static OperatorError dropped(Hash id, DropJson drop) {
-    return new OperatorError(
-        drop.reason().equals(DropReasons.SEQUENCE_USED.code()) ? ExitCode.NO : ExitCode.CANNOT_TELL,
-        "Transaction " + id + " was " + explain(drop));
-  }
-
-  /** Says why a node dropped a transaction, and what to do. */
-  public static String explain(DropJson drop) {
-    String what = "dropped (" + drop.reason() + "). " + drop.detail();
-    if (drop.reason().equals(DropReasons.CHAIN_LEFT.code())) {
-      return what + " Keep its sequence number, so that it cannot count twice.";
+  private static void requireAlive(Hash id, TransactionStatusJson status) {
+    if (status.status() == TransactionStatus.AFTER_SPLIT) {
+      throw OperatorError.no(
+          "Transaction "
+              + id
+              + " is in a block after the split, so it does not count. Send it on the new chain.");
     }
-    return drop.reason().equals(DropReasons.SEQUENCE_USED.code()) ? what : what + " " + drop.note();
+    if (status.dropped().isPresent()) {
+      DropJson drop = status.dropped().get();
+      throw new OperatorError(
+          DropReasons.isFinal(drop.reason()) ? ExitCode.NO : ExitCode.CANNOT_TELL,
+          "Transaction " + id + " was " + explain(drop));
+    }
+  }
+
+  /** Says why a transaction was dropped, and whether that is final. */
+  public static String explain(DropJson drop) {
+    return "dropped (" + drop.reason() + "). " + drop.detail() + " " + drop.note();
   }
 }

@@ -15,9 +15,11 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.VerifiedSignatures;
@@ -86,6 +88,23 @@ public final class LightClient {
    */
   public List<UpgradeCertificate> upgrades() {
     return trust.line().until(pair.id()).map(Succession::certificates).orElse(List.of());
+  }
+
+  /** Returns a client for a later pair, or empty unless the shown certificates lead to it. */
+  Optional<LightClient> later(GenesisPair successor) {
+    boolean follows =
+        GenesisPairId.BY_SUCCESSION.compare(pair.id(), successor.id()) < 0
+            && trust
+                .line()
+                .until(successor.id())
+                .flatMap(Succession::newest)
+                .equals(Optional.of(successor.id()));
+    return follows ? Optional.of(new LightClient(successor, trust, verifier)) : Optional.empty();
+  }
+
+  /** Returns the lowest block at or above a height whose hash is known. */
+  Optional<Anchor> checkpoint(ChainId chain, long height) {
+    return trust.checkpoint(chain, height);
   }
 
   public GenesisPair pair() {

@@ -163,7 +163,7 @@ public record ProvenEntry(
     return trust.first(split.map(SplitProof::header).orElse(header).epoch());
   }
 
-  private History history() {
+  History history() {
     return header
         .map(one -> signers(trust, one, split).history(split).with(one))
         .orElseGet(() -> History.of(trust.chain()));

@@ -24,6 +24,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.AccountsFile;
@@ -37,7 +38,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Ballot;
@@ -103,7 +103,10 @@ final class ProposalAdminCommands {
     final TransactionStatusJson status(Hash transaction)
         throws IOException, ConfigException, InterruptedException {
       progress().busy("Waiting for a block");
-      return inclusion.await(signer.publicPort(context), ChainKind.ALPHA, transaction);
+      NodeLink link = new NodeLink(() -> signer.publicPort(context));
+      String path = "/network/alpha/transaction/" + transaction;
+      return inclusion.await(
+          transaction, () -> link.ask(node -> node.find(path, TransactionStatusJson.class)));
     }
 
     /** Prints the id of a transaction that the node has accepted. */

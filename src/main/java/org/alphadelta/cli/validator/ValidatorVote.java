@@ -3,8 +3,10 @@ package org.alphadelta.cli.validator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
@@ -73,12 +75,17 @@ final class ValidatorVote extends ChangeCommand {
                 "/changes/" + change + "/vote",
                 Json.write(new ChangeVoteRequestJson(ballot, Optional.of(force))))
             .sender();
-    report(
-        change,
+    Predicate<ChangeJson> isCounted =
         now ->
-            now.status() != ChangeStatus.OPEN
-                || now.votes().stream()
-                    .anyMatch(vote -> vote.voter().equals(voter) && vote.ballot() == ballot));
+            now.votes().stream()
+                .anyMatch(vote -> vote.voter().equals(voter) && vote.ballot() == ballot);
+    ChangeJson after =
+        report(change, isCounted.or(now -> now.status() != ChangeStatus.OPEN)).change();
+    if (!isCounted.test(after) && after.status().isApproved() != (ballot == Ballot.YES)) {
+      shell()
+          .say("The vote came too late and was not counted. The change is " + after.status() + ".");
+      return ExitCode.NO;
+    }
     return ExitCode.DONE;
   }
 

@@ -3,6 +3,7 @@ package org.alphadelta.cli.wallet;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +17,19 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.CertifiedBlock;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +47,8 @@ public final class BlockCommand extends CommandGroup {
 
   @Command(
       name = "show",
-      description = "Show a block with its transactions, as a node reports it.",
+      description =
+          "Show a block with its transactions. Exits with 3 if the block is after the split of an upgrade.",
       footer = {
         "  adn block show" + Examples.NODE,
         "  adn block show 1 --chain delta --home node1 -o json"
@@ -63,6 +71,19 @@ public final class BlockCommand extends CommandGroup {
         description = "Generation of the chain, for a block from before an upgrade.")
     private Optional<Integer> generation = Optional.empty();
 
+    @Option(
+        names = "--pins",
+        paramLabel = "FILE",
+        description = "Verify the block from this pin file. Without it, the node is believed.")
+    private Optional<Path> pins = Optional.empty();
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "SECONDS",
+        description =
+            "Time limit for verifying an old block (default: 60). Exits with 4 if it is exceeded.")
+    private int timeout = 60;
+
     Show(CliContext context) {
       super(context);
     }
@@ -73,19 +94,47 @@ public final class BlockCommand extends CommandGroup {
         throw OperatorError.usage(
             "'" + block + "' names no block. Give a height from 1, a whole hash, or 'latest'.");
       }
+      NodeLink link = new NodeLink(() -> node.publicPort(context));
       String query = generation.map(number -> "?generation=" + number).orElse("");
-      BlockJson json =
-          node.publicPort(context)
-              .get("/network/" + chain + "/block/" + block + query, BlockJson.class);
+      BlockJson claimed =
+          link.client().get("/network/" + chain + "/block/" + block + query, BlockJson.class);
+      BlockJson json = pins.isPresent() ? proven(claimed, new ProvenChains(link, pins)) : claimed;
       print(lines(json), json);
-      return ExitCode.DONE;
+      return json.afterSplit().orElse(false) ? ExitCode.NO : ExitCode.DONE;
     }
 
-    private static List<String> lines(BlockJson block) {
+    /** Takes only the block's place from the node's JSON. */
+    private BlockJson proven(BlockJson claimed, ProvenChains chains) {
+      progress().busy("Verifying the block");
+      ChainId running = chains.running(chain);
+      ProvenChain proven =
+          chains.prove(
+              generation
+                  .filter(number -> number != running.generation())
+                  .map(
+                      number ->
+                          new ChainId(
+                              running.network(),
+                              number,
+                              chain,
+                              claimed.header().chain().genesisHash()))
+                  .orElse(running));
+      long height = block.equals("latest") ? proven.head().height() : claimed.header().height();
+      CertifiedBlock found = proven.block(height, new Deadline(timeout));
+      if (!List.of("latest", Long.toString(height), found.block().hash().hex()).contains(block)) {
+        throw proven.reader().lie("wrong-block", "The answer is not block " + block + ".");
+      }
+      return BlockJson.of(found, proven.isAfterSplit(height));
+    }
+
+    private List<String> lines(BlockJson block) {
       HeaderJson json = block.header();
       Header header = RemoteGenesis.decoded(json.canonical(), Header.CODEC);
       List<String> lines = new ArrayList<>();
       lines.add("block         " + header.height() + " of " + header.chain());
+      if (block.afterSplit().orElse(false)) {
+        lines.add("status        after the split, so its transfers do not count on the new chain");
+      }
       lines.add("hash          " + header.hash());
       lines.add("time          " + Instant.ofEpochMilli(header.timeMillis()));
       lines.add("previous      " + header.previous());
@@ -98,6 +147,11 @@ public final class BlockCommand extends CommandGroup {
           lenientFormat(
               "signatures    %s, in round %s",
               block.certificate().signatures().size(), block.certificate().round()));
+      lines.add(
+          "proof         "
+              + (pins.isPresent()
+                  ? "verified from the pin file"
+                  : "none; add --pins FILE to verify the node's answer"));
       lines.add("transactions  " + block.transactions().size());
       block.transactions().forEach(one -> lines.add("  " + one.id() + "  " + summary(one)));
       return lines;

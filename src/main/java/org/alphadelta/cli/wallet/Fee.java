@@ -1,8 +1,18 @@
 package org.alphadelta.cli.wallet;
 
+import java.util.Optional;
+import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.client.ChainReader;
+import org.alphadelta.cli.client.ProvenChains;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
 
 /**
  * The fee of a transfer. The chain computes it at execution, so it is not part of the signed bytes.
@@ -14,15 +24,72 @@ import org.alphadelta.ledger.Payload;
 record Fee(long credits, long forNewAccount, boolean isExact) {
   /** Returns the fee. {@code mayCreate} is false if the recipient is known to have an account. */
   static Fee of(ChainParameters prices, Payload.TransferPublic transfer, boolean mayCreate) {
-    long most = prices.fee(transfer.memo().length(), mayCreate);
-    return new Fee(most, most - prices.fee(transfer.memo().length(), false), !mayCreate);
+    long most = transfer.fee(prices, mayCreate);
+    long forNewAccount = most - transfer.fee(prices, false);
+    return new Fee(most, forNewAccount, forNewAccount == 0);
   }
 
-  /** Returns the fee that was paid, given whether the transfer created the recipient's account. */
-  Fee paid(boolean created) {
-    return created
-        ? new Fee(credits, forNewAccount, true)
-        : new Fee(credits - forNewAccount, 0, true);
+  /** Estimates the fee of a transfer that is not in a block yet. */
+  static Fee expected(ChainReader chain, ChainParameters prices, Payload.TransferPublic transfer) {
+    try {
+      return of(
+          prices,
+          transfer,
+          chain.node().find(chain.path(chain.account(transfer.recipient()))).isEmpty());
+    } catch (OperatorError unavailable) {
+      return of(prices, transfer, true);
+    }
+  }
+
+  /** Estimates the fee of a transaction, if it is a transfer on a running chain. */
+  static Optional<Fee> expected(ProvenChains chains, Transaction transaction) {
+    ChainId chain = transaction.chain();
+    return chains.runs(chain) && transaction.payload() instanceof Payload.TransferPublic transfer
+        ? Optional.of(
+            expected(
+                chains.reader(chain),
+                chains.pair().of(chain.kind()).parameters().chain(),
+                transfer))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the fee that a transfer has paid, proven from its block. Without the state before that
+   * block, it is not exact.
+   */
+  static Optional<Fee> paid(
+      ChainReader chain, ChainParameters prices, Block block, Transaction transaction) {
+    if (!(transaction.payload() instanceof Payload.TransferPublic transfer)) {
+      return Optional.empty();
+    }
+    Fee most = of(prices, transfer, true);
+    PublicKey to = transfer.recipient();
+    try {
+      boolean created =
+          !most.isExact
+              && isFirstToName(to, transaction, block)
+              && chain.value(chain.account(to), chain.parent(block.header())).isEmpty();
+      return Optional.of(
+          created ? new Fee(most.credits, most.forNewAccount, true) : of(prices, transfer, false));
+    } catch (OperatorError unproven) {
+      return Optional.of(most);
+    }
+  }
+
+  /** Returns whether no earlier transaction of the same block has created this account. */
+  private static boolean isFirstToName(PublicKey account, Transaction transaction, Block block) {
+    return block.transactions().stream()
+        .map(SignedTransaction::transaction)
+        .takeWhile(earlier -> !earlier.equals(transaction))
+        .noneMatch(
+            earlier ->
+                earlier.sender().equals(account)
+                    || (earlier.payload() instanceof Payload.TransferPublic paid
+                        && paid.recipient().equals(account)));
+  }
+
+  boolean isCovered(Payload.TransferPublic transfer, AccountJson sender) {
+    return transfer.amount() <= Math.max(0, sender.balance()) - credits;
   }
 
   @Override

@@ -41,12 +41,12 @@ final class KeyOption {
 
   /**
    * Waits until no other process sends with this key file, so that two commands do not choose the
-   * same sequence number. If they did, two equal transfers would become one. An exclusive lock
-   * needs the right to write, so a read-only file stays unlocked. The file is not changed.
+   * same sequence number. If they did, one would have to wait for a block. An exclusive lock needs
+   * the right to write, so a read-only file stays unlocked. The file is not changed.
    */
   Closeable lock() {
     try {
-      return Files.isRegularFile(file.orElseThrow()) ? locked(file.orElseThrow()) : () -> {};
+      return file.filter(Files::isRegularFile).isPresent() ? locked(file.orElseThrow()) : () -> {};
     } catch (IOException | OverlappingFileLockException unavailable) {
       return () -> {};
     }

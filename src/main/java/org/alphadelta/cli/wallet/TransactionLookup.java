@@ -1,78 +1,113 @@
 package org.alphadelta.cli.wallet;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.api.json.StateApi.ProofJson;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.ChainReader;
+import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.Transaction;
 
-/** Asks a node what became of a transaction, also on its chains from before an upgrade. */
-record TransactionLookup(NodeHttpClient node) {
-  /** Returns the status on one chain, or empty if the node has no record. */
-  Optional<TransactionStatusJson> on(ChainId chain, Hash id) {
-    return node.find(
-        RemoteChain.path(chain, "/" + chain.kind() + "/transaction/" + id),
-        TransactionStatusJson.class);
+/** Takes a node's word on a transaction, also on its chains from before an upgrade. */
+record TransactionLookup(ProvenChains chains) {
+  /** What the node says, and about which chain. */
+  record Found(ChainId chain, TransactionReport report) {}
+
+  Found of(Transaction transaction) {
+    return of(transaction, chains.reader(transaction.chain()).status(transaction.id()));
   }
 
-  /** A status, and the chain on which the node was asked for it. */
-  record Found(ChainId chain, TransactionStatusJson status) {}
+  private Found of(Transaction transaction, Optional<TransactionStatusJson> status) {
+    Optional<Long> height = status.flatMap(TransactionStatusJson::height);
+    Optional<Fee> fee =
+        height.isPresent() ? paid(transaction, height.get()) : Fee.expected(chains, transaction);
+    return new Found(
+        transaction.chain(),
+        new TransactionReport(
+            transaction.id(),
+            Optional.of(transaction),
+            status.map(TransactionReport.Status::claimed),
+            fee));
+  }
 
   /**
    * Searches all of the node's chains. A mempool answers for every generation, so a block counts
    * before any other answer.
+   *
+   * @throws OperatorError with exit code 4 if the node has no record, or 3 if it sends another
+   *     transaction
    */
-  Optional<Found> anywhere(Hash id) {
-    PairJson now = node.get("/network/genesis/hash", PairJson.class);
-    GenesisPairId pair =
-        new GenesisPairId(now.network(), now.generation(), now.alpha(), now.delta());
+  Found of(Hash id) {
     Stream<ChainId> open =
-        node.get("/v1/node/status", StatusJson.class).chains().stream()
+        chains.node().get("/v1/node/status", StatusJson.class).chains().stream()
             .map(at -> new ChainId(at.network(), at.generation(), at.chain(), at.genesisHash()));
-    return Stream.concat(Stream.of(ChainKind.values()).map(pair::chain), open)
+    return Stream.concat(Stream.of(ChainKind.values()).map(chains::running), open)
         .distinct()
-        .flatMap(chain -> on(chain, id).map(status -> new Found(chain, status)).stream())
-        .min(Comparator.comparing(found -> found.status().height().isEmpty()));
+        .flatMap(
+            chain -> chains.reader(chain).status(id).map(status -> of(id, chain, status)).stream())
+        .min(
+            Comparator.comparing(found -> found.report().status().orElseThrow().height().isEmpty()))
+        .orElseThrow(
+            () ->
+                new OperatorError(
+                    ExitCode.CANNOT_TELL,
+                    lenientFormat(
+                        "%s has no record of transaction %s. It may not have reached this node, or be older than its records. Ask the node that it was sent to.",
+                        chains.node(), id)));
   }
 
-  /** Returns the transaction in a status. Fails with exit code 3 if it has another id. */
-  Optional<SignedTransaction> content(Hash id, TransactionStatusJson status) {
-    Optional<SignedTransaction> content =
-        status
-            .transaction()
-            .map(json -> RemoteGenesis.decoded(json.canonical(), SignedTransaction.CODEC));
-    if (content.filter(signed -> !signed.id().equals(id)).isPresent()) {
-      throw OperatorError.no(node + " sent another transaction than " + id + ". Try another node.");
+  private Found of(Hash id, ChainId chain, TransactionStatusJson status) {
+    if (status.transaction().isEmpty()) {
+      return new Found(
+          chain,
+          new TransactionReport(
+              id,
+              Optional.empty(),
+              Optional.of(TransactionReport.Status.claimed(status)),
+              Optional.empty()));
     }
-    return content;
+    SignedTransaction signed =
+        RemoteGenesis.decoded(status.transaction().get().canonical(), SignedTransaction.CODEC);
+    if (!signed.id().equals(id)) {
+      throw OperatorError.no(
+          chains.node() + " sent another transaction than " + id + ". Try another node.");
+    }
+    return of(signed.transaction(), Optional.of(status));
   }
 
-  /**
-   * Returns whether a block comes after the one in which an upgrade split its chain. The new chain
-   * does not inherit the effect of such a block. Any state proof brings the split with it.
-   */
-  boolean isAfterSplit(ChainId chain, long height) {
-    record Entry(ProofJson proof) {}
-    Address anybody = new Address(chain.network(), PublicKey.of(new byte[PublicKey.LENGTH]));
-    String path = RemoteChain.path(chain, Balance.path(chain.kind(), anybody)) + "&proof=true";
-    return node.get(path, Entry.class)
-        .proof()
-        .split()
-        .map(bytes -> RemoteGenesis.decoded(bytes, SplitProof.CODEC))
-        .filter(split -> split.header().height() < height)
-        .isPresent();
+  private Optional<Fee> paid(Transaction transaction, long height) {
+    ChainReader chain = chains.reader(transaction.chain());
+    try {
+      return chains.runs(chain.id())
+          ? Fee.paid(
+              chain,
+              chains.pair().of(chain.id().kind()).parameters().chain(),
+              chain.block(height).block(),
+              transaction)
+          : Optional.empty();
+    } catch (OperatorError pruned) {
+      return Optional.empty();
+    }
+  }
+
+  /** Fails with exit code 4 unless the node runs this chain or a successor. */
+  void requireRelated(ChainId signedFor) {
+    if (!chains.runs(signedFor) && !chains.succeeds(signedFor)) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          lenientFormat(
+              "The transaction is signed for %s, but the node runs %s. Nothing was sent. Use a node of that chain.",
+              signedFor, chains.running(signedFor.kind())));
+    }
   }
 }

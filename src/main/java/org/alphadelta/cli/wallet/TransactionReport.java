@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.DropJson;
 import org.alphadelta.api.json.ChainApi.PayloadJson;
-import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.ChainApi.TransferJson;
@@ -14,26 +13,37 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
 
 /**
  * What the commands of {@code adn tx} print about a transaction.
  *
- * @param content empty if the node no longer has it
+ * @param content empty if the node no longer has it. If it comes from a receipt, it lacks the last
+ *     valid height.
  * @param status empty if no node was asked, or the node has no record
  * @param fee empty if it is unknown, or the transaction is not a transfer
  */
 record TransactionReport(
-    Hash id,
-    Optional<SignedTransaction> content,
-    Optional<TransactionStatusJson> status,
-    Optional<Fee> fee) {
+    Hash id, Optional<Transaction> content, Optional<Status> status, Optional<Fee> fee) {
+  /** A status, which is the node's word unless {@code isProven}. */
+  record Status(
+      TransactionStatus kind,
+      Optional<Long> height,
+      Optional<Hash> block,
+      Optional<DropJson> dropped,
+      boolean isProven) {
+    static Status claimed(TransactionStatusJson json) {
+      return new Status(json.status(), json.height(), json.block(), json.dropped(), false);
+    }
+  }
 
   private record ReportJson(
       Hash transaction,
       Optional<TransactionStatus> status,
+      boolean proven,
       Optional<Long> height,
       Optional<Hash> block,
       Optional<DropJson> dropped,
@@ -42,69 +52,120 @@ record TransactionReport(
       Optional<Long> sequence,
       Optional<PayloadJson> payload,
       Optional<Long> fee,
-      Optional<Long> newAccountFee) {}
+      Optional<Long> newAccountFee,
+      Optional<Boolean> feeIsExact,
+      Optional<Bytes> unsigned) {}
 
-  static TransactionReport of(
-      SignedTransaction signed, Optional<TransactionStatusJson> status, Optional<Fee> fee) {
-    return new TransactionReport(signed.id(), Optional.of(signed), status, fee);
+  static TransactionReport of(Transaction transaction, Optional<Fee> fee) {
+    return new TransactionReport(transaction.id(), Optional.of(transaction), Optional.empty(), fee);
   }
 
-  TransactionReport with(TransactionStatusJson newer) {
+  TransactionReport with(Status newer) {
     return new TransactionReport(id, content, Optional.of(newer), fee);
   }
 
-  /** Replaces an estimated fee by the paid one, if the transfer is in a block. */
-  TransactionReport withPaidFee(RemoteChain chain) {
-    Optional<Long> height = status.flatMap(TransactionStatusJson::height);
-    return height.isEmpty() || content.isEmpty() || fee.filter(Fee::isExact).isPresent()
-        ? this
-        : new TransactionReport(
-            id, content, status, chain.fee(content.get(), height).or(() -> fee));
+  TransactionReport pending() {
+    return with(
+        new Status(
+            TransactionStatus.PENDING,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false));
   }
 
-  Record json() {
-    Optional<TransactionJson> json = content.map(TransactionJson::of);
+  boolean isProven() {
+    return status.filter(Status::isProven).isPresent();
+  }
+
+  /** Returns 3 if the transaction is after the split or proven to be dropped, and otherwise 0. */
+  int exitCode() {
+    return status
+            .filter(
+                known ->
+                    known.kind() == TransactionStatus.AFTER_SPLIT
+                        || (known.kind() == TransactionStatus.DROPPED && known.isProven()))
+            .isPresent()
+        ? ExitCode.NO
+        : ExitCode.DONE;
+  }
+
+  /**
+   * {@code isPinned} says whether the proofs began at a pin file, and not at the node's genesis.
+   */
+  Record json(boolean isPinned) {
     return new ReportJson(
         id,
-        status.map(TransactionStatusJson::status),
-        status.flatMap(TransactionStatusJson::height),
-        status.flatMap(TransactionStatusJson::block),
-        status.flatMap(TransactionStatusJson::dropped),
-        json.map(TransactionJson::chain),
-        json.map(TransactionJson::sender),
-        json.map(TransactionJson::sequence),
-        json.map(TransactionJson::payload),
+        status.map(Status::kind),
+        isPinned && isProven(),
+        status.flatMap(Status::height),
+        status.flatMap(Status::block),
+        status.flatMap(Status::dropped),
+        content.map(one -> ChainIdJson.of(one.chain())),
+        content.map(TransactionReport::sender),
+        content.map(Transaction::sequence),
+        content.map(TransactionReport::payload),
         fee.map(Fee::credits),
-        fee.map(Fee::forNewAccount));
+        fee.map(Fee::forNewAccount),
+        fee.map(Fee::isExact),
+        content.filter(one -> one.id().equals(id)).map(Transaction::canonical));
   }
 
-  List<String> lines() {
+  List<String> lines(boolean isPinned) {
     List<String> lines = new ArrayList<>(List.of("transaction  " + id));
     status.ifPresent(known -> lines.add("status       " + words(known)));
     if (content.isPresent()) {
-      TransactionJson json = TransactionJson.of(content.get());
-      lines.add("chain        " + content.get().transaction().chain());
-      lines.add("from         " + json.sender());
-      lines.add("sequence     " + json.sequence());
-      if (json.payload() instanceof TransferJson transfer) {
+      Transaction transaction = content.get();
+      lines.add("chain        " + transaction.chain());
+      lines.add("from         " + sender(transaction));
+      lines.add("sequence     " + transaction.sequence());
+      if (payload(transaction) instanceof TransferJson transfer) {
         lines.add("to           " + transfer.recipient());
         lines.add("amount       " + Quantities.credits(transfer.amount()));
         transfer.memo().ifPresent(memo -> lines.add("memo         " + readable(memo)));
+        transfer
+            .nonce()
+            .ifPresent(
+                nonce ->
+                    lines.add(
+                        "nonce        "
+                            + nonce.hex()
+                            + (transfer.idempotent().isPresent()
+                                ? ", from an idempotency key"
+                                : "")));
+        transfer.lastValidHeight().ifPresent(last -> lines.add("valid        up to block " + last));
       } else {
-        lines.addAll(AdnCommand.fieldLines(json.payload(), "%-12s %s"));
+        lines.addAll(AdnCommand.fieldLines(payload(transaction), "%-12s %s"));
       }
     }
     fee.ifPresent(known -> lines.add("fee          " + known));
+    String root =
+        isPinned ? "the pin file" : "the node's genesis; add --pins FILE to verify that too";
+    status.ifPresent(
+        known ->
+            lines.add(
+                "proof        "
+                    + (known.isProven()
+                        ? "verified from " + root
+                        : "none; the status is the node's word")));
     return lines;
   }
 
-  private static String words(TransactionStatusJson status) {
+  private static Address sender(Transaction transaction) {
+    return new Address(transaction.chain().network(), transaction.sender());
+  }
+
+  private static PayloadJson payload(Transaction transaction) {
+    return PayloadJson.of(transaction.chain().network(), transaction.payload());
+  }
+
+  private static String words(Status status) {
     String block = status.height().map(height -> " in block " + height).orElse("");
-    return switch (status.status()) {
+    return switch (status.kind()) {
       case PENDING -> "pending, not in a block yet";
       case INCLUDED -> "included" + block;
       case PRUNED -> "included" + block + ", which this node has pruned";
-      case AFTER_SPLIT -> "does not count: it is" + block + ", after the split";
+      case AFTER_SPLIT -> "after the split" + block + ", so it does not count on the new chain";
       case DROPPED -> status.dropped().map(InclusionOption::explain).orElse("dropped");
     };
   }

@@ -2,17 +2,30 @@ package org.alphadelta.cli.wallet;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.math.LongMath;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Receipt;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for what a transfer pays, to whom, and on which chain. */
 final class TransferOptions {
+  /**
+   * The default validity lasts this long at the chain's block interval: twice a mempool's patience.
+   */
+  private static final Duration VALIDITY = Duration.ofHours(1);
+
+  /** Traffic makes blocks come faster than the interval, so the default is at least this many. */
+  private static final long MIN_VALID_BLOCKS = 1_000;
+
   @Option(
       names = "--chain",
       required = true,
@@ -40,6 +53,27 @@ final class TransferOptions {
       description = "Public text that is stored with the transfer. It may raise the fee.")
   private String memo = "";
 
+  @Option(
+      names = "--idempotency-key",
+      paramLabel = "TEXT",
+      description =
+          "Name of this payment, such as an order number. The chain pays each name of a sender once, so the command is safe to repeat. It costs the fee of a new account.")
+  private Optional<String> idempotencyKey = Optional.empty();
+
+  @Option(
+      names = "--last-valid-height",
+      paramLabel = "HEIGHT",
+      description =
+          "Last block that may hold the transfer, or 0 for no limit (default: about an hour ahead, but no limit when signing offline).")
+  private Optional<Long> lastValidHeight = Optional.empty();
+
+  /** Returns the user's last valid height, or the default for a chain at this height. */
+  long lastValidHeight(long height, ChainParameters chain) {
+    return lastValidHeight.orElse(
+        LongMath.saturatedAdd(
+            height, Math.max(MIN_VALID_BLOCKS, VALIDITY.toMillis() / chain.blockIntervalMillis())));
+  }
+
   ChainKind chain() {
     return chain;
   }
@@ -48,8 +82,8 @@ final class TransferOptions {
     return to.orElseThrow();
   }
 
-  /** Returns the transfer. Fails with exit code 2 if no chain could accept it. */
-  Payload.TransferPublic payload() {
+  /** Returns the transfer with its nonce. Fails with exit code 2 if no chain could accept it. */
+  Payload.TransferPublic payload(SecureRandom random) {
     if (amount < 1) {
       throw OperatorError.usage("--amount must be at least 1 credit.");
     }
@@ -60,7 +94,20 @@ final class TransferOptions {
               "--memo has %s bytes, but the limit is %s. Shorten it.",
               bytes.length(), Payload.TransferPublic.MAX_MEMO_BYTES));
     }
-    return new Payload.TransferPublic(recipient().key(), amount, bytes);
+    if (idempotencyKey.filter(String::isBlank).isPresent()) {
+      throw OperatorError.usage(
+          "--idempotency-key is empty. Give a name that only this payment has.");
+    }
+    byte[] drawn = new byte[Payload.TransferPublic.NONCE_BYTES];
+    random.nextBytes(drawn);
+    Bytes nonce = idempotencyKey.map(Receipt::nonceOf).orElse(Bytes.of(drawn));
+    return new Payload.TransferPublic(
+        recipient().key(),
+        amount,
+        bytes,
+        nonce,
+        lastValidHeight.orElse(0L),
+        idempotencyKey.isPresent());
   }
 
   /**

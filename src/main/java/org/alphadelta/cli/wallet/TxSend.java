@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.client.InclusionOption;
-import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -19,8 +18,7 @@ import picocli.CommandLine.Parameters;
     name = "send",
     description = {
       "Send a signed transaction from a file.",
-      "Sending a file again is safe: it is paid once. Exits with 3, and sends nothing, if the "
-          + "chain, the sequence number or the balance does not fit."
+      "Sending a file again is safe: it is paid once. Exits with 3, and sends nothing, if the transaction can no longer count, or its sequence number or the balance does not fit."
     },
     footer = "  adn tx send pay.tx" + Examples.NODE + " --wait")
 final class TxSend extends ContextCommand {
@@ -30,7 +28,7 @@ final class TxSend extends ContextCommand {
   private Path file = Path.of("");
 
   @Mixin private final NodeOption node = new NodeOption();
-  @Mixin private final InclusionOption inclusion = new InclusionOption();
+  @Mixin private final SendOptions sending = new SendOptions();
 
   TxSend(CliContext context) {
     super(context);
@@ -38,13 +36,27 @@ final class TxSend extends ContextCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    NodeHttpClient client = node.publicPort(context);
     SignedTransaction signed = SignedFile.read(file);
     progress().busy("Waiting for the node");
-    Delivery delivery =
-        new Delivery(RemoteChain.of(client, signed.transaction().chain().kind()), shell());
-    TransactionReport report = delivery.follow(delivery.send(signed), inclusion);
-    print(report.lines(), report.json());
-    return ExitCode.DONE;
+    ProvenChains chains = sending.connect(node, context);
+    TransactionReport report = send(chains, signed);
+    print(report.lines(chains.isPinned()), report.json(chains.isPinned()));
+    return report.exitCode();
+  }
+
+  private TransactionReport send(ProvenChains chains, SignedTransaction signed)
+      throws InterruptedException {
+    Transaction transaction = signed.transaction();
+    TransactionLookup lookup = new TransactionLookup(chains);
+    lookup.requireRelated(transaction.chain());
+    if (!sending.wantsProof()) {
+      TransactionReport known = lookup.of(transaction).report();
+      if (known.status().flatMap(TransactionReport.Status::height).isPresent()) {
+        shell().say("note: this transaction was sent before. It is paid at most once.");
+        return known;
+      }
+    }
+    Payer payer = new Payer.Local(chains, transaction.sender(), same -> signed);
+    return sending.start(chains, payer, shell()).sendOnly(transaction);
   }
 }

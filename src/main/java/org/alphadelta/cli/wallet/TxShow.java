@@ -1,37 +1,38 @@
 package org.alphadelta.cli.wallet;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
-import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import java.util.function.Supplier;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.InclusionOption;
+import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code adn tx show}: prints a transaction and what a node knows about it. */
 @Command(
     name = "show",
     description = {
-      "Show a transaction, and whether it is pending, included or dropped.",
+      "Show a transaction, and whether it is pending, included, dropped or after the split.",
       "A signed file can be shown without a node. An id is searched on all of the node's chains, "
-          + "and exits with 4 if the node has no record of it."
+          + "and exits with 4 if the node has no record of it.",
+      "Exits with 3 if the transaction is after the split, or is proven never to be paid."
     },
     footer = {
       "  adn tx show pay.tx",
@@ -40,12 +41,20 @@ import picocli.CommandLine.Parameters;
     })
 final class TxShow extends ContextCommand {
   @Parameters(
-      paramLabel = "ID|FILE",
-      description = "Transaction id of 64 hexadecimal digits, or a file from 'adn tx sign'.")
+      paramLabel = "ID|FILE|HEX",
+      description =
+          "Transaction id of 64 hexadecimal digits, a file from 'adn tx sign', or the unsigned transaction that 'adn tx transfer' has printed.")
   private Path subject = Path.of("");
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final InclusionOption inclusion = new InclusionOption();
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "Verify the answer from this pin file. Exits with 4 unless the outcome is proven.")
+  private Optional<Path> pins = Optional.empty();
 
   TxShow(CliContext context) {
     super(context);
@@ -54,80 +63,103 @@ final class TxShow extends ContextCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     String name = String.valueOf(subject.getFileName());
+    boolean isHex = name.matches("[0-9a-fA-F]{8,}") && !Files.exists(subject);
+    String digits = name.toLowerCase(Locale.ROOT);
+    Optional<Transaction> given =
+        isHex ? unsigned(digits) : Optional.of(SignedFile.read(subject).transaction());
+    if (!isHex && !hasNode() && !inclusion.isWanted() && pins.isEmpty()) {
+      shell().say("note: the signature is valid. Add --node URL to see the status and the fee.");
+      return show(TransactionReport.of(given.orElseThrow(), Optional.empty()));
+    }
     progress().busy("Waiting for the node");
+    ProvenChains chains = new ProvenChains(new NodeLink(() -> node.publicPort(context)), pins);
+    TransactionLookup lookup = new TransactionLookup(chains);
+    given.ifPresent(transaction -> lookup.requireRelated(transaction.chain()));
+    TransactionLookup.Found found =
+        given.map(lookup::of).orElseGet(() -> lookup.of(Hash.ofHex(digits)));
+    Fates fates = new Fates(chains, inclusion.start());
     TransactionReport report =
-        name.matches("[0-9a-fA-F]{8,}") && !Files.exists(subject)
-            ? ofId(name)
-            : ofFile(SignedFile.read(subject));
-    print(report.lines(), report.json());
-    return ExitCode.DONE;
+        inclusion.isWanted() && found.report().content().isPresent()
+            ? awaited(found.report().content().get(), fates)
+            : checked(found, fates);
+    if (report.status().isEmpty()) {
+      shell().say("note: " + chains.node() + " has no record of this transaction.");
+    }
+    if (!report.id().equals(found.report().id())) {
+      shell().say("note: another attempt with the same nonce has made this payment.");
+    }
+    return show(report);
   }
 
-  private TransactionReport ofId(String digits)
-      throws IOException, ConfigException, InterruptedException {
-    if (digits.length() != 2 * Hash.LENGTH) {
+  private int show(TransactionReport report) {
+    print(report.lines(pins.isPresent()), report.json(pins.isPresent()));
+    if (report.isProven() || !wantsProof()) {
+      return report.exitCode();
+    }
+    shell()
+        .say(
+            "note: nothing is proven. "
+                + (report.content().isPresent()
+                    ? "Add --wait."
+                    : "Give the transaction's file or its unsigned bytes in place of the id."));
+    return ExitCode.CANNOT_TELL;
+  }
+
+  private boolean wantsProof() {
+    return pins.isPresent() || inclusion.isWanted();
+  }
+
+  /** Returns empty for an id. */
+  private static Optional<Transaction> unsigned(String digits) {
+    Optional<Transaction> decoded =
+        digits.length() % 2 == 0
+            ? Transaction.CODEC.decode(Bytes.ofHex(digits)).toOptional()
+            : Optional.empty();
+    if (decoded.isEmpty() && digits.length() != 2 * Hash.LENGTH) {
       throw OperatorError.usage(
           "'" + digits + "' is not a file, and a transaction id has 64 digits. Give the whole id.");
     }
-    Hash id = Hash.ofHex(digits.toLowerCase(Locale.ROOT));
-    TransactionLookup lookup = new TransactionLookup(node.publicPort(context));
-    TransactionLookup.Found found =
-        lookup
-            .anywhere(id)
-            .orElseThrow(
-                () ->
-                    new OperatorError(
-                        ExitCode.CANNOT_TELL,
-                        lenientFormat(
-                            "%s has no record of transaction %s. It may not have reached this node,"
-                                + " or be older than its records. Ask the node that it was sent to.",
-                            lookup.node(), id)));
-    Optional<SignedTransaction> content = lookup.content(id, found.status());
-    ChainId chain = content.map(signed -> signed.transaction().chain()).orElse(found.chain());
-    return completed(
-        new TransactionReport(id, content, Optional.of(found.status()), Optional.empty()),
-        lookup,
-        chain);
+    return decoded;
   }
 
-  private TransactionReport ofFile(SignedTransaction signed)
-      throws IOException, ConfigException, InterruptedException {
-    if (!hasNode() && !inclusion.isWanted()) {
-      shell().say("note: the signature is valid. Add --node URL to see the status and the fee.");
-      return TransactionReport.of(signed, Optional.empty(), Optional.empty());
+  private static TransactionReport awaited(Transaction transaction, Fates fates)
+      throws InterruptedException {
+    do {
+      Optional<Fate> fate =
+          fates
+              .deadline()
+              .attempt(
+                  () -> {
+                    fates.chains().refresh();
+                    return fates.of(transaction);
+                  });
+      if (fate.isPresent()) {
+        return Verdicts.report(transaction, fate.get());
+      }
+    } while (fates.deadline().pause());
+    throw Delivery.undecided(fates.deadline(), transaction);
+  }
+
+  /** Without pins, the node's word on a block is enough. A drop is final only with proof. */
+  private TransactionReport checked(TransactionLookup.Found found, Fates fates) {
+    TransactionReport claim = found.report();
+    Optional<Long> height = claim.status().flatMap(TransactionReport.Status::height);
+    if (height.isPresent()) {
+      return wantsProof()
+          ? Verdicts.report(
+              Fates.inBlock(
+                  fates.chains().prove(found.chain()), height.get(), claim.id(), fates.deadline()))
+          : claim;
     }
-    TransactionLookup lookup = new TransactionLookup(node.publicPort(context));
-    ChainId chain = signed.transaction().chain();
-    Optional<TransactionStatusJson> status = lookup.on(chain, signed.id());
-    if (status.isEmpty()) {
-      shell().say("note: " + lookup.node() + " has no record of this transaction.");
-    }
-    return completed(TransactionReport.of(signed, status, Optional.empty()), lookup, chain);
+    Supplier<Optional<Fate>> fate = () -> claim.content().flatMap(fates::of);
+    return (wantsProof() ? fate.get() : fates.deadline().attempt(fate))
+        .map(end -> Verdicts.report(claim.content().orElseThrow(), end))
+        .orElse(claim);
   }
 
   /** A home may come from ADN_HOME, on a machine that only signs. Its node need not run. */
   private boolean hasNode() throws IOException {
     return node.isGiven()
         && (node.home().isEmpty() || AdminFile.ofRunning(new Home(node.home().get())).isPresent());
-  }
-
-  /** Waits if that is wanted, adds the fee, and warns of a chain that the node no longer runs. */
-  private TransactionReport completed(
-      TransactionReport first, TransactionLookup lookup, ChainId chain)
-      throws InterruptedException {
-    Hash id = first.id();
-    TransactionReport report =
-        inclusion.isWanted() ? first.with(inclusion.await(id, () -> lookup.on(chain, id))) : first;
-    if (report.content().isEmpty()) {
-      return report;
-    }
-    Transaction transaction = report.content().get().transaction();
-    Optional<Long> height = report.status().flatMap(TransactionStatusJson::height);
-    RemoteChain present = RemoteChain.of(lookup.node(), chain.kind());
-    new Delivery(present, shell())
-        .whyNotHere(transaction, height)
-        .ifPresent(why -> shell().say("warning: " + why));
-    return new TransactionReport(
-        id, report.content(), report.status(), present.fee(report.content().get(), height));
   }
 }

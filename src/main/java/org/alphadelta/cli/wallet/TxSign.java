@@ -62,7 +62,7 @@ final class TxSign extends AdnCommand {
 
   @Override
   protected int run() throws IOException, KeyFileException {
-    Payload.TransferPublic payload = transfer.payload();
+    Payload.TransferPublic payload = transfer.payload(shell().random());
     GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
     Failures.requireValid(genesis, GenesisGenerator.check(pair));
     ChainId chain = pair.id().chain(transfer.chain());
@@ -73,8 +73,8 @@ final class TxSign extends AdnCommand {
             new Transaction(chain, sender.publicKey(), sequence, payload), sender);
     SignedFile.write(file, signed);
     Fee fee = Fee.of(pair.of(transfer.chain()).parameters().chain(), payload, true);
-    TransactionReport report = TransactionReport.of(signed, Optional.empty(), Optional.of(fee));
-    print(report.lines(), report.json());
+    TransactionReport report = TransactionReport.of(signed.transaction(), Optional.of(fee));
+    print(report.lines(false), report.json(false));
     shell().say("signed, but not sent. Send it with 'adn tx send " + file + " --node URL'.");
     return ExitCode.DONE;
   }

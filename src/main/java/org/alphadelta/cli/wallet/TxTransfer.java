@@ -1,27 +1,32 @@
 package org.alphadelta.cli.wallet;
 
-import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.api.json.RequestApi.TransferRequestJson;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.KeyJson;
+import org.alphadelta.api.json.ChainApi.MemberJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.client.InclusionOption;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
-import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Hash;
+import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +37,8 @@ import picocli.CommandLine.Option;
     description = {
       "Transfer credits from the account of a key file, or from a validator's account.",
       "With --key, any node will do. Without it, the running node in --home signs with its "
-          + "validator key. The sender also pays the chain's fee, which is printed."
+          + "validator key. The sender also pays the chain's fee, which is printed.",
+      "Each run is a new payment, unless it repeats an --idempotency-key."
     },
     footer = {
       "  adn tx transfer --home node1" + Examples.TRANSFER + " --wait",
@@ -53,18 +59,10 @@ final class TxTransfer extends ContextCommand {
   @Option(
       names = "--sequence",
       paramLabel = "NUMBER",
-      description =
-          "Sequence number (default: the sender's next one). Repeating a transfer with its number "
-              + "cannot pay twice.")
+      description = "Sign only with this sequence number (default: the sender's next free one).")
   private Optional<Long> sequence = Optional.empty();
 
-  @Option(
-      names = "--pins",
-      paramLabel = "FILE",
-      description = "Sign only for a chain that the governors in this pin file lead to.")
-  private Optional<Path> pins = Optional.empty();
-
-  @Mixin private final InclusionOption inclusion = new InclusionOption();
+  @Mixin private final SendOptions sending = new SendOptions();
 
   TxTransfer(CliContext context) {
     super(context);
@@ -72,98 +70,80 @@ final class TxTransfer extends ContextCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException, KeyFileException {
-    Payload.TransferPublic payload = transfer.payload();
+    Payload.TransferPublic payload = transfer.payload(shell().random());
     if (from.isPresent() && (key.isGiven() || node.home().isEmpty())) {
       throw OperatorError.usage("--from names a key of a validator. Give --home, and no --key.");
     }
-    TransactionReport report = key.isGiven() ? withKeyFile(payload) : withValidatorKey(payload);
-    print(report.lines(), report.json());
-    return ExitCode.DONE;
+    if (!key.isGiven() && node.home().isEmpty()) {
+      throw OperatorError.usage("--node needs --key FILE. To have a validator sign, give --home.");
+    }
+    progress().busy("Waiting for the node");
+    Function<ProvenChains, Payer> payer = key.isGiven() ? keyFile() : validator(payload);
+    ProvenChains chains = sending.connect(node, context);
+    transfer.requireNetwork(chains.running(transfer.chain()), chains.node());
+    Payment payment =
+        new Payment(
+            sending.start(chains, payer.apply(chains), shell()), transfer, payload, key::lock);
+    TransactionReport report = sequence.isPresent() ? payment.pay(sequence.get()) : payment.pay();
+    print(report.lines(chains.isPinned()), report.json(chains.isPinned()));
+    return report.exitCode();
   }
 
-  private TransactionReport withKeyFile(Payload.TransferPublic payload)
-      throws IOException, ConfigException, InterruptedException, KeyFileException {
-    NodeHttpClient client = node.publicPort(context);
+  private Function<ProvenChains, Payer> keyFile() throws KeyFileException {
     KeyPair sender = key.read();
-    progress().busy("Waiting for the node");
-    RemoteChain chain =
-        pins.isPresent()
-            ? RemoteChain.of(client, RemoteGenesis.pair(client, pins, shell()).of(transfer.chain()))
-            : RemoteChain.of(client, transfer.chain());
-    transfer.requireNetwork(chain.id(), client);
-    Delivery delivery = new Delivery(chain, shell());
-    TransactionReport sent;
-    Closeable lock = key.lock();
-    try (lock) {
-      long number = sequence.orElseGet(() -> chain.available(sender.publicKey()).nextSequence());
-      var transaction = new Transaction(chain.id(), sender.publicKey(), number, payload);
-      sent = delivery.send(SignedTransaction.sign(transaction, sender));
-    }
-    return delivery.follow(sent, inclusion);
+    return chains ->
+        new Payer.Local(chains, sender.publicKey(), draft -> SignedTransaction.sign(draft, sender));
   }
 
-  /** The node makes the checks itself, before it signs. */
-  private TransactionReport withValidatorKey(Payload.TransferPublic payload)
-      throws IOException, ConfigException, InterruptedException {
-    if (node.home().isEmpty()
-        || sequence.isPresent()
-        || pins.isPresent()
-        || !payload.memo().isEmpty()) {
+  private Function<ProvenChains, Payer> validator(Payload.TransferPublic payload)
+      throws IOException, ConfigException, KeyFileException {
+    NodeLink admin = new NodeLink(node::adminOrPublic);
+    StatusJson status = admin.client().get("/v1/admin/status", StatusJson.class);
+    Optional<PublicKey> named =
+        from.map(text -> parsed(text, status.network()))
+            .or(() -> status.validator().map(KeyJson::key));
+    List<PublicKey> own = named.isEmpty() || payload.idempotent() ? ownKeys() : List.of();
+    return chains -> {
+      PublicKey sender = named.orElseGet(() -> current(own, chains.node()));
+      return new Payer.Validator(
+          admin, sender, Stream.concat(Stream.of(sender), own.stream()).distinct().toList());
+    };
+  }
+
+  private static PublicKey parsed(String text, NetworkId network) {
+    try {
+      return text.matches("[0-9a-fA-F]{64}")
+          ? PublicKey.ofHex(text)
+          : Address.parse(network, text).key();
+    } catch (IllegalArgumentException malformed) {
       throw OperatorError.usage(
-          "--node, --memo, --sequence and --pins need --key FILE. A validator signs only a plain"
-              + " transfer, with --home.");
-    }
-    NodeHttpClient admin = node.adminOrPublic();
-    progress().busy("Waiting for the node");
-    Optional<RemoteChain> chain = publicChain();
-    chain.ifPresent(known -> transfer.requireNetwork(known.id(), "the node"));
-    Optional<Fee> fee = chain.flatMap(known -> ifAvailable(() -> known.fee(payload)));
-    Hash id =
-        admin.submit(
-            "/v1/admin/transfers",
-            new TransferRequestJson(
-                transfer.chain(), transfer.recipient().toString(), payload.amount(), from));
-    Optional<TransactionStatusJson> status;
-    if (inclusion.isWanted()) {
-      NodeHttpClient client = node.publicPort(context);
-      status = Optional.of(inclusion.await(id, () -> status(client, chain, id)));
-    } else {
-      status =
-          chain
-              .flatMap(known -> ifAvailable(() -> status(known.node(), chain, id)))
-              .flatMap(s -> s);
-    }
-    Optional<SignedTransaction> content =
-        status
-            .flatMap(TransactionStatusJson::transaction)
-            .map(json -> RemoteGenesis.decoded(json.canonical(), SignedTransaction.CODEC));
-    TransactionReport report = new TransactionReport(id, content, status, fee);
-    return chain.map(report::withPaidFee).orElse(report);
-  }
-
-  /** A validator can sign while its public port is off or busy. The fee is then not shown. */
-  private Optional<RemoteChain> publicChain() throws IOException, ConfigException {
-    try {
-      return Optional.of(RemoteChain.of(node.publicPort(context), transfer.chain()));
-    } catch (OperatorError unavailable) {
-      return Optional.empty();
+          "--from: '"
+              + text
+              + "' is neither a "
+              + network
+              + " address nor a public key. See 'adn keys list'.");
     }
   }
 
-  private static <T> Optional<T> ifAvailable(Supplier<T> request) {
-    try {
-      return Optional.of(request.get());
-    } catch (OperatorError unavailable) {
-      return Optional.empty();
-    }
+  /** Returns the validator's keys, oldest first. */
+  private List<PublicKey> ownKeys() throws IOException, ConfigException, KeyFileException {
+    NodeConfig config = HomeFiles.config(HomeFiles.existing(node.home().orElseThrow()), context);
+    return List.copyOf(
+        config.hasRemoteSigner()
+            ? PublicKeyFile.read(config.validatorFile())
+            : new ValidatorKeyFiles(config.validatorFile()).publicKeys());
   }
 
-  /** Looks on the chain from before the transfer and on the present one, in case of an upgrade. */
-  private Optional<TransactionStatusJson> status(
-      NodeHttpClient client, Optional<RemoteChain> before, Hash id) {
-    String present = "/network/" + transfer.chain() + "/transaction/" + id;
-    return before
-        .flatMap(chain -> new TransactionLookup(client).on(chain.id(), id))
-        .or(() -> client.find(present, TransactionStatusJson.class));
+  /** A standby machine of a cluster signs nothing itself, so its status names no key. */
+  private static PublicKey current(List<PublicKey> own, NodeHttpClient client) {
+    if (own.isEmpty()) {
+      throw OperatorError.no("This node has no validator key. Pay with --key FILE.");
+    }
+    record Members(List<MemberJson> members) {}
+    return client.get("/network/alpha/committee/latest", Members.class).members().stream()
+        .map(MemberJson::key)
+        .filter(own::contains)
+        .findFirst()
+        .orElse(own.getLast());
   }
 }

@@ -235,7 +235,7 @@ final class Life {
         () ->
             crew.type(
                 node,
-                "tx transfer --chain alpha --from %s --to %s --amount %s",
+                "tx transfer --after-split --chain alpha --from %s --to %s --amount %s",
                 from,
                 to,
                 TRANSFER_CREDITS));

@@ -1,0 +1,108 @@
+package org.alphadelta.cli.client;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.StateApi.AccountJson;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.tree.StateKey;
+
+/** Reads one chain of a node. Requests name the generation, so an upgrade cannot redirect them. */
+public record ChainReader(NodeHttpClient node, ChainId id) {
+  /** Returns the path of a route below this chain's network. It ends in a query. */
+  public String path(String route) {
+    return "/" + id.network() + route + "?generation=" + id.generation();
+  }
+
+  /** Returns the path of a state entry. It ends in a query. */
+  public String path(StateKey at) {
+    return path("/program/" + at.program() + "/mapping/" + at.mapping() + "/" + at.key());
+  }
+
+  public StateKey account(PublicKey owner) {
+    return new StateKey(
+        Mappings.program(id.kind()), Mappings.ACCOUNT, new Address(id.network(), owner).toString());
+  }
+
+  /** Returns the node's word on an account after its transactions in the mempool. */
+  public AccountJson available(PublicKey owner) {
+    return node.get(
+        path("/" + id.kind() + "/mempool/account/" + new Address(id.network(), owner)),
+        AccountJson.class);
+  }
+
+  /** Returns the node's word on a transaction, or empty if it has no record. */
+  public Optional<TransactionStatusJson> status(Hash transaction) {
+    return node.find(
+        path("/" + id.kind() + "/transaction/" + transaction), TransactionStatusJson.class);
+  }
+
+  /**
+   * Returns a block whose transactions match its header. The header is not verified.
+   *
+   * @throws OperatorError with exit code 4 if the node lacks it, or 3 if it sends another
+   */
+  public CertifiedBlock block(long height) {
+    Bytes bytes =
+        node.findBytes(path("/" + id.kind() + "/block/" + height) + "&canonical=true")
+            .orElseThrow(() -> lacks("block " + height));
+    CertifiedBlock certified = RemoteGenesis.decoded(bytes, CertifiedBlock.CODEC);
+    if (certified.block().height() != height || !certified.block().matchesHeader()) {
+      throw lie("wrong-block", "The answer is not block " + height + " with its transactions.");
+    }
+    return certified;
+  }
+
+  /** Returns the header that {@code child} names as its parent. Fails like {@link #block}. */
+  public Header parent(Header child) {
+    return header(child.height() - 1, child.previous());
+  }
+
+  Header header(long height, Hash hash) {
+    Header header = block(height).block().header();
+    if (!header.hash().equals(hash)) {
+      throw lie("broken-link", "Block " + height + " is not the one that later blocks rest on.");
+    }
+    return header;
+  }
+
+  /**
+   * Returns a value of the state after a block, proven against its header. Fails like {@link
+   * #block}.
+   */
+  public Optional<Bytes> value(StateKey at, Header after) {
+    JsonNode entry =
+        node.find(path(at) + "&proof=true&height=" + after.height())
+            .orElseThrow(() -> lacks("the state at height " + after.height()));
+    StateProof proof = ProvenEntry.canonical(entry.path("proof"), StateProof.CODEC, node);
+    if (!proof.at().equals(at) || !proof.verify(after.stateRoot())) {
+      throw lie(
+          "wrong-proof", "The answer does not prove " + at + " at height " + after.height() + ".");
+    }
+    return proof.value();
+  }
+
+  /** Returns the error, with exit code 4, for data that this node does not have. */
+  public OperatorError lacks(String data) {
+    return new OperatorError(
+        ExitCode.CANNOT_TELL,
+        lenientFormat("%s does not have %s of %s. Ask a node that does.", node, data, id));
+  }
+
+  /** Returns the error, with exit code 3, for a false answer. */
+  public OperatorError lie(String code, String sentence) {
+    return OperatorError.no(node + ": " + code + ": " + sentence + " Try another node.");
+  }
+}

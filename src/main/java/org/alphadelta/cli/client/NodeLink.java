@@ -1,0 +1,49 @@
+package org.alphadelta.cli.client;
+
+import java.io.IOException;
+import java.util.function.Function;
+import org.alphadelta.cli.Failures;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+
+/** A client that outlasts a restart of its node, after which the port and the token may differ. */
+public final class NodeLink {
+  /** Finds the node. */
+  @FunctionalInterface
+  public interface Dialer {
+    NodeHttpClient dial() throws IOException, ConfigException;
+  }
+
+  private final Dialer dialer;
+  private NodeHttpClient client;
+  private boolean isLost;
+
+  public NodeLink(Dialer dialer) throws IOException, ConfigException {
+    this.dialer = dialer;
+    this.client = dialer.dial();
+  }
+
+  /** Returns the newest client. */
+  public NodeHttpClient client() {
+    return client;
+  }
+
+  /** Makes a request once. If the node was unreachable last time, it is looked up again first. */
+  public <T> T ask(Function<NodeHttpClient, T> request) {
+    try {
+      if (isLost) {
+        NodeHttpClient next = dialer.dial();
+        client.shutdown();
+        client = next;
+        isLost = false;
+      }
+      return request.apply(client);
+    } catch (OperatorError failure) {
+      isLost |= failure.exitCode() == ExitCode.UNREACHABLE;
+      throw failure;
+    } catch (IOException | ConfigException failure) {
+      throw Failures.told(failure);
+    }
+  }
+}

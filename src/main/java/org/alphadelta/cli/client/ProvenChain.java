@@ -1,0 +1,105 @@
+package org.alphadelta.cli.client;
+
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.tree.StateKey;
+
+/**
+ * One chain of an untrusted node, up to its newest proven block, and one account on it. Methods
+ * fail with exit code 3 if an answer is false, and with 4 if the node lacks the data.
+ *
+ * @param head the proof of the account of {@code owner}
+ */
+public record ProvenChain(
+    ChainReader reader, LightClient client, PublicKey owner, ProvenEntry head) {
+  public ChainId id() {
+    return reader.id();
+  }
+
+  public ChainParameters prices() {
+    return client.pair().of(id().kind()).parameters().chain();
+  }
+
+  /** Returns the last block that counts after an upgrade, if the chain has reached it. */
+  public Optional<Header> split() {
+    return head.split()
+        .map(SplitProof::header)
+        .or(head::header)
+        .filter(header -> header.upgrade().isPresent());
+  }
+
+  public boolean isAfterSplit(long height) {
+    return split().filter(last -> last.height() < height).isPresent();
+  }
+
+  /** Returns the height of the newest block that counts. */
+  public long height() {
+    return split().map(Header::height).orElse(head.height());
+  }
+
+  /** Returns the owner's account at {@link #height}. */
+  public Account account() {
+    Optional<Bytes> value =
+        height() == head.height()
+            ? head.proof().value()
+            : reader.value(head.proof().at(), split().orElseThrow());
+    return value.map(bytes -> RemoteGenesis.decoded(bytes, Account.CODEC)).orElse(Account.EMPTY);
+  }
+
+  /** Returns a sender's receipt at {@link #height}. A genesis that lists its accounts has none. */
+  public Optional<Receipt> receipt(PublicKey sender, Bytes nonce) {
+    StateKey at = Mappings.receipt(id().network(), id().kind(), sender, nonce);
+    return split()
+        .or(head::header)
+        .flatMap(last -> reader.value(at, last))
+        .map(bytes -> RemoteGenesis.decoded(bytes, Receipt.CODEC));
+  }
+
+  /**
+   * Returns a verified block, which may be after the split. Below a pinned block, a validator
+   * change or the split, this reads every block in between (rule 6 of docs/trust.md).
+   */
+  public CertifiedBlock block(long height, Deadline deadline) {
+    if (height > head.height()) {
+      throw reader.lacks("block " + height);
+    }
+    CertifiedBlock certified = reader.block(height);
+    Header header = certified.block().header();
+    LightClient.require(
+        head.trust().checkHeader(header, certified.certificate(), head.split()), reader.node());
+    Optional<Rejection> doubt = client.check(head.history(), header);
+    if (doubt.filter(why -> why.code().equals(Trust.BEFORE_CHECKPOINT)).isPresent()) {
+      requireLinked(header, deadline);
+    } else {
+      LightClient.require(doubt, reader.node());
+    }
+    return certified;
+  }
+
+  private void requireLinked(Header header, Deadline deadline) {
+    Anchor checkpoint = client.checkpoint(id(), header.height()).orElseThrow();
+    Hash expected = checkpoint.hash();
+    for (long at = checkpoint.height(); at > header.height(); at--) {
+      deadline.requireTime(checkpoint.height() - at);
+      expected = reader.header(at, expected).previous();
+    }
+    if (!expected.equals(header.hash())) {
+      throw reader.lie(
+          "broken-link",
+          "Block " + header.height() + " does not lead to block " + checkpoint.height() + ".");
+    }
+  }
+}

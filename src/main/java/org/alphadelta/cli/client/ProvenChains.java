@@ -1,0 +1,172 @@
+package org.alphadelta.cli.client;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.UpgradeCertificate;
+
+/**
+ * The chains of one untrusted node, followed through its restarts and upgrades. Trust begins at a
+ * pin file, or else at the genesis that the node runs at first. It moves only forwards, and only
+ * through upgrade certificates. Not thread-safe.
+ */
+public final class ProvenChains {
+  private static final PublicKey ANYBODY = PublicKey.of(new byte[PublicKey.LENGTH]);
+
+  private final NodeLink link;
+  private final Optional<Pins> pins;
+  private final Map<Hash, RemoteProofs> earlier = new HashMap<>();
+  private RemoteProofs running;
+
+  /** Fetches the node's genesis. Fails with exit code 3 if the pin file does not lead to it. */
+  public ProvenChains(NodeLink link, Optional<Path> pinFile) throws ConfigException {
+    NodeHttpClient node = link.client();
+    this.link = link;
+    this.pins = pinFile.isPresent() ? Optional.of(PinFile.read(pinFile.get())) : Optional.empty();
+    this.running =
+        new RemoteProofs(
+            node,
+            pinFile.isPresent()
+                ? RemoteGenesis.certified(node, pinFile.get())
+                : RemoteGenesis.trusting(node, RemoteGenesis.pair(node)));
+  }
+
+  public NodeHttpClient node() {
+    return link.client();
+  }
+
+  public boolean isPinned() {
+    return pins.isPresent();
+  }
+
+  /** Returns the pair that the node ran at the last {@link #refresh}. */
+  public GenesisPair pair() {
+    return running.client().pair();
+  }
+
+  public ChainId running(ChainKind kind) {
+    return pair().id().chain(kind);
+  }
+
+  public boolean runs(ChainId chain) {
+    return running(chain.kind()).equals(chain);
+  }
+
+  public ChainReader reader(ChainId chain) {
+    return new ChainReader(node(), chain);
+  }
+
+  /**
+   * Follows a restart or an upgrade. Fails with exit code 3 if no certificate leads to the new
+   * pair.
+   */
+  public void refresh() {
+    PairJson now = link.ask(node -> node.get("/network/genesis/hash", PairJson.class));
+    if (!running.node().equals(node())) {
+      running = new RemoteProofs(node(), running.client());
+      earlier.clear();
+    }
+    if (!now.equals(PairJson.of(pair().id()))) {
+      GenesisPair next = RemoteGenesis.pair(node());
+      running.client().show(RemoteGenesis.upgrades(node()));
+      LightClient client =
+          running
+              .client()
+              .later(next)
+              .orElseThrow(
+                  () ->
+                      OperatorError.no(
+                          lenientFormat(
+                              "%s: unproven-upgrade: No certificate leads from %s to %s.",
+                              node(), pair().id(), next.id())));
+      running = new RemoteProofs(node(), client);
+    }
+  }
+
+  /**
+   * Proves the newest block of the running chain or of an earlier one. Fails like {@link
+   * RemoteProofs#prove}.
+   */
+  public ProvenChain prove(ChainId chain) {
+    return prove(chain, ANYBODY);
+  }
+
+  /** Like {@link #prove(ChainId)}, and proves an account too. */
+  public ProvenChain prove(ChainId chain, PublicKey owner) {
+    RemoteProofs proofs =
+        runs(chain)
+            ? running
+            : earlier.computeIfAbsent(chain.genesis(), hash -> running.earlier(earlierPair(chain)));
+    ChainReader reader = reader(chain);
+    return new ProvenChain(reader, proofs.client(), owner, proofs.prove(reader.account(owner)));
+  }
+
+  private GenesisPair earlierPair(ChainId chain) {
+    if (pins.filter(known -> known.retires(chain)).isPresent()) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          "The pin file is newer than "
+              + chain
+              + ", and proves nothing about it. Use a pin file of that generation.");
+    }
+    return RemoteGenesis.earlier(node(), chain.network(), chain.generation())
+        .filter(pair -> pair.id().chain(chain.kind()).equals(chain))
+        .filter(pair -> lineage().contains(pair.alpha().header()))
+        .orElseThrow(() -> reader(chain).lacks("the blocks"));
+  }
+
+  /**
+   * Returns the running Alpha's genesis and then its predecessors, as far as the node shows them.
+   * Hashes link them.
+   */
+  public List<GenesisHeader> lineage() {
+    List<GenesisHeader> line = new ArrayList<>(List.of(pair().alpha().header()));
+    for (UpgradeCertificate upgrade :
+        Succession.oldestFirst(RemoteGenesis.upgrades(node())).reversed()) {
+      if (line.getLast().predecessor().equals(Optional.of(upgrade.source().hash()))) {
+        line.add(upgrade.source());
+      }
+    }
+    return line;
+  }
+
+  /** Returns whether a chain is of an earlier generation than the running one. */
+  public boolean succeeds(ChainId chain) {
+    return chain.network() == pair().id().network()
+        ? chain.generation() < pair().id().generation()
+        : lineage().stream().anyMatch(genesis -> isOf(genesis, chain));
+  }
+
+  /**
+   * Returns whether every upgrade from a chain to the running one is known to have kept the
+   * accounts.
+   */
+  public boolean inherits(ChainId chain) {
+    return lineage().stream()
+        .filter(genesis -> isOf(genesis, chain) || !genesis.inherits())
+        .limit(1)
+        .anyMatch(genesis -> isOf(genesis, chain));
+  }
+
+  private static boolean isOf(GenesisHeader alpha, ChainId chain) {
+    return alpha.network() == chain.network() && alpha.generation() == chain.generation();
+  }
+}

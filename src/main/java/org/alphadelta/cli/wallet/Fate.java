@@ -1,0 +1,29 @@
+package org.alphadelta.cli.wallet;
+
+import java.util.Optional;
+import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.Transaction;
+
+/** The proven and final outcome of a transaction. */
+sealed interface Fate {
+  /** A block that counts holds it, or another attempt with the same nonce. */
+  record Included(ProvenChain chain, Block block, Transaction transaction) implements Fate {}
+
+  /** Its idempotency key has paid, perhaps on other terms. {@code chain} holds the receipt. */
+  record KeyUsed(ProvenChain chain, PublicKey sender, Receipt receipt) implements Fate {}
+
+  /**
+   * Another transaction has used its sequence number. A missing receipt proves that without naming
+   * it.
+   */
+  record Replaced(Optional<Included> rival) implements Fate {}
+
+  /** Its chain has reached the last valid height without it. */
+  record Expired() implements Fate {}
+
+  /** Its chain has reached the split without it. {@code late} is a later block that holds it. */
+  record Missed(Optional<Included> late) implements Fate {}
+}

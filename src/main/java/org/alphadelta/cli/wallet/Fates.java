@@ -1,0 +1,118 @@
+package org.alphadelta.cli.wallet;
+
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.cli.client.ProvenChains;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Proves what has become of a transaction. The node's word only says where to look. Methods return
+ * empty while the outcome is open, and throw an {@link OperatorError} if a proof is false or
+ * missing.
+ */
+record Fates(ProvenChains chains, Deadline deadline) {
+  Optional<Fate> of(Transaction sent) {
+    if (chains.runs(sent.chain()) || !chains.inherits(sent.chain())) {
+      return onOwnChain(sent);
+    }
+    // After a handover, or if it has skipped the last old blocks, a node has only the new chain.
+    return deadline.attempt(() -> onOwnChain(sent)).or(() -> Optional.of(onHeir(sent)));
+  }
+
+  private Optional<Fate> onOwnChain(Transaction sent) {
+    Optional<Long> claimed =
+        chains.reader(sent.chain()).status(sent.id()).flatMap(TransactionStatusJson::height);
+    ProvenChain chain = chains.prove(sent.chain(), sent.sender());
+    if (claimed.isPresent() && !chain.isAfterSplit(claimed.get()) && key(sent).isEmpty()) {
+      return Optional.of(inBlock(chain, claimed.get(), sent.id(), deadline));
+    }
+    Optional<Fate> used = ifUsed(chain, sent);
+    if (used.isPresent()) {
+      return used;
+    }
+    if (chain.split().isPresent()) {
+      return Optional.of(
+          new Fate.Missed(
+              deadline.attempt(
+                  () -> claimed.map(height -> inBlock(chain, height, sent.id(), deadline)))));
+    }
+    return sent.payload() instanceof TransferPublic transfer
+            && transfer.isExpiredAt(chain.height() + 1)
+        ? Optional.of(new Fate.Expired())
+        : Optional.empty();
+  }
+
+  /** A number that the new chain has found unused was also unused at the split. */
+  private Fate onHeir(Transaction sent) {
+    return ifUsed(chains.prove(chains.running(sent.chain().kind()), sent.sender()), sent)
+        .orElse(new Fate.Missed(Optional.empty()));
+  }
+
+  /** Returns empty if the idempotency key and the sequence number are both unused. */
+  private Optional<Fate> ifUsed(ProvenChain chain, Transaction sent) {
+    Optional<Receipt> receipt = key(sent).flatMap(nonce -> chain.receipt(sent.sender(), nonce));
+    if (receipt.isPresent()) {
+      return Optional.of(new Fate.KeyUsed(chain, sent.sender(), receipt.get()));
+    }
+    if (chain.account().nextSequence() <= sent.sequence()) {
+      return Optional.empty();
+    }
+    if (key(sent).isPresent()) {
+      return Optional.of(new Fate.Replaced(Optional.empty()));
+    }
+    SequenceSearch.Place place =
+        new SequenceSearch(chain.reader(), sent.sender(), sent.sequence())
+            .find(chain.height(), deadline);
+    Fate.Included user = inBlock(chain, place.height(), place.transaction(), deadline);
+    return Optional.of(
+        isSamePayment(user.transaction(), sent) ? user : new Fate.Replaced(Optional.of(user)));
+  }
+
+  /**
+   * Proves that a block holds a transaction. The block may be after the split. The sender's
+   * signature is verified too, so that not even old validator keys can invent a rival.
+   */
+  static Fate.Included inBlock(ProvenChain chain, long height, Hash id, Deadline deadline) {
+    Block block = chain.block(height, deadline).block();
+    return block.transactions().stream()
+        .filter(one -> one.id().equals(id) && one.transaction().chain().equals(chain.id()))
+        .findFirst()
+        .filter(one -> one.verify(Ed25519.verifier()))
+        .map(one -> new Fate.Included(chain, block, one.transaction()))
+        .orElseThrow(
+            () ->
+                chain
+                    .reader()
+                    .lie(
+                        "not-in-block",
+                        "Block "
+                            + height
+                            + " does not hold a validly signed transaction "
+                            + id
+                            + "."));
+  }
+
+  private static boolean isSamePayment(Transaction one, Transaction other) {
+    return one.equals(other)
+        || (one.payload() instanceof TransferPublic first
+            && other.payload() instanceof TransferPublic second
+            && !first.nonce().isEmpty()
+            && first.nonce().equals(second.nonce())
+            && Receipt.termsOf(first).equals(Receipt.termsOf(second)));
+  }
+
+  /** Returns the nonce of an idempotent transfer. */
+  static Optional<Bytes> key(Transaction transaction) {
+    return transaction.payload() instanceof TransferPublic transfer && transfer.idempotent()
+        ? Optional.of(transfer.nonce())
+        : Optional.empty();
+  }
+}

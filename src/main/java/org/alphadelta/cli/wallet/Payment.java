@@ -1,0 +1,163 @@
+package org.alphadelta.cli.wallet;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.api.json.StateApi.AccountJson;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.cli.client.ProvenChains;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Makes one payment, at most once (ADR 142). All attempts have the same nonce, and one follows
+ * another only after proof that the earlier one can never count.
+ */
+final class Payment {
+  private final Delivery delivery;
+  private final Preflight preflight;
+  private final ProvenChains chains;
+  private final TransferOptions options;
+  private final TransferPublic terms;
+  private final Supplier<Closeable> lock;
+
+  private record Attempt(Transaction transaction, Fee fee, Delivery.Offer offer) {}
+
+  private record Lost(Transaction transaction, Fate fate) {}
+
+  /** {@code lock} keeps the commands of one machine from choosing the same sequence number. */
+  Payment(
+      Preflight preflight,
+      TransferOptions options,
+      TransferPublic terms,
+      Supplier<Closeable> lock) {
+    this.delivery = preflight.delivery();
+    this.preflight = preflight;
+    this.chains = delivery.fates().chains();
+    this.options = options;
+    this.terms = terms;
+    this.lock = lock;
+  }
+
+  /** Pays with this sequence number and no other. */
+  TransactionReport pay(long sequence) throws InterruptedException {
+    ProvenChain chain = preflight.read(() -> preflight.prove(options.chain()));
+    options.requireNetwork(chain.id(), chains.node());
+    return preflight.sendOnly(draft(chain, sequence));
+  }
+
+  /** Pays with the first sequence number that it can get. */
+  TransactionReport pay() throws IOException, InterruptedException {
+    Deadline deadline = delivery.fates().deadline();
+    Optional<Lost> lost = Optional.empty();
+    Preflight.Look look;
+    do {
+      look = preflight.look(options.chain(), terms);
+      ProvenChain chain = look.chain();
+      if (look.receipt().isPresent()) {
+        TransactionReport first = Verdicts.report(draft(chain, 0), look.receipt().get());
+        delivery.shell().say("note: this idempotency key has already paid. This is that payment.");
+        return first;
+      }
+      if (lost.isPresent() && !mayFollow(lost.get(), chain.id())) {
+        break;
+      }
+      // On a chain that has split, the node may be about to open the new one.
+      Optional<Attempt> attempt =
+          preflight.isClosed(chain) ? Optional.empty() : attempt(chain, lost);
+      if (attempt.isPresent()) {
+        Transaction sent = attempt.get().transaction();
+        Optional<Fate> fate = delivery.follow(sent, attempt.get().offer());
+        if (fate.isEmpty()) {
+          return TransactionReport.of(sent, Optional.of(attempt.get().fee())).pending();
+        }
+        if (fate.get() instanceof Fate.Included || fate.get() instanceof Fate.KeyUsed) {
+          return Verdicts.report(sent, fate.get());
+        }
+        lost = Optional.of(new Lost(sent, fate.get()));
+      }
+    } while ((delivery.waits() || !preflight.isClosed(look.chain())) && deadline.pause());
+    if (lost.isPresent()) {
+      return Verdicts.report(lost.get().transaction(), lost.get().fate());
+    }
+    preflight.requireOpen(look.chain());
+    throw deadline.exceeded("the node to take the transfer", Preflight.UNPAID);
+  }
+
+  /**
+   * The user's height and address hold for one chain, and a sequence number only while it is
+   * inherited.
+   */
+  private boolean mayFollow(Lost lost, ChainId next) throws InterruptedException {
+    ChainId before = lost.transaction().chain();
+    if (terms.lastValidHeight() > 0) {
+      return next.equals(before) && lost.fate() instanceof Fate.Replaced;
+    }
+    return next.equals(before)
+        || (next.network() == before.network() && preflight.read(() -> chains.inherits(before)));
+  }
+
+  /** Returns empty if nothing was sent, and it is worth trying again. */
+  private Optional<Attempt> attempt(ProvenChain chain, Optional<Lost> lost) throws IOException {
+    options.requireNetwork(chain.id(), chains.node());
+    Closeable held = lock.get();
+    try (held) {
+      Fee fee = Fee.expected(chain.reader(), chain.prices(), terms);
+      Optional<AccountJson> sender =
+          delivery
+              .fates()
+              .deadline()
+              .attempt(() -> Optional.of(chain.reader().available(chain.owner())));
+      if (sender.isEmpty()) {
+        return Optional.empty();
+      }
+      long next = Math.max(0, sender.get().nextSequence());
+      long sequence = lost.map(last -> sequenceAfter(last, next)).orElse(next);
+      Transaction transaction = draft(chain, sequence);
+      Preflight.requireUnexpired(chain, terms);
+      // The transfer that has taken the credits may be a pending one with the same idempotency key.
+      if (sequence > next
+          || (terms.idempotent()
+              && !fee.isCovered(terms, sender.get())
+              && next > chain.account().nextSequence())) {
+        return Optional.empty();
+      }
+      Preflight.requireCovered(transaction, terms, sender.get(), fee);
+      Delivery.Offer offer = delivery.offer(transaction);
+      // A number that must be kept is followed, until a block shows who has used it.
+      return offer == Delivery.Offer.UNSIGNED && sequence == next
+          ? Optional.empty()
+          : Optional.of(new Attempt(transaction, fee, offer));
+    }
+  }
+
+  /**
+   * Keeps the number unless a rival has used it. Old validator keys can forge an expiry or a split,
+   * but no rival, and the chain executes each number once.
+   */
+  private long sequenceAfter(Lost lost, long next) {
+    long number = lost.transaction().sequence();
+    if (terms.idempotent()) {
+      return next;
+    }
+    return lost.fate() instanceof Fate.Replaced ? Math.max(next, number + 1) : number;
+  }
+
+  private Transaction draft(ProvenChain chain, long sequence) {
+    long last = options.lastValidHeight(chain.head().height(), chain.prices());
+    return new Transaction(
+        chain.id(),
+        chain.owner(),
+        sequence,
+        new TransferPublic(
+            terms.recipient(),
+            terms.amount(),
+            terms.memo(),
+            terms.nonce(),
+            last,
+            terms.idempotent()));
+  }
+}

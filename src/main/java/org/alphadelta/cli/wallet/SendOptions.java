@@ -1,0 +1,67 @@
+package org.alphadelta.cli.wallet;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.client.InclusionOption;
+import org.alphadelta.cli.client.NodeLink;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.ProvenChains;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.OperatorError;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A picocli mixin for the options of the commands that send a transfer. */
+final class SendOptions {
+  @Mixin private final InclusionOption inclusion = new InclusionOption();
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "Verify the chain and the outcome from this pin file. Without it, they are verified from the node's genesis.")
+  private Optional<Path> pins = Optional.empty();
+
+  @Option(
+      names = "--key-since",
+      paramLabel = "GENERATION",
+      description =
+          "State that the idempotency key was not used before this generation. Needed if an upgrade did not inherit the accounts, and the node lacks the old chains.")
+  private int keySince;
+
+  @Option(
+      names = "--after-split",
+      description =
+          "Send even if the node has stayed on a chain that was upgraded. Such a transfer does not count on the new chain.")
+  private boolean afterSplit;
+
+  /** Returns whether the outcome must be proven. */
+  boolean wantsProof() {
+    return inclusion.isWanted() || pins.isPresent();
+  }
+
+  ProvenChains connect(NodeOption node, CliContext context) throws IOException, ConfigException {
+    if (afterSplit && inclusion.isWanted()) {
+      throw OperatorError.usage(
+          "--wait waits for a transfer that counts, so it excludes --after-split. Follow the transfer with 'adn tx show'.");
+    }
+    if (afterSplit) {
+      context
+          .shell()
+          .say(
+              "warning: if this chain has been upgraded, the transfer does not count on the new chain.");
+    }
+    return new ProvenChains(new NodeLink(() -> node.publicPort(context)), pins);
+  }
+
+  /** Starts the time limit. */
+  Preflight start(ProvenChains chains, Payer payer, Shell shell) {
+    return new Preflight(
+        new Delivery(new Fates(chains, inclusion.start()), payer, inclusion.isWanted(), shell),
+        keySince,
+        afterSplit);
+  }
+}

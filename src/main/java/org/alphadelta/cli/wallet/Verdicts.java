@@ -1,0 +1,138 @@
+package org.alphadelta.cli.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.DropJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatus;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.LedgerRejections;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.pool.DropReasons;
+
+/** Turns a {@link Fate} into a report. */
+final class Verdicts {
+  private Verdicts() {}
+
+  /** Fails with exit code 3 if the transfer's idempotency key has paid on other terms. */
+  static TransactionReport report(Transaction sent, Fate fate) {
+    return switch (fate) {
+      case Fate.Included included -> report(included);
+      case Fate.KeyUsed used -> ofReceipt(sent, used);
+      case Fate.Replaced(Optional<Fate.Included> rival) ->
+          dropped(
+              sent,
+              DropReasons.SEQUENCE_USED.code(),
+              rival
+                  .map(Verdicts::describe)
+                  .orElse("Another transaction has used its sequence number."));
+      case Fate.Expired expired ->
+          dropped(
+              sent,
+              LedgerRejections.TRANSACTION_EXPIRED,
+              "The chain has reached its last valid height without it.");
+      case Fate.Missed(Optional<Fate.Included> late) ->
+          late.map(Verdicts::report)
+              .orElseGet(
+                  () ->
+                      dropped(
+                          sent,
+                          DropReasons.CHAIN_LEFT.code(),
+                          "Its chain was upgraded before a block included it. Pay on the new chain."));
+    };
+  }
+
+  static TransactionReport report(Fate.Included found) {
+    Block block = found.block();
+    ProvenChain chain = found.chain();
+    return TransactionReport.of(
+            found.transaction(),
+            Fee.paid(chain.reader(), chain.prices(), block, found.transaction()))
+        .with(
+            new TransactionReport.Status(
+                chain.isAfterSplit(block.height())
+                    ? TransactionStatus.AFTER_SPLIT
+                    : TransactionStatus.INCLUDED,
+                Optional.of(block.height()),
+                Optional.of(block.hash()),
+                Optional.empty(),
+                true));
+  }
+
+  private static String describe(Fate.Included rival) {
+    Transaction other = rival.transaction();
+    return lenientFormat(
+        "Transaction %s in block %s has used its sequence number.%s",
+        other.id(),
+        rival.block().height(),
+        other.payload() instanceof TransferPublic paid
+            ? lenientFormat(
+                " That one paid %s to %s; do not pay again if it was an earlier attempt.",
+                Quantities.credits(paid.amount()),
+                new Address(other.chain().network(), paid.recipient()))
+            : "");
+  }
+
+  private static TransactionReport dropped(Transaction sent, String reason, String detail) {
+    DropJson drop =
+        new DropJson(
+            reason, detail, "every-node", "This transaction is not paid, and never will be.");
+    return TransactionReport.of(sent, Optional.empty())
+        .with(
+            new TransactionReport.Status(
+                TransactionStatus.DROPPED,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(drop),
+                true));
+  }
+
+  private static TransactionReport ofReceipt(Transaction sent, Fate.KeyUsed used) {
+    Receipt receipt = used.receipt();
+    TransferPublic terms = (TransferPublic) sent.payload();
+    if (!receipt.matches(terms) || receipt.chain().kind() != sent.chain().kind()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was paid: the idempotency key has already paid with another chain, recipient, amount or memo, as transaction %s in block %s of %s. Use a new key for a new payment.",
+              receipt.transaction(), receipt.height(), receipt.chain()));
+    }
+    // The block adds only details, so it is not worth a long walk or a failure.
+    Deadline brief = new Deadline(0);
+    return brief
+        .attempt(
+            () ->
+                Optional.of(used.chain())
+                    .filter(chain -> chain.id().equals(receipt.chain()))
+                    .map(
+                        chain ->
+                            report(
+                                Fates.inBlock(
+                                    chain, receipt.height(), receipt.transaction(), brief))))
+        .orElseGet(() -> withoutBlock(terms, used));
+  }
+
+  private static TransactionReport withoutBlock(TransferPublic terms, Fate.KeyUsed used) {
+    Receipt receipt = used.receipt();
+    var known =
+        new TransferPublic(terms.recipient(), terms.amount(), terms.memo(), terms.nonce(), 0, true);
+    var status =
+        new TransactionReport.Status(
+            TransactionStatus.INCLUDED,
+            Optional.of(receipt.height()),
+            Optional.empty(),
+            Optional.empty(),
+            true);
+    return new TransactionReport(
+        receipt.transaction(),
+        Optional.of(new Transaction(receipt.chain(), used.sender(), receipt.sequence(), known)),
+        Optional.of(status),
+        Optional.empty());
+  }
+}

@@ -1,0 +1,366 @@
+package org.alphadelta.cli.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.alphadelta.Records;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code adn tx transfer --wait} against nodes that lag, restart, upgrade and lie. */
+@Tag("campaign")
+class PaymentTest {
+  private static final String PAY = "--amount 250 --wait";
+  private static final String ONCE = PAY + " --idempotency-key order-17";
+  private static final String ONE_POLL = " --timeout 0";
+
+  @TempDir private Path directory;
+  private ScriptedNode node;
+
+  @BeforeEach
+  void starts() throws IOException {
+    node = new ScriptedNode(directory);
+  }
+
+  @AfterEach
+  void stops() {
+    node.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"key, 0", "home, 0", "key, 25"})
+  void aSecondEqualPaymentThroughANodeThatIsBehindIsPaidToo(String signer, long oldestState) {
+    node.pay(signer, PAY).exitsWith(0);
+    fallsBehind();
+    node.oldestState = oldestState;
+
+    node.pay(signer, PAY).exitsWith(0);
+
+    assertThat(node.offeredNumbers()).containsExactly(0L, 0L, 1L);
+    assertThat(node.received()).isEqualTo(500);
+  }
+
+  @ParameterizedTest
+  @CsvSource({PAY + ONE_POLL + ", 4, 0", ONCE + ", 0, 250"})
+  void withoutTheRivalsBlockOnlyAnIdempotencyKeyTakesAnotherNumber(
+      String options, int exitCode, long paid) {
+    node.onOffer(
+        stale -> {
+          node.chains().alphaBlock(rival());
+          node.chains().alphaTo(8);
+          node.oldestBlock = 7;
+        });
+
+    node.pay("key", options).exitsWith(exitCode);
+
+    assertThat(node.received()).isEqualTo(paid);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"key, --memo a, 6", "home, --memo a, 6", "key, --idempotency-key a, 1"})
+  void commandsAtOnceAreEachPaidOnce(String signer, String option, long paid) throws Exception {
+    // No block is made until six offers with the same sequence number have arrived.
+    IntStream.range(0, 5).forEach(offer -> node.onOffer(lost -> {}));
+    Callable<Cli.Outcome> command = () -> node.pay(signer, "--amount 1 --wait " + option);
+
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (Future<Cli.Outcome> outcome : threads.invokeAll(Collections.nCopies(6, command))) {
+        outcome.get().exitsWith(0);
+      }
+    }
+
+    assertThat(node.received()).isEqualTo(paid);
+  }
+
+  @Test
+  void aRestartLosesTheTransferThePortAndTheToken() throws Exception {
+    CompletableFuture<Void> arrived = new CompletableFuture<>();
+    node.isLosing = true;
+    node.onOffer(lost -> arrived.complete(null));
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      Future<Cli.Outcome> command = thread.submit(() -> node.pay("home", PAY));
+      arrived.get(30, TimeUnit.SECONDS);
+      node.restart();
+      node.isLosing = false;
+      command.get().exitsWith(0);
+    }
+    assertThat(node.offeredNumbers()).containsExactly(0L);
+    assertThat(node.received()).isEqualTo(250);
+  }
+
+  @Test
+  void aTransferThatTheNodeDeniesAndKeepsIsPaidOnce() {
+    node.hasIndex = false;
+    node.refuse("sequence-taken", signed -> node.chains().alphaBlock(signed));
+
+    node.pay("key", PAY).exitsWith(0);
+
+    assertThat(node.offeredNumbers()).containsExactly(0L);
+    assertThat(node.received()).isEqualTo(250);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"body, wrong-block", "certificate, other-block-certified", "signature, not-in-block"})
+  void aForgedRivalGetsNoSecondSignature(String forgery, String code) {
+    SignedTransaction rival = rival();
+    node.onOffer(
+        signed -> {
+          CertifiedBlock real = node.chains().alphaBlock(signed);
+          node.chains().alphaBlock();
+          node.forged.put(
+              5L,
+              switch (forgery) {
+                case "body" ->
+                    new CertifiedBlock(
+                        new Block(real.block().header(), List.of(rival)), real.certificate());
+                case "certificate" ->
+                    new CertifiedBlock(holding(5, rival).block(), real.certificate());
+                default ->
+                    holding(5, new SignedTransaction(rival.transaction(), signed.signature()));
+              });
+        });
+
+    assertThat(node.pay("key", PAY + ONE_POLL).exitsWith(4).err()).contains(code);
+    assertThat(node.offeredNumbers()).containsExactly(0L);
+  }
+
+  @Test
+  void aForgedInclusionIsNoSuccess() {
+    node.onOffer(
+        signed ->
+            node.forged.put(
+                2L,
+                new CertifiedBlock(
+                    holding(2, signed).block(), node.chains().alphaBlocks.get(1).certificate())));
+
+    assertThat(node.pay("key", PAY + ONE_POLL).exitsWith(4).err())
+        .contains("other-block-certified");
+    String id = node.offered.getFirst().id().hex();
+    assertThat(node.type("tx show " + id).exitsWith(0).out()).contains("included");
+    node.type("tx show %s --pins %s", id, node.pins).isRefused(3, "other-block-certified");
+    node.type("block show 2 --pins %s", node.pins).isRefused(3, "other-block-certified");
+  }
+
+  @Test
+  void keysThatHaveLeftCannotRewriteABlockBelowTheSplit() {
+    node.upgrade(true);
+    node.type("block show 2 --generation 0 --pins %s", node.pins).exitsWith(0);
+    node.forged.put(2L, holding(2, rival()));
+
+    node.type("block show 2 --generation 0 --pins %s", node.pins).isRefused(3, "broken-link");
+    node.type("block show 1 --generation 0 --pins %s", node.pins).isRefused(3, "broken-link");
+  }
+
+  @Test
+  void aDropIsFinalOnceTheChainHasReachedTheLastValidHeight() throws IOException {
+    node.isLosing = true;
+    node.onOffer(lost -> node.chains().alphaTo(8));
+    String advice =
+        node.pay("key", PAY + ONE_POLL + " --last-valid-height 9").exitsWith(4).err().strip();
+    String show = "tx show --wait -o json " + advice.substring(advice.lastIndexOf(' ') + 1);
+    node.type(show + ONE_POLL).exitsWith(4);
+    node.chains().alphaBlock();
+    assertThat(node.type(show).exitsWith(3).out()).contains("transaction-expired", "every-node");
+
+    node.onOffer(lost -> node.chains().alphaTo(12));
+    assertThat(node.pay("home", PAY + " --last-valid-height 12").exitsWith(3).out())
+        .contains("transaction-expired");
+    assertThat(node.offeredNumbers()).containsExactly(0L, 0L);
+  }
+
+  @Test
+  void aPrunedTransferIsNotTakenForAnExpiredOne() {
+    node.hasIndex = false;
+    node.onOffer(
+        signed -> {
+          node.chains().alphaBlock(signed);
+          node.chains().alphaTo(12);
+          node.oldestBlock = 10;
+        });
+
+    assertThat(node.pay("key", PAY + ONE_POLL + " --last-valid-height 9").exitsWith(4).err())
+        .contains("block 5");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"key, true", "home, true", "key, false"})
+  void aTransferAfterTheSplitIsSignedAgainWithItsNumber(String signer, boolean keepsOldChain)
+      throws IOException {
+    node.onOffer(
+        signed -> {
+          node.upgrade(true);
+          node.stored.getFirst().chains().alphaBlock(signed);
+          if (!keepsOldChain) {
+            node.stored.removeFirst();
+          }
+        });
+
+    assertThat(node.pay(signer, PAY).json().at("/chain/generation").asInt()).isOne();
+    assertThat(node.offeredNumbers()).containsExactly(0L, 0L);
+    assertThat(node.received()).isEqualTo(250);
+  }
+
+  @Test
+  void onlyARivalChangesTheNumber() {
+    node.onOffer(
+        lost -> {
+          node.upgrade(true);
+          node.available = Optional.of(new Account(1000, 1));
+        });
+
+    node.pay("key", "--amount 1 --wait --timeout 10").exitsWith(0);
+
+    assertThat(node.offeredNumbers()).containsExactly(0L, 0L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, 0", "false, true, 0", "true, false, 4", "false, false, 4"})
+  void aTransferBeforeTheSplitIsNeverSignedAgain(
+      boolean inherits, boolean keepsOldChain, int exitCode) {
+    node.onOffer(
+        signed -> {
+          node.chains().alphaBlock(signed);
+          node.upgrade(inherits);
+          node.chains().alphaBlock(rival());
+          if (!keepsOldChain) {
+            node.stored.removeFirst();
+          }
+        });
+
+    node.pay("key", PAY + ONE_POLL).exitsWith(exitCode);
+
+    assertThat(node.offeredNumbers()).containsExactly(0L);
+  }
+
+  @Test
+  void aPaymentDoesNotFollowAnUpgradeThatResetsTheAccounts() {
+    node.onOffer(lost -> node.upgrade(false));
+
+    assertThat(node.pay("key", PAY).exitsWith(3).out()).contains("chain-left");
+    assertThat(node.offeredNumbers()).containsExactly(0L);
+  }
+
+  @Test
+  void anUpgradeWithoutACertificateIsNotFollowed() {
+    node.onOffer(
+        lost -> {
+          node.upgrade(true);
+          node.certificates.clear();
+        });
+
+    assertThat(node.pay("key", PAY + ONE_POLL).exitsWith(4).err()).contains("unproven-upgrade");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {PAY, ONCE})
+  void theChainOfTheNoVotersPaysNothing(String options) {
+    node.onOffer(
+        signed -> {
+          node.split(true);
+          node.chains().alphaBlock(signed);
+        });
+
+    assertThat(node.pay("key", options + ONE_POLL).exitsWith(3).out()).contains("after-split");
+    node.pay("key", "--amount 1").isRefused(3, "upgraded");
+    assertThat(node.offeredNumbers()).containsExactly(0L);
+    node.pay("key", "--amount 1 --after-split").exitsWith(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anIdempotencyKeyPaysOnceAcrossAnUpgrade(boolean inherits) throws IOException {
+    JsonNode first = node.pay("key", ONCE).json();
+    assertThat(first.path("fee").asLong()).isEqualTo(210);
+    fallsBehind();
+    assertThat(node.pay("home", ONCE).json()).isEqualTo(first);
+    node.upgrade(inherits);
+
+    assertThat(node.pay("key", ONCE).json().path("transaction"))
+        .isEqualTo(first.path("transaction"));
+    assertThat(node.offered).hasSize(2);
+  }
+
+  @Test
+  void anIdempotencyKeyWithOtherTermsIsRefused() throws IOException {
+    String id = node.pay("key", ONCE).json().path("transaction").asText();
+
+    node.pay("key", ONCE.replace("250", "251")).isRefused(3, id);
+    node.pay("key", ONCE + " --memo x").isRefused(3, id);
+    node.type(
+            "tx transfer --chain delta --key %s --to %s " + ONCE + ONE_POLL,
+            node.key,
+            ScriptedNode.TO)
+        .isRefused(3, id);
+    assertThat(node.offered).hasSize(1);
+  }
+
+  @Test
+  void afterAResetANodeWithoutTheOldChainsCannotVouchForAKey() {
+    node.upgrade(false);
+    node.stored.removeFirst();
+
+    node.pay("key", ONCE).isRefused(4, "--key-since 1");
+    node.certificates.clear();
+    node.pay("key", ONCE).isRefused(4, "--key-since 1");
+    node.pay("key", ONCE + " --key-since 1").exitsWith(0);
+  }
+
+  @Test
+  void aForgedStateAtTheSplitHidesNoReceipt() {
+    node.pay("key", ONCE).exitsWith(0);
+    node.upgrade(false);
+    TestChains old = node.stored.getFirst().chains();
+    node.forgedStates.put(old.alpha.height(), old.alphaHeads.getFirst().state());
+    old.alphaBlock();
+
+    node.pay("key", ONCE).isRefused(4, "wrong-proof");
+  }
+
+  /** The node shows block 4 of 30, and catches up once it has accepted a transfer. */
+  private void fallsBehind() {
+    node.chains().alphaTo(30);
+    node.shownHeight = 4;
+    node.onOffer(stale -> node.shownHeight = Long.MAX_VALUE);
+  }
+
+  private SignedTransaction rival() {
+    return TestChains.sign(node.chains().alpha, ScriptedNode.KEY, TestChains.pay(Actors.v(8), 1));
+  }
+
+  /** Returns another block of the first chain, which its founders have signed. */
+  private CertifiedBlock holding(int height, SignedTransaction signed) {
+    TestChains first = node.stored.getFirst().chains();
+    Header header =
+        Records.with(
+            first.alphaBlocks.get(height - 1).block().header(),
+            "transactionRoot",
+            Block.transactionRoot(List.of(signed)));
+    return TestChains.certify(first.alphaHeads.getFirst(), new Block(header, List.of(signed)));
+  }
+}
