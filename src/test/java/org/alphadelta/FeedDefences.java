@@ -8,6 +8,8 @@ import java.util.List;
 /** The defences of an account's feed. See {@link RemovedDefence}. */
 final class FeedDefences {
   private static final String FEED = "api.FeedTest#";
+  private static final String HISTORY = "api.AccountHistoryTest#";
+  private static final String CHECK = "cli.wallet.FeedCheck";
   private static final String CHAIN = "api.feed.ChainFeed";
 
   static final List<RemovedDefence> ROWS =
@@ -35,7 +37,31 @@ final class FeedDefences {
           row(
               "FEED_CURSOR_SCOPE",
               FEED + "refusesTheCursorOfAnotherFeedAndTheAddressOfALaterNetwork",
-              edit("api.feed.FeedCursor", "cursor.text(scope).equals(text)", "true")));
+              edit("api.feed.FeedCursor", "cursor.text(scope).equals(text)", "true")),
+          row(
+              "HISTORY_OWN_TRANSFERS",
+              HISTORY + "refusesFalseEntries",
+              edit(CHECK, "AccountIndex.parties(signed).contains(scope.owner())", "true")),
+          row(
+              "HISTORY_REBUILDS",
+              HISTORY + "refusesFalseEntries",
+              edit(CHECK, "claimed.equals(", "true || claimed.equals(")),
+          row(
+              "HISTORY_BALANCE_PROOF",
+              HISTORY + "refusesABalanceOfAnotherHeight",
+              edit(CHECK, "proof.verify(root)", "true")),
+          row(
+              "HISTORY_NO_REPEAT",
+              HISTORY + "refusesARepeatAndACursorThatGoesBack",
+              edit(CHECK, "scope.awaits(before.on(kind), at)", "true")),
+          row(
+              "HISTORY_FORWARDS",
+              HISTORY + "refusesARepeatAndACursorThatGoesBack",
+              edit(CHECK, "before.leadsTo(next.orElseThrow(), scope)", "true")),
+          row(
+              "HISTORY_SPLIT",
+              HISTORY + "refusesACertifiedTransferAfterTheSplit",
+              edit(CHECK, "!chain.isAfterSplit(entry.height())", "true")));
 
   private FeedDefences() {}
 }

@@ -26,6 +26,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.TestVolumes;
 import org.alphadelta.chaos.GenesisPeer;
+import org.alphadelta.cli.Cli;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
@@ -579,5 +580,14 @@ class HandoverIT {
     JsonNode found =
         asked.get(node, "/network/alpha/transaction/" + old.findValue("id").asText()).body();
     assertThat(found.at("/chain/network").asText()).isEqualTo("testnet");
+    Path pins = new HomeLayout(handedOver).pins();
+    assertThat(
+            new Cli()
+                .type(
+                    "account history %s --chain alpha --node %s --pins %s",
+                    new Address(NetworkId.TESTNET, payer), node.rest(), pins)
+                .exitsWith(0)
+                .out())
+        .contains(old.findValue("id").asText(), "mainnet g0 alpha");
   }
 }

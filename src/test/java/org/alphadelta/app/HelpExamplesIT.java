@@ -103,6 +103,7 @@ class HelpExamplesIT {
   private void check(boolean isThorough) throws IOException {
     tree.root().registerConverter(Path.class, name -> workingDirectory.resolve(name));
     try (SoleValidator sole = SoleValidator.found(directory)) {
+      sole.indexAccounts();
       sole.start();
       prepare(sole);
       runAll(false, isThorough);

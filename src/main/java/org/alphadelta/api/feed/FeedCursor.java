@@ -110,6 +110,14 @@ public record FeedCursor(
     return network == chain.network() && generation == chain.generation();
   }
 
+  /** Returns whether {@code next} is in the same generation, and goes back on neither chain. */
+  public boolean leadsTo(FeedCursor next, Scope scope) {
+    return with(ChainKind.ALPHA, next.alpha).with(ChainKind.DELTA, next.delta).equals(next)
+        && scope.kinds().stream()
+            .allMatch(
+                kind -> next.on(kind).equals(on(kind)) || scope.awaits(on(kind), next.on(kind)));
+  }
+
   /** Returns the form that clients see. It ends in a checksum of itself and the scope. */
   public String text(Scope scope) {
     String place =

@@ -3,8 +3,10 @@ package org.alphadelta.cli.client;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.HistoryApi.HeadersJson;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -67,13 +69,29 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
 
   /** Returns the header that {@code child} names as its parent. Fails like {@link #block}. */
   public Header parent(Header child) {
-    return header(child.height() - 1, child.previous());
+    return linked(block(child.height() - 1).block().header(), child.previous());
   }
 
-  Header header(long height, Hash hash) {
-    Header header = block(height).block().header();
+  /** Returns from 1 to {@code most} unverified headers, from the height {@code top} downwards. */
+  List<Header> headers(long top, int most) {
+    List<Bytes> found =
+        node.get(
+                path("/" + id.kind() + "/headers") + "&before=" + (top + 1) + "&limit=" + most,
+                HeadersJson.class)
+            .headers();
+    if (found.isEmpty()) {
+      throw lacks("header " + top);
+    }
+    return found.stream()
+        .limit(most)
+        .map(bytes -> RemoteGenesis.decoded(bytes, Header.CODEC))
+        .toList();
+  }
+
+  Header linked(Header header, Hash hash) {
     if (!header.hash().equals(hash)) {
-      throw lie("broken-link", "Block " + height + " is not the one that later blocks rest on.");
+      throw lie(
+          "broken-link", "Block " + header.height() + " is not the one that later blocks rest on.");
     }
     return header;
   }

@@ -58,6 +58,8 @@ public final class LightClient {
   /** How each epoch of a chain ended, in the longest history that the pins admit. */
   private final Map<ChainId, List<EpochEnd>> ends = new HashMap<>();
 
+  private final Map<ChainId, HeaderLinks> links = new HashMap<>();
+
   private record EpochEnd(Hash nextCommittee, boolean isUpgrade) {}
 
   /** Starts from a genesis that the caller has verified or trusts. */
@@ -105,6 +107,10 @@ public final class LightClient {
   /** Returns the lowest block at or above a height whose hash is known. */
   Optional<Anchor> checkpoint(ChainId chain, long height) {
     return trust.checkpoint(chain, height);
+  }
+
+  HeaderLinks links(ChainId chain) {
+    return links.computeIfAbsent(chain, first -> new HeaderLinks());
   }
 
   public GenesisPair pair() {

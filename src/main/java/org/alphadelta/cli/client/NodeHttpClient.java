@@ -255,7 +255,7 @@ public final class NodeHttpClient {
   }
 
   /** Returns whether a request failed because the node runs but cannot answer it yet. */
-  static boolean isNotReady(OperatorError failure) {
+  public static boolean isNotReady(OperatorError failure) {
     return failure.lines().getFirst().startsWith(NOT_READY);
   }
 

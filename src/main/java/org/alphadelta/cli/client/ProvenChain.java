@@ -70,7 +70,7 @@ public record ProvenChain(
 
   /**
    * Returns a verified block, which may be after the split. Below a pinned block, a validator
-   * change or the split, this reads every block in between (rule 6 of docs/trust.md).
+   * change or the split, this reads every header in between (rule 6 of docs/trust.md).
    */
   public CertifiedBlock block(long height, Deadline deadline) {
     if (height > head.height()) {
@@ -91,11 +91,7 @@ public record ProvenChain(
 
   private void requireLinked(Header header, Deadline deadline) {
     Anchor checkpoint = client.checkpoint(id(), header.height()).orElseThrow();
-    Hash expected = checkpoint.hash();
-    for (long at = checkpoint.height(); at > header.height(); at--) {
-      deadline.requireTime(checkpoint.height() - at);
-      expected = reader.header(at, expected).previous();
-    }
+    Hash expected = client.links(id()).hashAt(header.height(), checkpoint, reader, deadline);
     if (!expected.equals(header.hash())) {
       throw reader.lie(
           "broken-link",

@@ -170,7 +170,7 @@ record TransactionReport(
     };
   }
 
-  private static String readable(Bytes memo) {
+  static String readable(Bytes memo) {
     return Bytes.utf8(memo.utf8()).equals(memo) ? memo.utf8() : "hexadecimal " + memo.hex();
   }
 }

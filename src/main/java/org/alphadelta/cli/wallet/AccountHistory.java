@@ -1,0 +1,293 @@
+package org.alphadelta.cli.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.api.feed.FeedCursor;
+import org.alphadelta.api.feed.FeedCursor.Scope;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.TransferJson;
+import org.alphadelta.api.json.FeedApi.BalanceEntryJson;
+import org.alphadelta.api.json.FeedApi.FeedEntryJson;
+import org.alphadelta.api.json.FeedApi.FeedJson;
+import org.alphadelta.api.json.FeedApi.TransferEntryJson;
+import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeLink;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.ProvenChains;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.inspect.read.Timeline;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn account history}: prints an account's feed, one entry on each line. */
+@Command(
+    name = "history",
+    description = {
+      "List the transfers of an address on Alpha and Delta, across upgrades.",
+      "With -o json, print one object on each line, each with the cursor that continues after it. "
+          + "Exits with 3 if the node lacks a part or sends a false entry, and with 5 if it is "
+          + "behind or has not followed an upgrade."
+    },
+    footer = {
+      "  adn account history " + Examples.ADDRESS + Examples.NODE,
+      "  adn account history "
+          + Examples.ADDRESS
+          + Examples.NODE
+          + " -f --cursor now --pins pins.json -o json"
+    })
+final class AccountHistory extends ContextCommand {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  @Parameters(paramLabel = "ADDRESS", arity = "1", description = "Address of the account.")
+  private Optional<Address> address = Optional.empty();
+
+  @Mixin private final NodeOption node = new NodeOption();
+
+  @Option(
+      names = {"-f", "--follow"},
+      description = "Keep printing new entries, through restarts and upgrades of the node.")
+  private boolean follows;
+
+  @Option(
+      names = "--cursor",
+      paramLabel = "CURSOR",
+      description =
+          "Continue after this cursor. 'now' starts with the newest balances, and 'genesis' with "
+              + "those of the running generation's genesis (default: the first genesis).")
+  private Optional<String> start = Optional.empty();
+
+  @Option(names = "--chain", paramLabel = "alpha|delta", description = "List only this chain.")
+  private Optional<ChainKind> chain = Optional.empty();
+
+  @Option(names = "--newest-first", description = "List backwards in time.")
+  private boolean newestFirst;
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "Verify each entry from this pin file, which must be of the oldest listed generation or "
+              + "earlier. A node can still leave an entry out.")
+  private Optional<Path> pins = Optional.empty();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "Time limit for linking the old blocks of one page to the pins (default: 600).")
+  private long timeoutSeconds = 600;
+
+  private Optional<String> cursor = Optional.empty();
+  private Optional<ProvenChains> chains = Optional.empty();
+  private boolean hasAnswered;
+  private boolean isOutputOpen = true;
+  private String trouble = "";
+
+  /** A line that moves the cursor past blocks without an entry. */
+  record PositionLine(String type, String cursor) {}
+
+  AccountHistory(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    checkOptions();
+    cursor = start;
+    NodeLink link = new NodeLink(() -> node.publicPort(context));
+    try {
+      while (isOutputOpen) {
+        if (!step(link)) {
+          if (!follows) {
+            break;
+          }
+          Thread.sleep(POLL_INTERVAL);
+        }
+      }
+    } finally {
+      if (format() == OutputFormat.TEXT && hasAnswered) {
+        printLine("cursor " + cursor.orElseThrow());
+      }
+    }
+    return ExitCode.DONE;
+  }
+
+  private Scope scope() {
+    return new Scope(address.orElseThrow().key(), chain, newestFirst);
+  }
+
+  private void checkOptions() {
+    boolean isWord = start.filter(Set.of(FeedCursor.NOW, FeedCursor.GENESIS)::contains).isPresent();
+    if (newestFirst && (follows || isWord)) {
+      throw OperatorError.usage(
+          "--newest-first cannot be used with --follow, or with the cursors 'now' and 'genesis'.");
+    }
+    if (start.isPresent() && !isWord && FeedCursor.parse(start.get(), scope()).isEmpty()) {
+      throw OperatorError.usage(
+          "--cursor: this is not a cursor of this feed. Copy all of it, and keep the address, --chain and --newest-first as they were.");
+    }
+  }
+
+  /** Prints a page, or reports why a follower must wait. Returns whether to go on at once. */
+  private boolean step(NodeLink link) throws ConfigException {
+    try {
+      FeedJson page = link.ask(client -> client.get(path(), FeedJson.class));
+      show(pins.isPresent() ? verified(page, link) : page.entries(), page.cursor());
+      return page.more();
+    } catch (OperatorError failure) {
+      if (!follows || !isTemporary(failure)) {
+        throw failure;
+      }
+      // A reason that differs only in its heights is not news.
+      String reason = failure.lines().getFirst().replaceAll("\\d+", "");
+      if (!reason.equals(trouble)) {
+        trouble = reason;
+        shell()
+            .say(
+                "Waiting"
+                    + cursor.map(at -> " at cursor " + at).orElse("")
+                    + ": "
+                    + failure.lines().getFirst());
+      }
+      return false;
+    }
+  }
+
+  /** A node that has never answered is more likely a wrong address than a restart. */
+  private boolean isTemporary(OperatorError failure) {
+    return NodeHttpClient.isNotReady(failure)
+        || NodeHttpClient.isRefusal(failure, "overloaded")
+        || ((hasAnswered || !trouble.isEmpty())
+            && Set.of(ExitCode.UNREACHABLE, ExitCode.CANNOT_TELL, ExitCode.FAILURE)
+                .contains(failure.exitCode()));
+  }
+
+  private String path() {
+    return "/network/account/"
+        + address.orElseThrow()
+        + "/transfers?limit=1000&order="
+        + (newestFirst ? "newest" : "oldest")
+        + "&proof="
+        + pins.isPresent()
+        + chain.map(kind -> "&chain=" + kind.label()).orElse("")
+        + cursor.map(at -> "&cursor=" + URLEncoder.encode(at, StandardCharsets.UTF_8)).orElse("");
+  }
+
+  private List<FeedEntryJson> verified(FeedJson page, NodeLink link) throws ConfigException {
+    if (chains.isEmpty()) {
+      chains = Optional.of(new ProvenChains(link, pins));
+    }
+    ProvenChains trusted = chains.get();
+    trusted.refresh();
+    GenesisPairId pair = trusted.pair().id();
+    try {
+      return new FeedCheck(
+              trusted,
+              scope(),
+              cursor.flatMap(at -> FeedCursor.parse(at, scope())),
+              new Deadline(timeoutSeconds))
+          .verified(page);
+    } catch (OperatorError failure) {
+      trusted.refresh();
+      if (pair.equals(trusted.pair().id())) {
+        throw failure;
+      }
+      // The node switched to new chains between two requests.
+      return verified(page, link);
+    }
+  }
+
+  private void show(List<FeedEntryJson> entries, String next) {
+    if (!trouble.isEmpty()) {
+      trouble = "";
+      shell().say("The feed continues.");
+    }
+    boolean isJson = format() == OutputFormat.JSON;
+    for (FeedEntryJson entry : entries) {
+      isOutputOpen &= printLine(isJson ? Json.tree(entry).toString() : line(entry));
+      cursor = Optional.of(entry.cursor());
+    }
+    if (isJson && (!cursor.equals(Optional.of(next)) || (!hasAnswered && entries.isEmpty()))) {
+      isOutputOpen &= printLine(Json.tree(new PositionLine("position", next)).toString());
+    }
+    cursor = Optional.of(next);
+    hasAnswered = true;
+  }
+
+  private static String line(FeedEntryJson entry) {
+    return switch (entry) {
+      case BalanceEntryJson balance ->
+          line(entry, "", "balance " + Quantities.credits(balance.balance()));
+      case TransferEntryJson transfer ->
+          line(entry, Timeline.time(transfer.timeMillis()), describe(transfer));
+      case UpgradeEntryJson upgrade ->
+          line(
+              entry,
+              Timeline.time(upgrade.timeMillis()),
+              lenientFormat(
+                  "upgrade to %s g%s, which %s the balances",
+                  upgrade.target().network(),
+                  upgrade.target().generation(),
+                  upgrade.inherits() ? "inherits" : "replaces"));
+    };
+  }
+
+  private static String line(FeedEntryJson entry, String time, String text) {
+    ChainIdJson id = entry.chain();
+    return String.format(
+        Locale.ROOT,
+        "%-24s  %s g%d %s %-6d  %s",
+        time,
+        id.network(),
+        id.generation(),
+        id.chain(),
+        entry.height(),
+        text);
+  }
+
+  private static String describe(TransferEntryJson entry) {
+    if (!(entry.transaction().payload() instanceof TransferJson transfer)) {
+      throw OperatorError.no(
+          "The node lists a transaction that is not a transfer. Try another node.");
+    }
+    String movement =
+        entry.debit() == 0
+            ? "+" + entry.credit() + " from " + entry.transaction().sender()
+            : lenientFormat(
+                "%s to %s (includes fee %s)",
+                entry.credit() - entry.debit(),
+                entry.credit() == 0 ? transfer.recipient() : "itself",
+                entry.fee());
+    return movement
+        + "  id "
+        + entry.transaction().id().hex()
+        + transfer.memo().map(memo -> "  memo " + TransactionReport.readable(memo)).orElse("");
+  }
+}
