@@ -125,7 +125,7 @@ final class Payment {
               && next > chain.account().nextSequence())) {
         return Optional.empty();
       }
-      Preflight.requireCovered(transaction, terms, sender.get(), fee);
+      preflight.requireCovered(transaction, terms, sender.get(), fee);
       Delivery.Offer offer = delivery.offer(transaction);
       // A number that must be kept is followed, until a block shows who has used it.
       return offer == Delivery.Offer.UNSIGNED && sequence == next

@@ -147,9 +147,10 @@ record Preflight(Delivery delivery, int keySince, boolean afterSplit) {
     }
   }
 
-  static void requireCovered(
+  /** The own node checks the balance itself, after it has checked that the key is its own. */
+  void requireCovered(
       Transaction transaction, TransferPublic transfer, AccountJson sender, Fee fee) {
-    if (!fee.isCovered(transfer, sender)) {
+    if (delivery.payer() instanceof Payer.Local && !fee.isCovered(transfer, sender)) {
       long most = Math.max(0, sender.balance()) - fee.credits();
       throw OperatorError.no(
           lenientFormat(
