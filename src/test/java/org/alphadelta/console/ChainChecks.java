@@ -8,9 +8,15 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.regex.Pattern;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
 
 /** The pages about validators, blocks, transactions and accounts, and the search field. */
 final class ChainChecks implements PageChecks {
+  private static final String HISTORY = "Transfers and upgrades";
+
   private static final String CLUSTER =
       """
       {"machine": "m1", "holder": "m1", "held": true, "epoch": "4", "machines": 1,
@@ -40,6 +46,8 @@ final class ChainChecks implements PageChecks {
     search(tab, scene.transfer());
     assertThat(tab.main().locator(".memo")).containsText("<script>alert(2)</script>‹U+202E›");
     assertThat(tab.main().locator("img, script")).hasCount(0);
+    assertThat(tab.main()).containsText(Scene.NONCE.hex());
+    assertThat(tab.main()).containsText("4,321");
     tab.inspect("transaction");
 
     tab.main().locator("a[href^='#/blocks/alpha/']").click();
@@ -47,7 +55,7 @@ final class ChainChecks implements PageChecks {
     tab.inspect("block");
 
     search(tab, scene.stayer().address());
-    assertThat(rows(tab, "Transactions on Alpha").filter(sent(scene))).containsText("1,234");
+    assertThat(rows(tab, HISTORY).filter(sent(scene))).containsText("1,234");
     assertThat(tab.main().locator(".balance").first()).containsText(balanceOfStayer(scene));
     tab.inspect("account");
 
@@ -91,6 +99,52 @@ final class ChainChecks implements PageChecks {
     scene.open(scene.node(), "#/blocks?generation=0");
     assertThat(rows(tab, "Alpha blocks").locator(".badge.governance")).hasCount(1);
     tab.inspect("blocks");
+    pagesThroughAnAccount(scene);
+    marksATransferAfterTheSplit(scene);
+  }
+
+  /** The pacemaker has sent a transfer for most blocks of both generations. */
+  private static void pagesThroughAnAccount(Scene scene) throws Exception {
+    String address =
+        scene.node().node().get("/network/alpha/transactions").findPath("sender").asText();
+    Tab tab = scene.open(scene.node(), "#/accounts/" + address);
+    assertThat(rows(tab, HISTORY)).hasCount(25);
+    assertThat(rows(tab, HISTORY).first()).containsText("g1");
+    tab.main().locator("a:text-is('Older')").click();
+    assertThat(tab.main().locator("a:text-is('Newest')")).isVisible();
+    assertThat(rows(tab, HISTORY).last()).containsText("g0");
+    tab.inspect("account-history");
+  }
+
+  /** The stayer continues the old chains alone, and keeps no index. */
+  private static void marksATransferAfterTheSplit(Scene scene) throws Exception {
+    NodeHttpClient stayer = scene.stayer().node();
+    long sequence =
+        stayer
+            .get("/network/alpha/mempool/account/" + scene.node().address())
+            .path("next_sequence")
+            .asLong();
+    SignedTransaction late =
+        TestChains.sign(
+            scene.network().pair().chain(ChainKind.ALPHA),
+            scene.node().validatorKeys(),
+            sequence,
+            TestChains.pay(scene.stayer().key(), 54));
+    stayer.post("/network/transaction/broadcast", "application/octet-stream", late.canonical());
+    try (Tab tab = scene.watch(scene.stayer(), "#/transactions/alpha/" + late.id().hex())) {
+      Locator block = tab.main().locator("a[href^='#/blocks/alpha/']");
+      assertThat(block).isVisible();
+      assertThat(tab.main().locator(".badge")).hasText("Does not count");
+      tab.inspect("transaction-after-split");
+      block.click();
+      assertThat(rows(tab, "Transactions").locator(".badge.bad").first()).isVisible();
+      assertThat(tab.main()).not().containsText("final");
+      tab.expectFailuresOf("/transfers");
+      search(tab, scene.node().address());
+      assertThat(tab.main().locator(".balance .badge.bad").first()).isVisible();
+      assertThat(tab.main().locator(".notice.info")).containsText("adn.ledger.account-index");
+      tab.inspect("account-after-split");
+    }
   }
 
   private static String balanceOfStayer(Scene scene) {

@@ -4,6 +4,7 @@ import static org.alphadelta.harness.ProposedUpgrade.await;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.core.Bytes;
@@ -25,6 +26,8 @@ final class Scene {
 
   /** The credits that {@link #transfer} moves. */
   static final long AMOUNT = 1234;
+
+  static final Bytes NONCE = Bytes.ofHex("5a".repeat(16));
 
   private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
 
@@ -89,7 +92,8 @@ final class Scene {
   }
 
   void begin() {
-    network.members().forEach(network::start);
+    movers().forEach(mover -> network.start(mover, Map.of("ADN_LEDGER_ACCOUNT_INDEX", "true")));
+    network.start(stayer());
     network.pacemaker(network.pair().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
     network.pacemaker(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
     for (LiveMember member : network.members()) {
@@ -99,7 +103,9 @@ final class Scene {
   }
 
   private void sendHostileMemo() {
-    var payload = new Payload.TransferPublic(stayer().key(), AMOUNT, Bytes.utf8(HOSTILE_MEMO));
+    var payload =
+        new Payload.TransferPublic(
+            stayer().key(), AMOUNT, Bytes.utf8(HOSTILE_MEMO), NONCE, 4321, true);
     var unsigned = new Transaction(network.pair().chain(ChainKind.ALPHA), node().key(), 0, payload);
     SignedTransaction signed = SignedTransaction.sign(unsigned, node().validatorKeys());
     node()

@@ -1,12 +1,12 @@
-// #/accounts/ADDRESS shows an account on both chains.
-import { html, nothing } from '../lit.js';
+// #/accounts/ADDRESS shows an account on both chains, and its history from ?cursor= back.
+import { html } from '../lit.js';
 import { get, route } from '../api.js';
 import * as format from '../format.js';
 import { card, empty, facts, heading, href, id } from '../ui.js';
+import { accountHistory } from './chain/account-history.js';
 import {
-  KINDS, ask, generations, ifOpen, rememberLast, selectPair, whole, within,
+  KINDS, generations, ifOpen, liveList, selectPair, splitBadge, splitNotice, whole,
 } from './chain/chains.js';
-import { transactionPage } from './chain/transaction-list.js';
 
 /** Opens the page. */
 export default function open(view) {
@@ -15,15 +15,15 @@ export default function open(view) {
     view.show(html`${heading('Accounts')} ${empty('Enter an address in the search field.')}`);
     return;
   }
-  const memory = { alpha: rememberLast(), delta: rememberLast() };
-  view.live(['status'], async () => {
+  const history = accountHistory(address, view.query);
+  liveList(view, async () => {
     const pair = selectPair(view.query);
-    const [alpha, delta] = await Promise.all(
-      KINDS.map((kind) => onChain(pair, kind, address, memory[kind])));
+    const [entries, alpha, delta] = await Promise.all(
+      [history(), ...KINDS.map((kind) => onChain(pair, kind, address))]);
     return html`${heading(html`Account ${id(address)}`, whole(address.slice(0, 100)))}
       ${generations(pair, ['accounts', address])}
-      <div class="columns">${alpha.balance}${delta.balance}</div>
-      ${alpha.transactions} ${delta.transactions}
+      <div class="columns">${alpha}${delta}</div>
+      ${card('History', entries)}
       <p class="muted small">
         These are this node's figures. To check a balance without trusting the node, use
         <a href=${href(['verify'])}>Verify</a>.
@@ -31,27 +31,18 @@ export default function open(view) {
   });
 }
 
-/** Returns the two cards of a chain. It searches blocks only when the account has changed. */
-async function onChain(pair, kind, address, remembered) {
-  const name = format.label(kind);
-  let transactions = nothing;
-  const balance = await ifOpen(pair, kind, async (chain) => {
+async function onChain(pair, kind, address) {
+  return card(format.label(kind), await ifOpen(pair, kind, async (chain) => {
     // With a proof, an address without an account is not an error.
     const path = route`/${chain.network}/program/credits.${kind}/mapping/account/${address}`;
-    const entry = await get(path, { proof: true, generation: chain.generation });
-    const key = JSON.stringify([chain.genesis_hash, entry.value]);
-    const page = await remembered(key, () => ask(chain, 'transactions', { address }));
-    const title = `Transactions on ${name}`;
-    const older = within(chain, ['transactions', kind], { address, before: page.next });
-    transactions = card(title, transactionPage(title, page),
-      page.next ? html`<a href=${older}>Search older ${name} blocks</a>` : nothing);
-    return figures(entry);
-  });
-  return { balance: card(name, balance), transactions };
+    return figures(await get(path, { proof: true, generation: chain.generation }));
+  }));
 }
 
-function figures({ value, height }) {
-  return html`<p class="balance">${format.count(value?.balance ?? 0, 'credit')}</p>
+function figures(entry) {
+  const { value, height } = entry;
+  return html`${splitNotice(entry)}
+    <p class="balance">${format.count(value?.balance ?? 0, 'credit')} ${splitBadge(entry)}</p>
     ${facts([
       value
         ? ['Next sequence', format.number(value.next_sequence)]

@@ -5,7 +5,8 @@ import * as format from '../format.js';
 import { age, badge, card, empty, facts, heading, id, notice, table } from '../ui.js';
 import {
   KINDS, accountLink, ask, blockLink, chainName, generations, ifOpen, liveList, pager,
-  proposalLink, rememberLast, requireChain, selectPair, when, whole, within,
+  proposalLink, rememberLast, requireChain, selectPair, splitBadge, splitNotice, when, whole,
+  within,
 } from './chain/chains.js';
 import { transactionPage, transactionTable } from './chain/transaction-list.js';
 
@@ -27,7 +28,7 @@ function openBothChains(view) {
   liveList(view, async () => {
     const pair = selectPair(view.query);
     const [alpha, delta] = await Promise.all(KINDS.map((kind) => newest(pair, kind, memory[kind])));
-    return html`${heading('Blocks', 'The newest final blocks and transactions of both chains.')}
+    return html`${heading('Blocks', 'The newest blocks and transactions of both chains.')}
       ${generations(pair, ['blocks'])}
       <div class="columns">${alpha.blocks}${delta.blocks}</div>
       ${alpha.transactions} ${delta.transactions}`;
@@ -64,6 +65,7 @@ async function oneChain(query, kind) {
   ];
   const address = (before) => within(chain, ['blocks', kind], { before });
   return html`${heading(`${format.label(kind)} blocks`, `${chainName(chain)}.`)}
+    ${splitNotice(...page.blocks)}
     ${card(`Height ${format.number(page.height)}`, blockTable(page, details))}
     ${pager(page, !query.before, address)}`;
 }
@@ -71,7 +73,7 @@ async function oneChain(query, kind) {
 function blockTable({ chain, blocks, height }, details) {
   if (!blocks.length) return empty(height === '0' ? 'No blocks yet.' : 'No stored blocks.');
   const name = (block) => html`${blockLink(chain, block.height)}
-    ${block.upgrade ? badge('Upgrade', 'governance') : nothing}`;
+    ${block.upgrade ? badge('Upgrade', 'governance') : nothing} ${splitBadge(block)}`;
   const transactions = ({ transactions: count }) =>
     html`<span class=${count ? '' : 'muted'}>${format.number(count)}</span>`;
   return table(`${format.label(chain.chain)} blocks`, [
@@ -99,8 +101,10 @@ function blockPage(chain, block, from) {
   const step = (to, text) =>
     html`<a class="button" href=${within(chain, ['blocks', chain.chain, to])}>${text}</a>`;
   const upgrade = () => notice('governance', html`This block activates the upgrade of proposal
-    ${proposalLink(chain, header.upgrade)}.`);
-  return html`${heading(`Block ${format.number(height)}`, `${chainName(chain)}. It is final.`)}
+    ${proposalLink(chain, header.upgrade)}. It is the last block of this chain that counts.`);
+  const verdict = block.after_split ? 'It does not count.' : 'It is final.';
+  return html`${heading(`Block ${format.number(height)}`, `${chainName(chain)}. ${verdict}`)}
+    ${splitNotice(block)}
     <p class="row">
       ${height > 1n ? step(height - 1n, 'Previous block') : nothing}
       ${height < BigInt(chain.height) ? step(height + 1n, 'Next block') : nothing}

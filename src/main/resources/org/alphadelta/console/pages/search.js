@@ -3,7 +3,7 @@ import { html } from '../lit.js';
 import { get } from '../api.js';
 import * as format from '../format.js';
 import { card, empty, foreign, heading, href, table } from '../ui.js';
-import { chainName, isCurrent, pairName, selectPair, within } from './chain/chains.js';
+import { chainName, isCurrent, pairName, selectPair, splitBadge, within } from './chain/chains.js';
 
 const MAX_QUERY_CHARACTERS = 100;
 
@@ -45,8 +45,9 @@ function list(results) {
   const name = ({ kind, id }) =>
     `${format.label(kind)} ${kind === 'block' ? format.number(id) : format.short(id)}`;
   const place = ({ kind, chain }) => (isOnOneChain(kind) ? chainName(chain) : pairName(chain));
+  const link = (match) => html`<a href=${address(match)}>${name(match)}</a> ${splitBadge(match)}`;
   return table('Results', [
-    { title: 'Result', cell: (match) => html`<a href=${address(match)}>${name(match)}</a>` },
+    { title: 'Result', cell: link },
     { title: 'Where', cell: place },
   ], results);
 }

@@ -1,11 +1,12 @@
-// #/transactions/CHAIN pages through transactions, also of one ?address=, and
+// #/transactions/CHAIN pages through transactions, and
 // #/transactions/CHAIN/ID follows one transaction from the mempool into its block.
 import { html } from '../lit.js';
-import { route } from '../api.js';
+import { get, route } from '../api.js';
 import * as format from '../format.js';
 import { badge, card, facts, foreign, heading, id } from '../ui.js';
 import {
-  accountLink, ask, blockLink, chainName, liveList, pager, requireChain, selectPair, whole, within,
+  ask, blockLink, chainName, liveList, pager, requireChain, selectPair, splitBadge, splitNotice,
+  whole, within,
 } from './chain/chains.js';
 import { action, memoText, transactionPage } from './chain/transaction-list.js';
 
@@ -16,19 +17,17 @@ export default function open(view) {
   else openList(view, kind);
 }
 
-/** A search by account may decode many blocks, so only the list of all transactions is live. */
 function openList(view, kind) {
-  const { address, before } = view.query;
+  const { before } = view.query;
   let page;
   liveList(view, async () => {
     const chain = requireChain(selectPair(view.query), kind);
-    const isFixed = (address || before) && page?.chain.genesis_hash === chain.genesis_hash;
-    if (!isFixed) page = await ask(chain, 'transactions', { address, before });
-    const title = address ? html`Sent or received by ${accountLink(chain, address)}` : 'Newest';
-    const other = (next) => within(chain, ['transactions', kind], { address, before: next });
+    const isFixed = before && page?.chain.genesis_hash === chain.genesis_hash;
+    if (!isFixed) page = await ask(chain, 'transactions', { before });
+    const other = (next) => within(chain, ['transactions', kind], { before: next });
     return html`${heading(`${format.label(kind)} transactions`, `${chainName(chain)}.`)}
-      ${card(title, html`${transactionPage('Transactions', page, before)}
-        <p class="muted small">This list has at most 20 transactions of each block.</p>`)}
+      ${splitNotice(...page.transactions.map((row) => row.transaction))}
+      ${card(before ? 'Older' : 'Newest', transactionPage('Transactions', page, before))}
       ${pager(page, !before, other)}`;
   });
 }
@@ -36,15 +35,23 @@ function openList(view, kind) {
 function openTransaction(view, kind, hash) {
   let found;
   view.live(['status'], async () => {
-    const chain = requireChain(selectPair(found?.transaction?.chain ?? view.query), kind);
-    if (!found?.height) found = await ask(chain, route`transaction/${hash}`);
+    if (!found?.height) found = await lookUp(view.query, kind, hash);
+    const chain = found.chain ?? found.transaction?.chain
+      ?? requireChain(selectPair(view.query), kind);
+    const mark = { after_split: found.status === 'after-split' || found.transaction?.after_split };
     return html`${heading(html`Transaction ${id(hash)}`, `${chainName(chain)}.`)}
+      ${splitNotice(mark)}
       ${card('Details', facts([
-        ['Status', status(chain, found)],
+        ['Status', html`${splitBadge(mark)} ${status(chain, found)}`],
         ['Id', whole(hash)],
         ...(found.transaction ? details(found.transaction) : []),
       ]))}`;
   });
+}
+
+/** Without a generation, the node searches all that it stores. */
+function lookUp({ network = 'network', generation }, kind, hash) {
+  return get(route`/${network}/${kind}/transaction/${hash}`, { generation });
 }
 
 function status(chain, found) {
@@ -54,12 +61,15 @@ function status(chain, found) {
     case 'pruned':
       return html`${badge('Final', 'good')} in block ${format.number(found.height)}, which this node
         no longer stores`;
+    case 'after-split':
+      return html`It is in block ${blockLink(chain, found.height)}, after the split.`;
     case 'pending':
       return html`${badge('Pending', 'info')} It waits in this node's mempool for up to
         ${format.duration(Number(found.expires_in_ms))} more.`;
     default:
-      return html`${badge('Dropped', 'warning')} ${foreign(found.dropped.detail)}
-        ${foreign(found.dropped.note)}`;
+      return html`${found.dropped.scope === 'every-node'
+        ? badge('Dropped for good', 'bad') : badge('Dropped by this node', 'warning')}
+        ${foreign(found.dropped.detail)} ${foreign(found.dropped.note)}`;
   }
 }
 
@@ -75,6 +85,10 @@ function details(transaction) {
     payload.alpha && ['Computed Alpha genesis', whole(payload.alpha)],
     payload.delta && ['Computed Delta genesis', whole(payload.delta)],
     ['Sequence number', format.number(transaction.sequence)],
+    payload.nonce && ['Nonce', whole(payload.nonce)],
+    payload.idempotent && ['Idempotent', 'The sender can pay only once with this nonce.'],
+    payload.recipient && ['Last valid height',
+      payload.last_valid_height ? format.number(payload.last_valid_height) : 'No limit'],
     ['Size', format.count(transaction.canonical.length / 2, 'byte')],
     ['Signature', whole(transaction.signature)],
   ];

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lit.js';
 import { ApiError, get, node, route } from '../../api.js';
 import * as format from '../../format.js';
-import { empty, failure, href, id, stylesheet } from '../../ui.js';
+import { badge, empty, failure, href, id, notice, stylesheet } from '../../ui.js';
 
 await stylesheet(new URL('chain.css', import.meta.url));
 
@@ -135,6 +135,19 @@ export function pager(page, isFirst, address) {
     ${page.next ? html`<a class="button" href=${address(page.next)}>Older</a>` : nothing}
     ${page.pruned ? html`<span class="muted">This node stores no older blocks.</span>` : nothing}
   </p>`;
+}
+
+/** A badge for an answer or item that the node has marked with `after_split`, or else nothing. */
+export function splitBadge(item) {
+  return item.after_split ? badge('Does not count', 'bad') : nothing;
+}
+
+/** Explains the badge if one of the items has it. */
+export function splitNotice(...items) {
+  if (!items.some((item) => item.after_split)) return nothing;
+  return notice('warning', html`<strong>After the split.</strong> An upgrade has replaced this
+    chain. Validators that stayed behind continue it, but its later transfers and balances do not
+    count on the new chain.`);
 }
 
 /** A whole hash, key or address. */

@@ -2,7 +2,7 @@
 import { html, nothing } from '../../lit.js';
 import * as format from '../../format.js';
 import { age, empty, foreign, id, table } from '../../ui.js';
-import { accountLink, blockLink, proposalLink, within } from './chains.js';
+import { accountLink, blockLink, proposalLink, splitBadge, within } from './chains.js';
 
 const MEMO_PREVIEW_CHARACTERS = 60;
 
@@ -44,7 +44,8 @@ export function memoText(hex) {
   }
 }
 
-function memoPreview({ memo }) {
+/** The start of a transfer's memo, if it has one. */
+export function memoPreview({ memo }) {
   if (!memo) return nothing;
   const characters = [...(memoText(memo) ?? `${format.count(memo.length / 2, 'byte')} of data`)];
   const rest = characters.length > MEMO_PREVIEW_CHARACTERS ? '…' : '';
@@ -58,7 +59,8 @@ export function transactionTable(name, rows) {
     id(hash, within(chain, ['transactions', chain.chain, hash]));
   const sender = ({ transaction }) => accountLink(transaction.chain, transaction.sender);
   const effect = (row) => html`<span class="narrow-only">${sender(row)}</span>
-    ${action(row.transaction)} ${memoPreview(row.transaction.payload)}`;
+    ${action(row.transaction)} ${splitBadge(row.transaction)}
+    ${memoPreview(row.transaction.payload)}`;
   const block = (row) => blockLink(row.transaction.chain, row.height);
   const place = [
     { title: 'Block', cell: block, class: 'numeric wide-only' },
@@ -76,6 +78,6 @@ export function transactionTable(name, rows) {
 export function transactionPage(name, page, before) {
   if (page.transactions.length) return transactionTable(name, page.transactions);
   if (!page.next) return empty(`No transactions in the ${before ? 'older' : 'stored'} blocks.`);
-  const top = before ? BigInt(before) - 1n : page.height;
+  const top = before ? BigInt(before.split('-')[0]) - 1n : page.height;
   return empty(`No transactions in blocks ${format.number(page.next)} to ${format.number(top)}.`);
 }
