@@ -1,136 +1,129 @@
-// Runs the wallet's code on vectors.json, and on the lies that a node could tell. Run it with: node test.mjs
+// Runs the wallet and the verifier on vectors.json, and on forgeries of them. Run it with: node test.mjs
 import assert from "node:assert/strict";
 import { createPrivateKey } from "node:crypto";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import { address, decode, encode, hex, parseAddress, sha256 } from "./encoding.mjs";
-import { chainId, followChange, publicKey, signTransfer, verifyAccount, verifyBlock, verifyGenesis } from "./protocol.mjs";
+import { follow, verifyAccount, verifyBlock, verifyHeader, verifyReceipt } from "adn-verifier/chain.js";
+import { hash } from "adn-verifier/encoding.js";
+import * as m from "adn-verifier/messages.js";
+import { addressOf, keyOf } from "adn-verifier/pins.js";
+import { claimedGenesis } from "adn-verifier/verify.js";
+import { publicKey, signTransfer } from "./payment.mjs";
 
 const PKCS8_PREFIX = "302e020100300506032b657004220420";
+const TESTNET = 1n;
 const vectors = JSON.parse(readFileSync(new URL("vectors.json", import.meta.url)));
-const key = createPrivateKey({ key: hex(PKCS8_PREFIX + vectors.key.seed), format: "der", type: "pkcs8" });
+const key = createPrivateKey({ key: Buffer.from(PKCS8_PREFIX + vectors.key.seed, "hex"), format: "der", type: "pkcs8" });
+const { pair, claims } = claimedGenesis(vectors.genesis);
 const [first] = vectors.blocks;
 const late = vectors.blocks.find((vector) => vector.split);
 
-const chain = (kind) => verifyGenesis(vectors.chains, kind, vectors.genesis[kind]);
+const numberOf = (network) => BigInt(m.NETWORKS.indexOf(network));
 const refuses = (code, action) => assert.throws(action, { code });
-const block = (vector, certified = hex(vector.certified), split = vector.split && hex(vector.split)) =>
-  verifyBlock(split ? followChange(chain(vector.chain), split) : chain(vector.chain), BigInt(vector.height), certified);
-const account = (vector, owner, proof) =>
-  verifyAccount(chain(vector.chain), block(vector).header, parseAddress("testnet", owner), proof);
 
-/** Returns an encoded certificate with other signatures. */
-function resigned(encoded, change) {
-  const old = decode(encoded);
-  return encode({ 1: old.number(1), 2: old.number(2), 3: old.bytes(3), 4: change(old.list(4)) });
+/** Verifies the block of a vector, after `forge` has changed it or its split. */
+function block(vector, forge = () => {}) {
+  const [certified, split] = [m.CertifiedBlock.decode(vector.certified), vector.split ? m.SplitProof.decode(vector.split) : null];
+  forge(certified, split);
+  const { trees } = m.StateProof.decode(vector.accounts[0].proof);
+  verifyBlock(claims[vector.chain], m.CertifiedBlock.decode(m.CertifiedBlock.encode(certified)), trees, split);
+  return certified.block;
 }
 
+const transferOf = (vector) => ({
+  recipient: keyOf(numberOf(vector.network), vector.recipient),
+  amount: BigInt(vector.amount),
+  memo: vector.memo,
+  nonce: vector.idempotent ? m.nonceOf(vector.idempotency_key) : null,
+  lastValidHeight: BigInt(vector.last_valid_height ?? 0),
+  idempotent: vector.idempotent ?? false,
+});
+
 test("addresses", () => {
-  assert.equal(publicKey(key).toString("hex"), vectors.key.public_key);
+  assert.equal(publicKey(key), vectors.key.public_key);
   for (const [network, text] of Object.entries(vectors.key.addresses)) {
-    assert.equal(address(network, publicKey(key)), text);
-    assert.deepEqual(parseAddress(network, text), publicKey(key));
-    assert.deepEqual(parseAddress(network, text.toUpperCase()), publicKey(key));
+    assert.equal(addressOf(numberOf(network), publicKey(key)), text);
+    for (const form of [text, text.toUpperCase()]) assert.equal(keyOf(numberOf(network), form), publicKey(key));
   }
   const { mainnet, testnet } = vectors.key.addresses;
   const typo = testnet.slice(0, 20) + (testnet[20] === "q" ? "p" : "q") + testnet.slice(21);
-  for (const wrong of [mainnet, typo, testnet.slice(0, -1), "A" + testnet.slice(1), ""]) {
-    refuses("bad-address", () => parseAddress("testnet", wrong));
-  }
+  for (const wrong of [mainnet, typo, testnet.slice(0, -1), "A" + testnet.slice(1), ""]) assert.equal(keyOf(TESTNET, wrong), null);
 });
 
 test("transfers", () => {
-  for (const vector of vectors.transfers) {
-    const id = chainId({ ...vector, [vector.chain]: vector.genesis_hash }, vector.chain);
-    const made = signTransfer(id, key, {
-      sequence: BigInt(vector.sequence),
-      recipient: parseAddress(vector.network, vector.recipient),
-      amount: BigInt(vector.amount),
-      memo: hex(vector.memo),
-    });
-    assert.deepEqual(made, { id: hex(vector.id), signed: hex(vector.signed) });
+  for (const vector of [...vectors.transfers, vectors.idempotent]) {
+    const kind = vector.chain === "alpha" ? m.ALPHA : m.DELTA;
+    const chain = { network: numberOf(vector.network), generation: BigInt(vector.generation), kind, genesis: vector.genesis_hash };
+    assert.deepEqual(signTransfer(chain, key, BigInt(vector.sequence), transferOf(vector)), { id: vector.id, signed: vector.signed });
+    assert.deepEqual(m.SignedTransaction.decode(vector.signed).transaction.transfer, transferOf(vector));
   }
+});
+
+test("a receipt belongs to one sender and nonce, and is no account", () => {
+  const vector = vectors.idempotent;
+  const proof = m.StateProof.decode(vector.proof);
+  const { transaction, terms } = verifyReceipt(publicKey(key), vector.nonce, proof);
+  assert.deepEqual([transaction, terms], [vector.id, m.termsOf(transferOf(vector))]);
+  refuses("bad-proof", () => verifyReceipt(publicKey(key), m.nonceOf("another"), proof));
+  refuses("bad-proof", () => verifyAccount(publicKey(key), proof));
 });
 
 test("blocks and accounts", () => {
   for (const vector of vectors.blocks) {
-    const { header, transfers } = block(vector);
-    assert.deepEqual(header.hash, hex(vector.hash));
-    assert.deepEqual(transfers.map((one) => one.id), vector.transfers.map(hex));
+    const { header, transactions } = block(vector);
+    assert.equal(m.blockHash(header), vector.hash);
+    assert.deepEqual(transactions.map((one) => m.transactionId(m.SignedTransaction.decode(one).transaction)), vector.transfers);
     for (const { address, proof, exists, balance, next_sequence } of vector.accounts) {
-      const expected = { exists, balance: BigInt(balance), nextSequence: BigInt(next_sequence) };
-      assert.deepEqual(account(vector, address, hex(proof)), expected);
+      const expected = exists ? { balance: BigInt(balance), nextSequence: BigInt(next_sequence) } : null;
+      assert.deepEqual(verifyAccount(keyOf(TESTNET, address), m.StateProof.decode(proof)), expected);
     }
   }
 });
 
-test("a node cannot bring its own genesis or committee", () => {
-  const { header, committee } = vectors.genesis.alpha;
-  const smaller = { members: committee.members.slice(1) };
-  refuses("wrong-genesis", () => verifyGenesis(vectors.chains, "alpha", vectors.genesis.delta));
-  refuses("wrong-genesis", () => verifyGenesis(vectors.chains, "alpha", { header, committee: smaller }));
+test("a genesis fixes its committee", () => {
+  assert.deepEqual([pair.alpha, pair.delta], [vectors.chains.alpha, vectors.chains.delta]);
+  const smaller = structuredClone(vectors.genesis);
+  smaller.alpha.committee.members.pop();
+  refuses("wrong-genesis", () => claimedGenesis(smaller));
 });
 
 test("a block needs valid signatures of different members", () => {
-  const whole = decode(hex(first.certified));
-  const forged = (one) => encode({ 1: decode(one).bytes(1), 2: Buffer.alloc(64, 1) });
-  for (const change of [(all) => all.slice(1), (all) => all.map(() => all[0]), (all) => all.map(forged)]) {
-    refuses("not-certified", () => block(first, encode({ 1: whole.bytes(1), 2: resigned(whole.bytes(2), change) })));
-  }
+  refuses("certificate-too-little-weight", () => block(first, ({ commit }) => commit.signatures.pop()));
+  refuses("malformed", () => block(first, ({ commit }) => commit.signatures.fill(commit.signatures[0])));
+  refuses("certificate-bad-signature", () => block(first, ({ commit }) => (commit.signatures[0].signature = "01".repeat(64))));
+  refuses("other-block-certified", () => block(first, ({ commit }) => commit.height++));
 });
 
 test("a node cannot hide a transfer, or send another block", () => {
-  const whole = decode(hex(first.certified));
-  const body = decode(whole.bytes(1));
-  const shorter = encode({ 1: encode({ 1: body.bytes(1), 2: body.list(2).slice(1) }), 2: whole.bytes(2) });
-  refuses("other-transactions", () => block(first, shorter));
-  refuses("other-height", () => block({ ...first, height: "1" }));
+  refuses("other-transactions", () => block(first, (whole) => whole.block.transactions.pop()));
   refuses("other-chain", () => block({ ...first, chain: "delta" }));
-  refuses("malformed", () => block(first, hex(first.certified).subarray(0, 100)));
+  for (const certified of [first.certified.slice(0, 200), first.certified + "6801"]) refuses("malformed", () => block({ ...first, certified }));
 });
 
 test("a smaller committee must be proven", () => {
-  const split = decode(hex(late.split));
-  const fields = { 1: split.bytes(1), 2: split.bytes(2), 3: split.bytes(3) };
-  const own = encode({ 1: encode({ 1: publicKey(key), 2: 1 }) });
-  const unsigned = resigned(split.bytes(2), (all) => all.slice(1));
-  refuses("other-committee", () => block({ ...late, split: undefined }));
-  refuses("bad-change", () => block(late, undefined, encode({ ...fields, 3: own })));
-  refuses("not-certified", () => block(late, undefined, encode({ ...fields, 2: unsigned })));
+  refuses("wrong-committee", () => block({ ...late, split: undefined }));
+  refuses("split-wrong", () => block(late, (_, split) => (split.stayers.members[0].key = publicKey(key))));
+  refuses("certificate-too-little-weight", () => block(late, (_, split) => split.commit.signatures.pop()));
+  refuses("other-state", () => block(late, (_, split) => split.trees.reverse()));
 });
 
 test("validator changes must be proven in order", () => {
-  const { changes, height, certified } = vectors.changed;
-  const after = (shown) => shown.map(hex).reduce(followChange, chain("alpha"));
-  assert.equal(verifyBlock(after(changes), BigInt(height), hex(certified)).header.afterSplit, false);
-  refuses("other-committee", () => verifyBlock(after(changes.slice(0, 1)), BigInt(height), hex(certified)));
-  refuses("wrong-epoch", () => after(changes.slice(1)));
-  const [one, two] = changes.map((change) => decode(hex(change)));
-  refuses("bad-change", () => followChange(chain("alpha"), encode({ 1: one.bytes(1), 2: one.bytes(2), 3: two.bytes(3) })));
-});
-
-test("below a known change only hash links prove a block", () => {
-  const changed = vectors.changed.changes.map(hex).reduce(followChange, chain("alpha"));
-  const old = (linked) => verifyBlock(changed, BigInt(first.height), hex(first.certified), linked);
-  refuses("before-checkpoint", () => old());
-  refuses("checkpoint-contradicted", () => old(Buffer.alloc(32)));
-  assert.deepEqual(old(hex(first.hash)).header.hash, hex(first.hash));
-  refuses("histories-differ", () => followChange(changed, hex(late.split)));
+  const [one, two] = vectors.changed.changes.map(m.CommitteeChange.decode);
+  const { block: { header }, commit } = m.CertifiedBlock.decode(vectors.changed.certified);
+  const after = (...changes) => verifyHeader(follow(claims.alpha, changes), header, commit, null);
+  assert.deepEqual(after(one, two).committee, two.next);
+  refuses("wrong-committee", () => after(one));
+  refuses("wrong-committee", () => after(two));
+  refuses("change-wrong", () => after({ ...one, next: two.next }));
 });
 
 test("a node cannot change or hide a balance", () => {
-  const [{ address, proof }, other] = first.accounts;
-  const real = decode(hex(proof));
-  const rest = { 7: real.list(7), 8: real.list(8) };
-  const [path, value] = [sha256(parseAddress("testnet", address)), sha256(decode(real.bytes(4)).bytes(1))];
-  for (const lie of [
-    encode({ 4: encode({ 1: encode({ 1: 1_000_000 }) }), ...rest }),
-    encode({ 5: encode({ 1: path, 2: value }), ...rest }),
-    encode({ 5: encode({ 1: path.subarray(0, 31), 2: Buffer.concat([path.subarray(31), value]) }), ...rest }),
-    encode(rest),
-    hex(other.proof),
-    hex(late.accounts[0].proof),
-  ]) {
-    refuses("bad-proof", () => account(first, address, lie));
-  }
+  const owner = keyOf(TESTNET, first.accounts[0].address);
+  const [real, other] = first.accounts.map(({ proof }) => m.StateProof.decode(proof));
+  const [path, value] = [hash(owner), hash(real.entry.value)];
+  const verify = (lie) => verifyAccount(owner, m.StateProof.decode(m.StateProof.encode({ ...real, entry: null, ...lie })));
+  const rich = { value: m.Account.encode({ balance: 1_000_000n, nextSequence: 0n }) };
+  for (const lie of [{ entry: rich }, { other: { path, value } }, { nothing: {} }, other]) refuses("bad-proof", () => verify(lie));
+  refuses("malformed", () => verify({ other: { path: path.slice(0, -2), value: path.slice(-2) + value } }));
+  refuses("other-state", () => block({ ...first, accounts: late.accounts }));
 });

@@ -1,123 +1,42 @@
 #!/usr/bin/env node
-// A wallet that believes nothing but a file of genesis hashes. See README.md.
-import { createPrivateKey, generateKeyPairSync } from "node:crypto";
+// A wallet that believes nothing but a pin file. See README.md.
+import { createPrivateKey, generateKeyPairSync, randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { NETWORKS, address, check, hex, parseAddress } from "./encoding.mjs";
-import { checkpoint, followChange, publicKey, signTransfer, verifyAccount, verifyBlock, verifyGenesis } from "./protocol.mjs";
+import { check, utf8 } from "adn-verifier/encoding.js";
+import { NETWORKS, NONCE_BYTES, nonceOf } from "adn-verifier/messages.js";
+import { addressOf, keyOf, nameOf, parsePins } from "adn-verifier/pins.js";
+import { Trust } from "adn-verifier/trust.js";
+import { VerifiedChain } from "adn-verifier/verified-chain.js";
+import { KINDS, MAX_AGE_MILLIS } from "adn-verifier/verify.js";
+import { POLL_MILLIS, pay, publicKey } from "./payment.mjs";
 
-const USAGE = `Usage: node wallet.mjs COMMAND --chains FILE [--node URL] [--chain alpha|delta]
+const USAGE = `Usage: node wallet.mjs COMMAND --pins FILE [--node URL] [--chain alpha|delta]
   new-key KEY_FILE
   address KEY_FILE [--passphrase-file FILE]
   balance ADDRESS
-  transfer KEY_FILE ADDRESS CREDITS [--passphrase-file FILE] [--memo TEXT] [--sequence N]
+  transfer KEY_FILE ADDRESS CREDITS [--passphrase-file FILE] [--memo TEXT] [--idempotency-key TEXT]
+           [--last-valid-height N] [--sequence N] [--timeout SECONDS]
   follow FIRST_HEIGHT [LAST_HEIGHT]`;
-const OPTIONS = ["chains", "node", "chain", "passphrase-file", "memo", "sequence"];
-const POLL_MILLIS = 250;
-const MAX_RACES = 3;
-const REQUEST_MILLIS = 30_000;
-const INCLUSION_MILLIS = 120_000;
+const OPTIONS = ["pins", "node", "chain", "passphrase-file", "memo", "idempotency-key", "last-valid-height", "sequence", "timeout"];
+const RETRIES = 10;
 
 function whole(name, text) {
-  check(/^\d+$/.test(text), "usage", `${name} must be a whole number, not '${text}'.`);
+  if (text === undefined) return undefined;
+  check(/^\d+$/.test(text) && BigInt(text) < 2n ** 63n, "usage", `${name} must be a whole number below 2^63, not '${text}'.`);
   return BigInt(text);
 }
 
-/** One chain as a node serves it. Its methods return only verified data, unless they say otherwise. */
-class Client {
-  static async open({ trusted, node, chain: kind = "alpha" }) {
-    check(node && ["alpha", "delta"].includes(kind), "usage", USAGE);
-    const client = Object.assign(new Client(), { trusted, node, kind, hashes: new Map() });
-    const running = await client.json("/network/genesis/hash");
-    check(
-      running[kind] === trusted[kind],
-      "other-chain",
-      `The node runs ${running.name}, which is not in the chains file. After an upgrade, get the new genesis hashes.`,
-    );
-    const genesis = await client.json(`/network/genesis?chain=${kind}`);
-    return Object.assign(client, { chain: verifyGenesis(trusted, kind, genesis), prices: genesis.parameters });
-  }
+function open({ pins, node, chain = "alpha" }) {
+  check(node && KINDS.includes(chain), "usage", USAGE);
+  return VerifiedChain.open(node, new Trust(pins), chain, RETRIES);
+}
 
-  async request(path, options) {
-    const response = await fetch(new URL(path, this.node), { ...options, signal: AbortSignal.timeout(REQUEST_MILLIS) });
-    if (response.ok) return response;
-    const problem = await response.json().catch(() => ({}));
-    return check(false, problem.code ?? "http", problem.detail ?? `The node answered with status ${response.status}.`);
-  }
-
-  async json(path) {
-    return (await this.request(path)).json();
-  }
-
-  /** Names the trusted chain in a request, so that the request means the same after the node has upgraded. */
-  path(route, query = "") {
-    return `/${this.trusted.network}/${route}?generation=${this.trusted.generation}${query}`;
-  }
-
-  /** Returns the node's latest height, unverified. */
-  async height() {
-    return BigInt((await this.json(this.path(`${this.kind}/height/latest`))).height);
-  }
-
-  /** Returns the node's proof of an account, unverified. */
-  async proof(owner) {
-    const route = `program/credits.${this.kind}/mapping/account/${address(this.trusted.network, owner)}`;
-    const { proof } = await this.json(this.path(route, "&proof=true"));
-    await this.followChanges(proof.changes ?? 0);
-    if (proof.split) this.chain = followChange(this.chain, hex(proof.split));
-    return proof;
-  }
-
-  /** Verifies the node's validator changes until `count` of them are known. */
-  async followChanges(count) {
-    while (this.chain.changes.length < count) {
-      const known = this.chain.changes.length;
-      const { changes } = await this.json(this.path(`${this.kind}/committee-changes`, `&from=${known}`));
-      this.chain = changes.map(hex).reduce(followChange, this.chain);
-      check(this.chain.changes.length > known, "bad-change", "The node withholds validator changes. Try another node.");
-    }
-  }
-
-  async block(height, linked) {
-    const response = await this.request(this.path(`${this.kind}/block/${height}`, "&canonical=true"));
-    return verifyBlock(this.chain, height, Buffer.from(await response.arrayBuffer()), linked);
-  }
-
-  /** Returns a block of any age. Below a checkpoint, it first collects the hashes that lead down to that block. */
-  async linkedBlock(height) {
-    for (let at = checkpoint(this.chain, height)?.height ?? height; at > height && !this.hashes.has(height); at--) {
-      this.hashes.set(at - 1n, (await this.block(at, this.hashes.get(at))).header.previous);
-    }
-    return this.block(height, this.hashes.get(height));
-  }
-
-  async account(owner) {
-    let proof = await this.proof(owner);
-    // A change can take effect between the request for the proof and that for the changes.
-    for (let i = 0; i < MAX_RACES && checkpoint(this.chain, BigInt(proof.height) + 1n); i++) proof = await this.proof(owner);
-    check(proof.height !== "0", "no-block", "The chain has no block yet. Try again in a few seconds.");
-    const { header } = await this.block(BigInt(proof.height));
-    if (header.afterSplit) console.error("Warning: an upgrade has left this chain to a smaller committee.");
-    return { header, ...verifyAccount(this.chain, header, owner, hex(proof.canonical)) };
-  }
-
-  /** Waits until a transfer is in a block, and returns the block's height. */
-  async included(id) {
-    const path = this.path(`${this.kind}/transaction/${id.toString("hex")}`);
-    const unlessUnknown = (error) => (error.code === "unknown-transaction" ? {} : Promise.reject(error));
-    for (const deadline = Date.now() + INCLUSION_MILLIS; Date.now() < deadline; await sleep(POLL_MILLIS)) {
-      const { status, height, dropped } = await this.json(path).catch(unlessUnknown);
-      check(status !== "dropped", "dropped", `The node dropped the transfer: ${dropped?.detail}`);
-      if (status === "included") {
-        await this.proof(Buffer.alloc(32)); // The validators may have changed meanwhile.
-        const { transfers } = await this.linkedBlock(BigInt(height));
-        check(transfers.some((one) => one.id.equals(id)), "not-included", `Block ${height} lacks the transfer.`);
-        return height;
-      }
-    }
-    return check(false, "pending", "The transfer is still pending. Use the same --sequence to send it again.");
-  }
+function parseAddress({ id: { network } }, text) {
+  const key = keyOf(network, text);
+  check(key, "usage", `${text} is not an address of ${NETWORKS[network]}.`);
+  return key;
 }
 
 function readKey(file, options) {
@@ -135,45 +54,51 @@ function newKey(options, file) {
 }
 
 function showAddress(options, file) {
-  console.log(address(options.trusted.network, publicKey(readKey(file, options))));
+  console.log(addressOf(options.pins.network, publicKey(readKey(file, options))));
 }
 
 async function balance(options, owner) {
-  const key = parseAddress(options.trusted.network, owner);
-  const { header, balance, nextSequence } = await (await Client.open(options)).account(key);
-  console.log(`${balance} credits, next sequence ${nextSequence}`);
-  console.log(`proven in block ${header.height} of ${header.time.toISOString()}`);
+  const chain = await open(options);
+  const { header, account, isLeft, ageMillis } = await chain.state(parseAddress(chain, owner));
+  console.log(`${account?.balance ?? 0} credits, next sequence ${account?.nextSequence ?? 0}`);
+  console.log(`proven in block ${header.height} of ${new Date(Number(header.timeMillis)).toISOString()}`);
+  if (isLeft) console.error("Warning: an upgrade has replaced this chain. Use a node of the new chains.");
+  if (Math.abs(ageMillis) > MAX_AGE_MILLIS) console.error("Warning: that block is not recent. The node may be hiding later ones.");
 }
 
 async function transfer(options, file, to, credits) {
-  const key = readKey(file, options);
-  const recipient = parseAddress(options.trusted.network, to);
-  const amount = whole("CREDITS", credits);
-  const memo = Buffer.from(options.memo ?? "");
-  const client = await Client.open(options);
-  const [sender, receiver] = [await client.account(publicKey(key)), await client.account(recipient)];
-  const { transfer_fee, memo_byte_fee, new_account_fee } = client.prices;
-  const fee =
-    BigInt(transfer_fee) + BigInt(memo_byte_fee) * BigInt(memo.length) + (receiver.exists ? 0n : BigInt(new_account_fee));
-  check(amount + fee <= sender.balance, "usage", `${sender.balance} credits do not cover ${amount} and a fee of ${fee}.`);
-  const sequence = options.sequence ? whole("--sequence", options.sequence) : sender.nextSequence;
-  const { id, signed } = signTransfer(client.chain.id, key, { sequence, recipient, amount, memo });
-  console.log(`sending ${id.toString("hex")} with sequence ${sequence} and a fee of ${fee}`);
-  const headers = { "Content-Type": "application/octet-stream" };
-  await client.request("/network/transaction/broadcast", { method: "POST", headers, body: signed });
-  console.log(`final in block ${await client.included(id)}`);
+  const { memo = "", "idempotency-key": name, timeout = "120" } = options;
+  check(name?.trim() !== "", "usage", "The idempotency key must not be empty.");
+  const chain = await open(options);
+  const payment = {
+    recipient: parseAddress(chain, to),
+    amount: whole("CREDITS", credits),
+    memo: utf8(memo),
+    nonce: name ? nonceOf(name) : randomBytes(NONCE_BYTES).toString("hex"),
+    lastValidHeight: whole("--last-valid-height", options["last-valid-height"]) ?? 0n,
+    idempotent: Boolean(name),
+  };
+  const block = await pay(chain, readKey(file, options), payment, {
+    sequence: whole("--sequence", options.sequence),
+    timeoutMillis: 1000 * Number(whole("--timeout", timeout)),
+    onSigned: ({ id, sequence, fee }) => console.log(`sending ${id} with sequence ${sequence} and a fee of ${fee}`),
+  });
+  console.log(`final in block ${block.height} of ${nameOf(block.chain)}`);
 }
 
 async function follow(options, first, last) {
-  const client = await Client.open(options);
-  const end = last === undefined ? Infinity : whole("LAST_HEIGHT", last);
-  await client.proof(Buffer.alloc(32)); // Every state proof brings the validator changes and the split.
+  const chain = await open(options);
+  const [running, pinned] = [nameOf(chain.id), nameOf(options.pins)];
+  check(running === pinned, "usage", `The node runs ${running}, whose heights are not those of ${pinned}. Use its pin file.`);
+  const address = (key) => addressOf(chain.id.network, key);
+  const end = whole("LAST_HEIGHT", last) ?? Infinity;
   for (let height = whole("FIRST_HEIGHT", first), known = 0n; height <= end; height++) {
-    while (known < height && (known = await client.height()) < height) await sleep(POLL_MILLIS);
-    const { header, transfers } = await client.linkedBlock(height);
-    for (const { sender, recipient, amount } of transfers) console.log(`${height} ${sender} -> ${recipient} ${amount}`);
-    if (header.isChange) await client.proof(Buffer.alloc(32));
-    if (header.isSplit) return console.log(`${height} is the last block before an upgrade. Get the new genesis hashes.`);
+    while (known < height && (known = BigInt((await chain.ask("height/latest")).height)) < height) await sleep(POLL_MILLIS);
+    const { header, transactions } = await chain.block(height);
+    for (const { sender, transfer } of transactions.filter((one) => one.transfer)) {
+      console.log(`${height} ${address(sender)} -> ${address(transfer.recipient)} ${transfer.amount}`);
+    }
+    if (header.upgrade) return console.log(`${height} is the last block that counts before an upgrade. Get the new pin file.`);
   }
 }
 
@@ -187,15 +112,15 @@ const COMMANDS = new Map([
 ]);
 
 try {
+  // Node.js puts this character in place of bytes that it cannot decode.
+  check(!process.argv.slice(2).join().includes("\uFFFD"), "usage", "An argument is not valid UTF-8. Convert it with iconv.");
   const types = Object.fromEntries(OPTIONS.map((name) => [name, { type: "string" }]));
   const { values, positionals } = parseArgs({ options: types, allowPositionals: true });
   const [name, ...words] = positionals;
   const [command, ...counts] = COMMANDS.get(name) ?? [];
-  check(counts.includes(words.length) && values.chains, "usage", USAGE);
-  const trusted = JSON.parse(readFileSync(values.chains, "utf8"));
-  check(trusted.network in NETWORKS && trusted.alpha && trusted.delta, "usage", `${values.chains} is not a chains file.`);
-  await command({ ...values, trusted }, ...words);
+  check(counts.includes(words.length) && values.pins, "usage", USAGE);
+  await command({ ...values, pins: parsePins(readFileSync(values.pins, "utf8")) }, ...words);
 } catch (error) {
-  console.error(error.cause ? `${error.message}: ${error.cause.message}` : error.message);
+  console.error(error.problem?.detail ? `The node says: ${JSON.stringify(error.problem.detail)}` : error.message);
   process.exitCode = 1;
 }

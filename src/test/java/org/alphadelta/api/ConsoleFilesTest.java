@@ -94,7 +94,7 @@ class ConsoleFilesTest {
       URI address = URI.create("/console/" + SOURCES.relativize(script));
       for (String name :
           imported
-              .matcher(Files.readString(script))
+              .matcher(servers.get(address.toString()).body())
               .results()
               .map(found -> found.group(1))
               .toList()) {

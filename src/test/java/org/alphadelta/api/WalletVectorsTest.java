@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.alphadelta.ExampleWallet;
 import org.alphadelta.NodeJs;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
@@ -46,6 +47,7 @@ import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Holds the test vectors of {@code docs/write-a-wallet.md} against the code, and the example wallet
@@ -91,8 +93,10 @@ class WalletVectorsTest {
   }
 
   @Test
-  void theExampleWalletAgreesWithTheVectorsAndRefusesLies() {
-    NodeJs.Result result = NodeJs.run(List.of("examples/wallet/test.mjs"));
+  void theExampleWalletAgreesWithTheVectorsAndRefusesLies(@TempDir Path directory)
+      throws IOException {
+    ExampleWallet.install(directory);
+    NodeJs.Result result = NodeJs.run(List.of(directory.resolve("test.mjs").toString()));
     assertThat(result.exit()).as(result.output()).isZero();
   }
 

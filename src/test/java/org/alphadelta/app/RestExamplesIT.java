@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.ExampleWallet;
 import org.alphadelta.NodeJs;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.GeneratedClient;
@@ -219,8 +220,7 @@ class RestExamplesIT {
   @Test
   void theExampleWalletReceivesProvesSpendsAndFollows() throws IOException {
     SoleValidator validator = started.orElseThrow();
-    Files.writeString(
-        directory.resolve("chains.json"), validator.get("/network/genesis/hash").body().toString());
+    ExampleWallet.install(directory.resolve("wallet"));
     String own = directory.resolve("wallet.key").toString();
     String address = wallet("delta", "new-key", own);
     assertThat(wallet("alpha", "balance", address)).startsWith("0 credits, next sequence 0\n");
@@ -236,7 +236,20 @@ class RestExamplesIT {
         address,
         "50000",
         passphrase);
-    wallet("delta", "transfer", own, validator.address(), "7", "--memo=thanks");
+    String[] once = {
+      "transfer",
+      own,
+      validator.address(),
+      "7",
+      "--memo=thanks",
+      "--idempotency-key=a",
+      "--last-valid-height=999"
+    };
+    assertThat(wallet("delta", once))
+        .as("a repeat finds the same block")
+        .endsWith(wallet("delta", once));
+    assertThat(validator.get("/network/delta/transactions").body().findValuesAsText("nonce"))
+        .hasSize(2);
 
     JsonNode account =
         validator.get("/network/program/credits.delta/mapping/account/" + address).body();
@@ -256,10 +269,11 @@ class RestExamplesIT {
   }
 
   private static String wallet(String chain, String... words) {
-    List<String> command = new ArrayList<>(List.of("examples/wallet/wallet.mjs"));
+    List<String> command =
+        new ArrayList<>(List.of(directory.resolve("wallet/wallet.mjs").toString()));
     command.addAll(List.of(words));
     command.add("--chain=" + chain);
-    command.add("--chains=" + directory.resolve("chains.json"));
+    command.add("--pins=" + started.orElseThrow().genesis(0).resolve("pins.json"));
     command.add("--node=" + started.orElseThrow().node().rest());
     NodeJs.Result result = NodeJs.run(command);
     assertThat(result.exit()).as("%s: %s", command, result.output()).isZero();

@@ -26,6 +26,9 @@ public final class VerifierFiles {
   /** The ES module that wraps the verifier's CommonJS libraries, relative to the console. */
   static final String LIBRARIES = "verifier/libraries.js";
 
+  /** The source of {@link #LIBRARIES} for browsers, which cannot import npm packages. */
+  private static final String WEBJARS = "verifier/webjars.js";
+
   /** The routes that the saved page reads. It verifies their responses, which are public. */
   private static final Set<String> ROUTES =
       Set.of(
@@ -70,7 +73,7 @@ public final class VerifierFiles {
    */
   static String module(String name) {
     return INCLUDE
-        .matcher(text(name))
+        .matcher(text(name.equals(LIBRARIES) ? WEBJARS : name))
         .replaceAll(line -> Matcher.quoteReplacement(text(line.group(1))));
   }
 

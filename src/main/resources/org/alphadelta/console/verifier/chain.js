@@ -1,9 +1,9 @@
 // Blocks and balances, as in the Java classes ChainTrust, Certificates and StateProof.
 // A `claim` is {chain, founders}: a chain's id and the committee of its genesis. `follow` adds the
 // verified `changes` of that committee. Keys that have left can sign a claim, so trust.js judges it.
-import { check, hash, merkleRoot, utf8 } from './encoding.js';
+import { check, hash, isHash, merkleRoot, utf8 } from './encoding.js';
 import {
-  ALPHA, Account, ChainId, Vote, blockHash, committeeHash, hasSigned, isSame, keysOf,
+  ALPHA, Account, ChainId, Receipt, Vote, blockHash, committeeHash, hasSigned, isSame, keysOf,
 } from './messages.js';
 import { historyOf } from './trust.js';
 
@@ -107,10 +107,10 @@ function checkTrees(header, trees) {
 }
 
 /**
- * Verifies a CertifiedBlock and the roots of its state trees. `split` is the node's SplitProof or
- * null. Returns the `committee` that certified the block, and the `history` that it claims.
+ * Verifies a header's certificate. `split` is the node's SplitProof or null. Returns the
+ * `committee` that signed, the `history` that the header claims, and whether it `isAfterSplit`.
  */
-export function verifyBlock(shown, { block: { header, transactions }, commit }, trees, split) {
+export function verifyHeader(shown, header, commit, split) {
   const last = split?.header ?? header;
   const claim = { ...shown, changes: (shown.changes ?? []).slice(0, Number(last.epoch)) };
   if (split) {
@@ -123,20 +123,53 @@ export function verifyBlock(shown, { block: { header, transactions }, commit }, 
   checkCertified(claim, header, commit, committee);
   const earlier = claim.changes.filter((one) => one.header.height < header.height);
   checkEpoch(header, earlier.length + (isAfterSplit ? 1 : 0));
-  check(merkleRoot(transactions) === header.transactionRoot, 'other-transactions',
-    `The transactions of block ${header.height} were altered.`);
-  checkTrees(header, trees);
-  check(!isAfterSplit || String(trees.slice(1)) === String(split.trees.slice(1)),
-    'governance-rewritten', 'The validators that remained have changed proposals or votes.');
-  return { committee, history: historyOf(claim, last) };
+  return { committee, history: historyOf(claim, last), isAfterSplit };
 }
 
+/** Verifies that a block has exactly the transactions that its header commits to. */
+export function checkTransactions({ header, transactions }) {
+  check(merkleRoot(transactions) === header.transactionRoot, 'other-transactions',
+    `The transactions of block ${header.height} were altered.`);
+}
+
+/** Verifies the audit path (RFC 6962, 2.1.1) of an encoded SignedTransaction. */
+export function checkInclusion(header, signed, index, { transactions: size, path }) {
+  const require = (holds) => check(holds, 'not-included',
+    `The proof of the transaction does not match block ${header.height}.`);
+  require([index, size].every((number) => number === (number | 0)) && index >= 0 && index < size);
+  const siblings = [...path];
+  let root = hash('00', signed);
+  for (let at = index, last = size - 1; last > 0; at >>= 1, last >>= 1) {
+    if ((at ^ 1) > last) continue;
+    const sibling = siblings.shift();
+    require(isHash(sibling));
+    root = at & 1 ? hash('01', sibling, root) : hash('01', root, sibling);
+  }
+  require(siblings.length === 0 && root === header.transactionRoot);
+}
+
+/** Verifies a CertifiedBlock and the roots of its state trees. Otherwise like verifyHeader. */
+export function verifyBlock(shown, { block, commit }, trees, split) {
+  const verified = verifyHeader(shown, block.header, commit, split);
+  checkTransactions(block);
+  checkTrees(block.header, trees);
+  check(!verified.isAfterSplit || String(trees.slice(1)) === String(split.trees.slice(1)),
+    'governance-rewritten', 'The validators that remained have changed proposals or votes.');
+  return verified;
+}
+
+/** Returns the Account of the key `owner`, or null if it has none. See verifyEntry. */
+export const verifyAccount = (owner, proof) => verifyEntry(Account, owner, proof);
+
+/** Returns the Receipt of a sender's idempotent transfer, or null if there is none. */
+export const verifyReceipt = (sender, nonce, proof) => verifyEntry(Receipt, sender + nonce, proof);
+
 /**
- * Returns the Account of the key `owner`, or null if it has none. verifyBlock must have accepted
- * the proof's trees. The path comes from `owner`, never from the key that the proof names.
+ * Returns an entry of the accounts tree, or null. verifyBlock must have accepted the proof's trees.
+ * The path comes from `key`, never from the key that the proof names.
  */
-export function verifyAccount(owner, { entry, other, siblings, trees }) {
-  const path = hash(owner);
+function verifyEntry(type, key, { entry, other, siblings, trees }) {
+  const path = hash(key);
   const bits = BigInt(`0x${path}`).toString(2).padStart(256, '0');
   const leaf = entry ? { path, value: hash(entry.value) } : other;
   const climb = (below, sibling, depth) =>
@@ -144,5 +177,5 @@ export function verifyAccount(owner, { entry, other, siblings, trees }) {
   const root = siblings.reduceRight(climb, leaf ? hash('00', leaf.path, leaf.value) : EMPTY_TREE);
   check(other?.path !== path && root === trees[0], 'bad-proof',
     'The proof of this account does not match the state that the validators signed.');
-  return entry && Account.decode(entry.value);
+  return entry && type.decode(entry.value);
 }

@@ -21,6 +21,9 @@ const fixed = (value, bytes) => value.toString(16).padStart(2 * bytes, '0');
 /** Returns the bytes of a Uint8Array. */
 export const toHex = (array) => Array.from(array, (byte) => fixed(byte, 1)).join('');
 
+/** Returns whether a value from JSON is a hash. */
+export const isHash = (text) => typeof text === 'string' && /^[0-9a-f]{64}$/.test(text);
+
 /** Returns the UTF-8 bytes of a text. */
 export const utf8 = (text) => toHex(new TextEncoder().encode(text));
 
@@ -82,6 +85,12 @@ function scalar(absent, isValid) {
 /** The type of a number from `least` to `most`. */
 export const between = (least, most) => scalar(0n, (value) => value >= least && value <= most);
 
+/** The type of a boolean. */
+export const flag = { read: ([value]) => value === 1n, write: (value) => (value ? [1n] : []) };
+
+/** The type of a nested message that stays encoded. */
+export const opaque = { read: (values) => bytes().read(values), write: (value) => [value] };
+
 /** The type of exactly `length` bytes, or of any number of bytes. */
 export const bytes = (length) => scalar('', (value) => !length || value.length === 2 * length);
 
@@ -89,7 +98,7 @@ export const bytes = (length) => scalar('', (value) => !length || value.length =
 export function optional(type) {
   return {
     read: (values) => (values.length === 0 ? null : type.read(values)),
-    write: (value) => (value === null ? [] : type.write(value)),
+    write: (value = null) => (value === null ? [] : type.write(value)),
   };
 }
 

@@ -4,15 +4,8 @@ import { html, nothing } from '../lit.js';
 import { badge, card, facts, heading, id, notice } from '../ui.js';
 import { GOVERNOR, blockHash, keysOf } from './messages.js';
 import { nameOf } from './pins.js';
-import { verifyNode } from './verify.js';
+import { MAX_AGE_MILLIS, UNDECIDED, verifyNode } from './verify.js';
 
-/** How far a block's time may be from this computer's clock before the page warns. */
-const MAX_AGE_MILLIS = 60_000;
-/** The refusals that do not accuse the node of lying. */
-const UNDECIDED = [
-  'bad-node', 'bad-pins', 'bad-address', 'no-answer', 'no-block', 'not-reached',
-  'before-checkpoint', 'chain-behind',
-];
 const RETRIES = 10;
 /** What this page has verified since it was loaded. */
 const memory = new Map();
@@ -28,7 +21,7 @@ const VERDICTS = {
 function doubt({ isLeft, ageMillis }) {
   if (isLeft) {
     return ['left', 'An upgrade has replaced this chain. Only the validators that stayed behind '
-      + 'continue it, and balances on the new chain may differ.'];
+      + 'continue it, and their transfers do not count on the new chain.'];
   }
   if (Math.abs(ageMillis) <= MAX_AGE_MILLIS) return null;
   const when = `${format.duration(Math.abs(ageMillis))} ${ageMillis > 0 ? 'old' : 'ahead'}`;

@@ -1,6 +1,6 @@
 // The messages that the verifier reads, as in src/main/proto, with their hashes and signatures.
 import { isSigned } from './ed25519.js';
-import { between, bytes, list, message, optional, tagged, utf8 } from './encoding.js';
+import { between, bytes, flag, list, message, opaque, optional, tagged, utf8 } from './encoding.js';
 
 /** The numbers of the chains, of the roles, and of the Yes ballot. */
 export const [ALPHA, DELTA, GOVERNOR, PUBLIC, YES] = [1n, 2n, 1n, 2n, 1n];
@@ -8,6 +8,8 @@ export const [ALPHA, DELTA, GOVERNOR, PUBLIC, YES] = [1n, 2n, 1n, 2n, 1n];
 /** The networks, by their numbers. */
 export const NETWORKS = ['mainnet', 'testnet', 'devnet'];
 
+export const MAX_MEMO_BYTES = 896;
+export const NONCE_BYTES = 16;
 const MAX_MEMBERS = 200;
 /** As HistoryBudget.MAX_CHANGES in Java. */
 const MAX_CHANGES = 8995;
@@ -27,7 +29,7 @@ export const GenesisHeader = message({
   network, generation, kind, predecessor: optional(hash), parameters: hash, committee: hash,
   stateRoot: hash, deltaMinAlphaBlocks: uint64, anchor,
 }, (header) => (header.anchor !== null) === (header.kind === DELTA));
-const Header = message({
+export const Header = message({
   chain: ChainId, height: uint64, timeMillis: uint64, previous: hash, transactionRoot: hash,
   stateRoot: hash, committee: hash, nextCommittee: hash, proposer: key, upgrade: optional(hash),
   anchor, inherited: optional(hash), epoch: uint32,
@@ -38,7 +40,7 @@ const Header = message({
 export const Vote = message({
   type: uint32, height: uint64, round: uint32, value: hash, validator: key,
 });
-const Commit = message({
+export const Commit = message({
   height: uint64, round: uint32, value: hash,
   signatures: list(message({ validator: key, signature }), MAX_MEMBERS, (one) => one.validator),
 });
@@ -49,6 +51,9 @@ export const CommitteeChange = message({ header: Header, commit: Commit, next: C
 export const SplitProof = message({ header: Header, commit: Commit, stayers: Committee, trees });
 
 export const Account = message({ balance: uint64, nextSequence: uint64 });
+export const Receipt = message({
+  transaction: hash, chain: ChainId, height: uint64, sequence: uint64, terms: hash,
+});
 export const StateProof = message({
   program: bytes(), mapping: bytes(), key: bytes(),
   entry: optional(message({ value: bytes() })),
@@ -70,6 +75,18 @@ const Terms = message({
   readinessRequired: between(0n, 1n),
   alphaHeader: GenesisHeader, deltaHeader: GenesisHeader, successor: Committee,
 });
+const Transfer = message({
+  recipient: key, amount: uint64, memo: bytes(), nonce: optional(bytes(NONCE_BYTES)),
+  lastValidHeight: uint64, idempotent: flag,
+});
+const governance = optional(opaque);
+/** Any transaction. Its `transfer` is null unless it is one. */
+export const Transaction = message({
+  chain: ChainId, sender: key, sequence: uint64, transfer: optional(Transfer),
+  submit: governance, withdraw: governance, vote: governance, readiness: governance,
+  proposeChange: governance, voteOnChange: governance, confirmSync: governance,
+});
+export const SignedTransaction = message({ transaction: Transaction, signature });
 const never = list(bytes(), 0);
 /** A transaction that casts a vote. */
 export const VoteTransaction = message({
@@ -90,6 +107,14 @@ export const UpgradeCertificate = message({
 export const committeeHash = (committee) => tagged('adn/committee', Committee.encode(committee));
 export const genesisHash = (header) => tagged('adn/genesis-header', GenesisHeader.encode(header));
 export const blockHash = (header) => tagged('adn/block-header', Header.encode(header));
+export const transactionId = (body) => tagged('adn/transaction', Transaction.encode(body));
+
+/** Returns the nonce for the text of an idempotency key. */
+export const nonceOf = (text) => tagged('adn/idempotency-key', utf8(text)).slice(0, 2 * NONCE_BYTES);
+
+/** Returns the `terms` that the receipt of a transfer has. */
+export const termsOf = ({ recipient, amount, memo }) =>
+  tagged('adn/transfer-terms', Transfer.encode({ recipient, amount, memo, lastValidHeight: 0n }));
 
 /** Returns the id of the proposal that an upgrade certificate describes. */
 export function proposalId(chain, certificate) {
@@ -110,8 +135,11 @@ export function keysOf(committee, role) {
 
 const SigningBytes = message({ purpose: bytes(), chain: ChainId, content: bytes() });
 
+/** Returns the bytes that sign `content` for one purpose on one chain. */
+export const signingBytes = (purpose, chain, content) =>
+  SigningBytes.encode({ purpose: utf8(`adn/sign/${purpose}`), chain, content });
+
 /** Returns whether `signer` signed `content` for one purpose on one chain. */
 export function hasSigned(signer, purpose, chain, content, signed) {
-  const text = SigningBytes.encode({ purpose: utf8(`adn/sign/${purpose}`), chain, content });
-  return isSigned(signer, text, signed);
+  return isSigned(signer, signingBytes(purpose, chain, content), signed);
 }

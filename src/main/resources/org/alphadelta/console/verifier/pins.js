@@ -2,7 +2,7 @@
 // generation, governors, genesis, blocks}, with the governors' keys in ascending order. `genesis`
 // and `blocks` are undefined or {alpha, delta}: two hashes, and two of the Java class BlockPin.
 import { isValidKey } from './ed25519.js';
-import { Refusal, check } from './encoding.js';
+import { Refusal, check, isHash } from './encoding.js';
 import { NETWORKS } from './messages.js';
 
 const PREFIXES = ['ax', 'axtest', 'axdev'];
@@ -46,8 +46,6 @@ function parseJson(text) {
     throw new Refusal('bad-pins', 'The pin file is not JSON. Paste the whole of pins.json.');
   }
 }
-
-const isHash = (text) => typeof text === 'string' && /^[0-9a-f]{64}$/.test(text);
 
 /** Returns whether the pins allow this pair of their generation. */
 export const admits = ({ genesis }, pair) =>

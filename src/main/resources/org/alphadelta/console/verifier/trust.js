@@ -114,6 +114,19 @@ export class Trust {
     if (at >= 0) refuseRivals(...[alpha, delta].map((ends) => ({ chain: pair, ends: [ends[at]] })));
   }
 
+  /** Returns the first {height, hash} at or above a height that is pinned or ends an epoch. */
+  checkpoint(chain, height) {
+    this.checkUndisputed(chain);
+    return [this.#pin(chain), ...this.#ends(chain, chain.kind)]
+      .filter((one) => one?.height >= height)
+      .sort((one, other) => Number(one.height - other.height))[0];
+  }
+
+  /** Returns whether a height comes after the known split of a chain, and so does not count. */
+  isAfterSplit(chain, height) {
+    return this.#ends(chain, chain.kind).some((end) => isSplit(end) && end.height < height);
+  }
+
   /** Refuses a certified header unless it is true and current. `history` must have been shown. */
   check(history, header) {
     const { chain, height } = header;
@@ -125,8 +138,7 @@ export class Trust {
     check(Number(header.epoch) === epochAfter(ends, height - 1n), 'committee-replaced',
       `${block} is signed by a committee that block ${ends[header.epoch]?.height} has replaced.`);
     if (header.anchor) this.#checkAnchor(header);
-    const [next] = [pin, ...ends].filter((one) => one?.height >= height)
-      .sort((one, other) => Number(one.height - other.height));
+    const next = this.checkpoint(chain, height);
     check(!next || next.height === height, 'before-checkpoint', `${block} comes before block `
       + `${next?.height}, which is pinned or changes the committee. Ask a node that has reached it.`);
     check(!next || next.hash === blockHash(header), 'checkpoint-contradicted',

@@ -115,7 +115,8 @@ function checkApproval(terms, committee, voters) {
 
 /**
  * Verifies an UpgradeCertificate against the governors of its source genesis, or throws a Refusal.
- * Returns the ids of the old and new pair (`from`, `to`), the new `pins` and the `certificate`.
+ * Returns the ids of the old and new pair (`from`, `to`), the new `pins`, the `certificate`, and
+ * whether the new pair `inherits` the accounts.
  */
 export function verifyUpgrade(certificate, pins) {
   const { founders, changes, terms, proposal, activation, commit, stayers } = certificate;
@@ -137,7 +138,7 @@ export function verifyUpgrade(certificate, pins) {
   const governors = keysOf(successor, GOVERNOR);
   const to = { network, generation, alpha, delta };
   const next = { network, generation, governors, genesis: { alpha, delta } };
-  return { from, to, pins: next, certificate };
+  return { from, to, pins: next, certificate, inherits: terms.alphaHeader.stateRoot === INHERITED };
 }
 
 /**

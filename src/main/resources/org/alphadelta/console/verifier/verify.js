@@ -1,6 +1,6 @@
 // Asks a node for its genesis, certificates, newest blocks and an account, and believes only what
 // follows from the pin file. Nothing that the node merely states reaches the findings.
-import { follow, verifyAccount, verifyBlock } from './chain.js';
+import { follow, verifyAccount, verifyBlock, verifyReceipt } from './chain.js';
 import { Refusal, check, toHex } from './encoding.js';
 import {
   ALPHA, CertifiedBlock, Committee, CommitteeChange, DELTA, GOVERNOR, GenesisHeader, NETWORKS,
@@ -11,7 +11,14 @@ import { addressOf, keyOf, nameOf, parsePins } from './pins.js';
 import { Trust, historyOf } from './trust.js';
 import { MAX_UPGRADES, agreed, succession } from './upgrades.js';
 
-const KINDS = ['alpha', 'delta'];
+/** How far a block's time may be from this computer's clock without a warning. */
+export const MAX_AGE_MILLIS = 60_000;
+/** The refusals that do not accuse the node of lying. */
+export const UNDECIDED = [
+  'bad-node', 'bad-pins', 'bad-address', 'no-answer', 'no-block', 'not-reached',
+  'before-checkpoint', 'chain-behind',
+];
+export const KINDS = ['alpha', 'delta'];
 const TIMEOUT_MILLIS = 15_000;
 const MAX_ATTESTATIONS = 400;
 /** As History.MAX_CHANGES in Java. */
@@ -20,14 +27,20 @@ const MAX_CHANGES = 100_000;
 const PASSING = ['before-checkpoint', 'chain-behind'];
 const RETRY_MILLIS = 500;
 
-/** Returns a route's body as `read` takes it from the response. */
-async function request(node, path, read = (response) => response.json()) {
-  const options = { credentials: 'omit', signal: AbortSignal.timeout(TIMEOUT_MILLIS) };
+/**
+ * Returns a route's body as `read` takes it from the response. Other options are those of fetch.
+ * After an error status, the Refusal has the node's unverified `problem`.
+ */
+export async function request(node, path, { read = (response) => response.json(), ...more } = {}) {
+  const options = { ...more, credentials: 'omit', signal: AbortSignal.timeout(TIMEOUT_MILLIS) };
   const response = await fetch(new URL(path, node), options).catch(() => null);
-  check(response, 'no-answer', 'The node does not answer. Check its address, and that its console '
-    + 'is switched on.');
-  check(response.ok, 'no-answer', `The node answered with status ${response.status}. It may be `
-    + 'starting, joining or swapping its chains. Try again later.');
+  check(response, 'no-answer', 'The node does not answer. Check its address. For a browser, its '
+    + 'console must be switched on.');
+  if (!response.ok) {
+    const refusal = new Refusal('no-answer', `The node answered with status ${response.status}. It `
+      + 'may be starting, joining or swapping its chains. Try again later.');
+    throw Object.assign(refusal, { problem: await response.json().catch(() => null) });
+  }
   return read(response).catch((error) => {
     if (error instanceof SyntaxError) throw error;
     throw new Refusal('no-answer', 'The node did not finish its answer. Try again.');
@@ -51,8 +64,8 @@ function genesisHeaderOf({ header }, kind) {
   });
 }
 
-/** Returns the genesis that the node claims: its `pair` id, `chains` and `founders`. */
-function claimedGenesis(json) {
+/** Returns the genesis that the node claims: its `pair` id, `founders`, and both `claims`. */
+export function claimedGenesis(json) {
   const [alpha, delta] = [genesisHeaderOf(json.alpha, ALPHA), genesisHeaderOf(json.delta, DELTA)];
   const member = ({ key, role, first_key: firstKey }) => ({
     key, role: role === 'governor' ? GOVERNOR : PUBLIC, firstKey: firstKey === key ? null : firstKey,
@@ -62,7 +75,8 @@ function claimedGenesis(json) {
     'wrong-genesis', 'The node names other validators than its genesis does.');
   const { network, generation } = alpha;
   const pair = { network, generation, alpha: genesisHash(alpha), delta: genesisHash(delta) };
-  return { pair, founders, chains: { alpha: chainOf(alpha), delta: chainOf(delta) } };
+  const claim = (header) => ({ chain: chainOf(header), founders, changes: [] });
+  return { pair, founders, claims: { alpha: claim(alpha), delta: claim(delta) } };
 }
 
 /** Verifies that the pins lead to a genesis. Returns how many pinned governors attest it. */
@@ -87,7 +101,7 @@ function verifyGenesis({ pair, founders }, trust, upgrades, attestations) {
 }
 
 /** Returns the verified genesis, with the `upgrades` before it and the `next` one, if any. */
-async function findGenesis(node, trust) {
+export async function findGenesis(node, trust) {
   const served = await request(node, 'network/genesis/certificate');
   const { network, generation } = served.pair;
   const query = new URLSearchParams({ network, generation });
@@ -113,32 +127,44 @@ async function findGenesis(node, trust) {
   };
 }
 
-/** Follows the pages of validator changes at `path` until `count` changes are verified. */
-async function findChanges(node, trust, path, genesis, count) {
-  let claim = follow(genesis, []);
+/** Names a chain in a route, so that the route means the same after the node has upgraded. */
+export function chainRoute({ network, generation }, prefix, route, query) {
+  return `${NETWORKS[network]}/${prefix}/${route}?${new URLSearchParams({ generation, ...query })}`;
+}
+
+/** Returns a CertifiedBlock, unverified. */
+export async function fetchBlock(node, pair, kind, height) {
+  const read = async (response) => toHex(new Uint8Array(await response.arrayBuffer()));
+  const path = chainRoute(pair, kind, `block/${height}`, { canonical: true });
+  return CertifiedBlock.decode(await request(node, path, { read }));
+}
+
+/** Extends a chain's claim by pages of validator changes, until `count` changes are verified. */
+async function findChanges(node, trust, { pair, claims }, kind, count) {
+  let claim = claims[kind];
   while (claim.changes.length < Math.min(count, MAX_CHANGES)) {
-    const { changes } = await request(node, `${path}&from=${claim.changes.length}`);
+    const path = chainRoute(pair, kind, 'committee-changes', { from: claim.changes.length });
+    const { changes } = await request(node, path);
     check(changes.length > 0, 'changes-withheld', 'The node withholds validator changes.');
     claim = follow(claim, changes.map((one) => CommitteeChange.decode(one)));
+    claims[kind] = claim;
     trust.show(historyOf(claim));
   }
   return claim;
 }
 
-/** Returns a chain's newest block and an account in it. Its signers are not judged yet. */
-async function findChain(node, trust, { pair, chains, founders, next }, kind, owner) {
-  const [network, query] = [NETWORKS[pair.network], `generation=${pair.generation}`];
-  const entry = `program/credits.${kind}/mapping/account/${addressOf(pair.network, owner)}`;
-  const { proof: json } = await request(node, `${network}/${entry}?${query}&proof=true`);
+/** Returns a chain's newest block, and an account or receipt in it. Signers are not judged yet. */
+async function findChain(node, trust, genesis, kind, { owner, nonce }) {
+  const { pair, next } = genesis;
+  const key = addressOf(pair.network, owner) + (nonce ? `:${nonce}` : '');
+  const { proof: json } = await request(node,
+    chainRoute(pair, `program/credits.${kind}`, `mapping/account/${key}`, { proof: true }));
   const height = BigInt(json.height);
   check(height > 0n, 'no-block', 'The node has no block of this chain yet. Try again later.');
-  const certified = CertifiedBlock.decode(await request(
-    node, `${network}/${kind}/block/${height}?${query}&canonical=true`,
-    async (response) => toHex(new Uint8Array(await response.arrayBuffer()))));
+  const certified = await fetchBlock(node, pair, kind, height);
   const proof = StateProof.decode(json.canonical);
   const split = json.split ? SplitProof.decode(json.split) : null;
-  const claim = await findChanges(node, trust, `${network}/${kind}/committee-changes?${query}`,
-    { chain: chains[kind], founders }, json.changes ?? 0);
+  const claim = await findChanges(node, trust, genesis, kind, json.changes ?? 0);
   const { committee, history } = verifyBlock(claim, certified, proof.trees, split);
   const { header, transactions } = certified.block;
   trust.show(history);
@@ -150,7 +176,8 @@ async function findChain(node, trust, { pair, chains, founders, next }, kind, ow
     members: committee.members.length,
     isLeft: Boolean(next || split) || header.upgrade !== null,
     ageMillis: Date.now() - Number(header.timeMillis),
-    account: verifyAccount(owner, proof),
+    ...(nonce
+      ? { receipt: verifyReceipt(owner, nonce, proof) } : { account: verifyAccount(owner, proof) }),
   };
 }
 
@@ -165,16 +192,16 @@ async function attempt(step) {
 }
 
 /** Returns the findings of both chains. Each is judged with all that the other has shown. */
-async function findChains(node, trust, genesis, owner, retries) {
+export async function findChains(node, trust, genesis, key, retries) {
   const signed = await Promise.all(
-    KINDS.map((kind) => attempt(() => findChain(node, trust, genesis, kind, owner))));
+    KINDS.map((kind) => attempt(() => findChain(node, trust, genesis, kind, key))));
   const judged = await Promise.all(signed.map((finding) => attempt(() => {
     if (!finding.refusal) trust.check(finding.history, finding.header);
     return finding;
   })));
   if (retries === 0 || !judged.some((one) => PASSING.includes(one.refusal?.code))) return judged;
   await new Promise((resume) => setTimeout(resume, RETRY_MILLIS));
-  return findChains(node, trust, genesis, owner, retries - 1);
+  return findChains(node, trust, genesis, key, retries - 1);
 }
 
 /** Returns the Trust that `memory` holds for these pins, which is new at first. */
@@ -185,7 +212,7 @@ function recall(memory, pins) {
 }
 
 /** Returns the root of a node's API. */
-function parseNode(text) {
+export function parseNode(text) {
   const address = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
   check(/^https?:/i.test(address) && URL.canParse(address), 'bad-node',
     'Enter the address of a node, such as https://node.example.');
@@ -210,7 +237,7 @@ export function verifyNode({ node, pins: pinFile, address }, memory = new Map(),
     // Only a state proof comes with the proof of a split, so one is needed even without an address.
     const owner = address ? keyOf(network, address) : pins.governors[0];
     check(owner, 'bad-address', `The account is not an address of ${NETWORKS[network]}.`);
-    const [alpha, delta] = await findChains(root, trust, genesis, owner, retries);
+    const [alpha, delta] = await findChains(root, trust, genesis, { owner }, retries);
     return { pins, address, genesis, alpha, delta };
   });
 }

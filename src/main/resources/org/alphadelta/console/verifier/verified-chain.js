@@ -1,0 +1,125 @@
+// One chain of an untrusted node, for programs such as wallets. It adds older blocks, transfers
+// and receipts to what verify.js proves. Every method throws a Refusal instead of returning data
+// that is unproven, or that comes after the split of an upgrade and so does not count.
+import { checkInclusion, checkTransactions, verifyHeader } from './chain.js';
+import { check } from './encoding.js';
+import { Commit, Header, SignedTransaction, blockHash, transactionId } from './messages.js';
+import {
+  KINDS, UNDECIDED, chainRoute, fetchBlock, findChains, findGenesis, parseNode, request,
+} from './verify.js';
+
+const HEADERS_PER_PAGE = 1000n;
+
+export class VerifiedChain {
+  #trust;
+  #retries;
+  /** The height of the newest verified block. */
+  #height = 0n;
+  /** The hashes of blocks below a checkpoint, by height. */
+  #linked = new Map();
+
+  /**
+   * Verifies the genesis that a node runs. `kind` is 'alpha' or 'delta'. Use one `trust` for all
+   * nodes. `retries` is how often to ask again while a validator change is under way.
+   */
+  static async open(node, trust, kind, retries = 0) {
+    const root = parseNode(node);
+    return new VerifiedChain(root, trust, await findGenesis(root, trust), kind, retries);
+  }
+
+  constructor(node, trust, genesis, kind, retries) {
+    Object.assign(this, { node, genesis, kind, id: genesis.claims[kind].chain });
+    this.#trust = trust;
+    this.#retries = retries;
+  }
+
+  /** Returns the JSON of one of this chain's routes. Only this method verifies nothing. */
+  ask(route, query) {
+    return request(this.node, chainRoute(this.genesis.pair, this.kind, route, query));
+  }
+
+  /**
+   * Returns the node's newest {header, ageMillis}, with the `account` of a key in it, or null. With
+   * a nonce, it has that `receipt` instead. `isLeft` says that no later block will count.
+   */
+  async state(owner, nonce) {
+    const finding = await this.#newest({ owner, nonce });
+    this.#checkCounts(finding.header.height);
+    return finding;
+  }
+
+  /** Returns the {header, transactions} of a height. */
+  async block(height) {
+    const { block, commit } = await fetchBlock(this.node, this.genesis.pair, this.kind, height);
+    check(block.header.height === height, 'other-height',
+      `The node sent block ${block.header.height} instead of block ${height}.`);
+    checkTransactions(block);
+    await this.#checkHeader(block.header, commit);
+    const transactions = block.transactions.map((one) => SignedTransaction.decode(one).transaction);
+    return { header: block.header, transactions };
+  }
+
+  /**
+   * Verifies a transaction's status, or a transfer in an account's feed, that was requested with
+   * ?proof=true. Returns the proven {id, transaction, header}. Compare them with what you expect.
+   */
+  async proven({ transaction: json, index, proof }) {
+    check(json && proof, 'no-proof', 'The node has no proof of the transaction. Ask another node.');
+    const header = Header.decode(proof.header);
+    const { transaction } = SignedTransaction.decode(json.canonical);
+    checkInclusion(header, json.canonical, index, proof);
+    await this.#checkHeader(header, Commit.decode(proof.certificate));
+    return { id: transactionId(transaction), transaction, header };
+  }
+
+  /** The other chain may not have started, but a lie about it discredits the node. */
+  async #newest(key) {
+    const both = await findChains(this.node, this.#trust, this.genesis, key, this.#retries);
+    const own = both[KINDS.indexOf(this.kind)];
+    const refusal = own.refusal
+      ?? both.find((one) => one.refusal && !UNDECIDED.includes(one.refusal.code))?.refusal;
+    if (refusal) throw refusal;
+    this.#height = own.header.height;
+    return own;
+  }
+
+  #checkCounts(height) {
+    check(!this.#trust.isAfterSplit(this.id, height), 'after-split', `Block ${height} comes after `
+      + 'the split of an upgrade, and does not count. Use a node of the new chains.');
+  }
+
+  async #checkHeader(header, commit) {
+    const { height } = header;
+    // Any state proof brings the validator changes and the split.
+    if (height > this.#height) await this.#newest({ owner: this.#trust.pins.governors[0] });
+    this.#checkCounts(height);
+    const checkpoint = this.#trust.checkpoint(this.id, height);
+    if (checkpoint) {
+      await this.#link(checkpoint, height);
+      this.#checkLinked(header, height);
+    } else {
+      const { history } = verifyHeader(this.genesis.claims[this.kind], header, commit, null);
+      this.#trust.show(history);
+      this.#trust.check(history, header);
+    }
+  }
+
+  /** Keys that have left can sign any block below a checkpoint, so only hash links prove it. */
+  async #link(checkpoint, height) {
+    this.#linked.set(checkpoint.height, checkpoint.hash);
+    for (let at = checkpoint.height; !this.#linked.has(height);) {
+      const limit = at - height < HEADERS_PER_PAGE ? at - height : HEADERS_PER_PAGE;
+      const { headers } = await this.ask('headers', { before: at + 1n, limit });
+      check(headers.length > 0, 'no-proof', `The node lacks header ${at}. Ask another node.`);
+      for (const header of headers.map(Header.decode)) {
+        this.#checkLinked(header, at);
+        this.#linked.set(--at, header.previous);
+      }
+    }
+  }
+
+  #checkLinked(header, height) {
+    check(blockHash(header) === this.#linked.get(height), 'checkpoint-contradicted',
+      `Block ${height} does not lead to a block that is pinned or changes the committee.`);
+  }
+}

@@ -1,0 +1,228 @@
+package org.alphadelta.api;
+
+import static org.alphadelta.ledger.SplitChains.PAIR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.ExampleWallet;
+import org.alphadelta.NodeJs;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.FeedApi.InclusionProofJson;
+import org.alphadelta.api.json.GenesisApi.AttestationJson;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.GenesisJson;
+import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi;
+import org.alphadelta.cli.client.ProofCase;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.tree.StateKey;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prepares the answers of nodes for wallet-lies.mjs, which has the lies and the assertions. */
+@Tag("campaign")
+class WalletLiesTest {
+  private static final String SCRIPT = "wallet-lies.mjs";
+  private static final int ACTIVATION = 33;
+  private static final Bytes SEED = Bytes.ofHex("07".repeat(32));
+  private static final KeyPair PAYER = KeyPair.ofSeed(SEED);
+  private static final GenesisPair NEXT = Pairs.successor(PAIR, 3, 1);
+  private static final List<Integer> YES = List.of(1, 2, 3);
+  private static final TransferPublic KEYED = payment("keyed", true);
+
+  private final TestChains chains = Pairs.chains(PAIR);
+  private final Map<ChainKind, SplitProof> splits = new HashMap<>();
+  private final Map<String, Object> nodes = new HashMap<>();
+  private final Map<String, Object> statuses = new HashMap<>();
+
+  @Test
+  void theExampleWalletReportsOnlyItsOwnTransferThatCounts(@TempDir Path directory)
+      throws IOException {
+    CertifiedBlock paid = payTwice();
+    splitAndPayAgain(paid);
+    var cases =
+        ProofCase.all()
+            .map(
+                one ->
+                    Map.of(
+                        "name",
+                        one.name(),
+                        "pins",
+                        PinFile.text(one.pins()),
+                        "verdict",
+                        one.verdict(),
+                        "nodes",
+                        Json.list(one.nodes(), ProofCase.Node::responses)));
+    var headers =
+        Json.list(
+            chains.alphaBlocks.subList(0, ACTIVATION).reversed(),
+            one -> one.block().header().canonical());
+    var audits =
+        IntStream.range(0, paid.block().transactions().size()).mapToObj(i -> status(paid, i));
+    var all =
+        Map.of(
+            "cases",
+            cases.toList(),
+            "address",
+            ProofCase.ADDRESS,
+            "pins",
+            PinFile.text(Pins.of(PAIR)),
+            "seed",
+            SEED,
+            "nodes",
+            nodes,
+            "statuses",
+            statuses,
+            "headers",
+            headers,
+            "audits",
+            audits.toList());
+    ExampleWallet.install(directory);
+    Files.write(directory.resolve("nodes.json"), Json.write(all).toArray());
+    Path script =
+        Files.write(
+            directory.resolve(SCRIPT), Resources.toByteArray(Resources.getResource(SCRIPT)));
+
+    NodeJs.Result result = NodeJs.run(List.of(script.toString()));
+
+    assertThat(result.exit()).as(result.output()).isZero();
+  }
+
+  /** Returns the block of the first payment, which is the last of five transactions. */
+  private CertifiedBlock payTwice() {
+    Pairs.include(chains, 1, TestChains.pay(PAYER.publicKey(), 900));
+    chains.deltaBlock();
+    nodes.put("early", responses(PAIR, chains, List.of()));
+    CertifiedBlock paid =
+        chains.alphaBlock(
+            Stream.concat(Stream.of(1, 2, 3, 4).map(Actors::pair), Stream.of(PAYER))
+                .map(key -> TestChains.sign(chains.alpha, key, payment("plain", false)))
+                .toArray(SignedTransaction[]::new));
+    statuses.put("plain", status(paid, 4));
+    statuses.put(
+        "keyed", status(chains.alphaBlock(TestChains.sign(chains.alpha, PAYER, KEYED)), 0));
+    nodes.put("paid", responses(PAIR, chains, List.of()));
+    TestChains reset = Pairs.chains(NEXT);
+    reset.deltaBlock();
+    nodes.put(
+        "reset", responses(NEXT, reset, List.of(Pairs.certificate(PAIR, NEXT, ACTIVATION, YES))));
+    return paid;
+  }
+
+  /** The founders also sign a rival of an old block, with the payment that missed the split. */
+  private void splitAndPayAgain(CertifiedBlock old) {
+    chains.upgrade(
+        Records.with(Pairs.terms(PAIR, NEXT, ACTIVATION), "readinessRequired", false), YES);
+    CertifiedBlock closing = chains.deltaBlock();
+    nodes.put("ended", responses(PAIR, chains, List.of()));
+    assertThat(closing.block().header().upgrade()).isPresent();
+    splits.put(
+        ChainKind.ALPHA,
+        SplitProof.of(chains.alphaBlocks.getLast(), chains.alpha.committee(), chains.alpha.state())
+            .orElseThrow());
+    CertifiedBlock late =
+        chains.alphaBlock(TestChains.sign(chains.alpha, PAYER, payment("late", false)));
+    statuses.put("late", status(late, 0));
+    nodes.put("split", responses(PAIR, chains, List.of()));
+    Header rival =
+        Records.with(
+            old.block().header(), "transactionRoot", late.block().header().transactionRoot());
+    statuses.put(
+        "forged",
+        status(
+            TestChains.certify(
+                rival.chain(),
+                new Block(rival, late.block().transactions()),
+                PAIR.committee().keys()),
+            0));
+  }
+
+  private static TransferPublic payment(String name, boolean idempotent) {
+    return new TransferPublic(Actors.v(2), 25, Bytes.EMPTY, Receipt.nonceOf(name), 0, idempotent);
+  }
+
+  private static TransactionStatusJson status(CertifiedBlock certified, int index) {
+    Block block = certified.block();
+    return TransactionStatusJson.included(
+            block.height(),
+            block.hash(),
+            index,
+            TransactionJson.of(block.transactions().get(index)))
+        .on(block.header().chain(), Optional.of(InclusionProofJson.of(certified).apply(index)));
+  }
+
+  /** Returns each body by its path, like {@link ProofCase.Node#responses}. */
+  private Map<String, String> responses(
+      GenesisPair pair, TestChains of, List<UpgradeCertificate> upgrades) {
+    Map<String, String> all = new HashMap<>();
+    var certificates =
+        new GenesisCertificateJson(
+            PairJson.of(pair.id()),
+            Json.list(Pairs.attestations(pair, 1, 3), AttestationJson::of),
+            Json.list(upgrades, UpgradeCertificateJson::of));
+    all.put("/network/genesis/certificate", Json.write(certificates).utf8());
+    all.put("/network/genesis", Json.write(GenesisPairJson.of(pair)).utf8());
+    all.put("/network/genesis?chain=alpha", Json.write(GenesisJson.of(pair.alpha())).utf8());
+    addHead(all, of.alpha, of.alphaBlocks.getLast());
+    addHead(all, of.delta, of.deltaBlocks.getLast());
+    return all;
+  }
+
+  private void addHead(Map<String, String> all, ChainHead head, CertifiedBlock block) {
+    ChainKind kind = head.kind();
+    all.put(
+        "/network/" + kind + "/block/" + head.height() + "?canonical=true",
+        block.canonical().hex());
+    var version =
+        new StateApi.Version(
+            head.chain(),
+            head.height(),
+            head.hash(),
+            head.state().root(),
+            Optional.ofNullable(splits.get(kind)),
+            0);
+    for (StateKey at :
+        List.of(
+            TestChains.accountKey(kind, PAYER.publicKey()),
+            TestChains.accountKey(kind, KEYED.recipient()),
+            TestChains.accountKey(kind, PAIR.committee().keys().getFirst()),
+            Mappings.receipt(head.chain().network(), kind, PAYER.publicKey(), KEYED.nonce()))) {
+      all.put(
+          "/network/program/" + at.program() + "/mapping/account/" + at.key(),
+          Json.write(version.entry(head.state().prove(at).orElseThrow(), true)).utf8());
+    }
+  }
+}
