@@ -222,7 +222,7 @@ final class ProposalDefences {
               edit("metrics.SignatureTally", "at - height < MAX_HEIGHTS", "true")),
           row(
               "BLOCK_LISTS_END_EARLY",
-              "api.HistoryRoutesTest#aSearchThroughLargeBlocksEndsEarly",
+              "api.HistoryRoutesTest#aPageOfLargeBlocksEndsEarly",
               edit("api.routes.BlockSummaries", "work >= WORK_PER_REQUEST", "false")),
           row(
               "LAG_IS_THE_MEDIAN",

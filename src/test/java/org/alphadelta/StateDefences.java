@@ -176,7 +176,7 @@ final class StateDefences {
           row(
               "INHERITED_ORIGIN_PINNED",
               "store.chain.InheritedStoresTest#pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse",
-              edit("store.chain.LevelState", "map(proof -> 0L)", "map(proof -> null)")),
+              edit("store.chain.LevelState", "genesis -> pinsGenesis()", "genesis -> false")),
           row(
               "INHERITED_BLOCK_ONE_KEPT",
               "store.chain.InheritedStoresTest#pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse",

@@ -355,7 +355,11 @@ final class NodeProcess {
     system.classicSystem().registerOnTermination((Runnable) archive::close);
     LiveNode node =
         new LiveNode(
-            system, () -> network, services, states, new ParameterStore(disk, home), archive);
+            system,
+            () -> network,
+            services,
+            states,
+            new LiveNode.Stores(new ParameterStore(disk, home), archive));
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown)
             .open(system, node, storage.others().commands().apply(node), restSettings);

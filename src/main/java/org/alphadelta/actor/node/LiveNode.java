@@ -60,15 +60,17 @@ public final class LiveNode implements NodePort {
   private final ParameterStore parameters;
   private final ArchivedChains archive;
 
+  /** The files that requests read without an actor. */
+  public record Stores(ParameterStore parameters, ArchivedChains archive) {}
+
   public LiveNode(
       ActorSystem<Node.Command> system,
       Supplier<NetworkId> network,
       Node.Services services,
       StreamStates states,
-      ParameterStore parameters,
-      ArchivedChains archive) {
-    this.archive = archive;
-    this.parameters = parameters;
+      Stores stores) {
+    this.archive = stores.archive();
+    this.parameters = stores.parameters();
     this.system = system;
     this.network = network;
     this.services = services;
