@@ -27,6 +27,7 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.SignedEndpoint;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A book that knows four members, in a network whose governors they are. */
 class AddressBookTest {
@@ -61,17 +62,15 @@ class AddressBookTest {
   }
 
   @Test
-  void theNextNodeOfAProcessKnowsTheAddressesOfOtherValidators() {
+  void theNextNodeOfAProcessKnowsTheAddressesOfOtherValidators(@TempDir Path home) {
     PeerSettings process = settings(Optional.empty());
     SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
-    new AddressBook(process, Pairs.observer(Path.of("home"), PAIR), SERVED)
+    new AddressBook(process, Pairs.observer(home, PAIR), SERVED)
         .learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
 
     AddressBook next =
         new AddressBook(
-            process,
-            Pairs.machine(Path.of("home"), Pairs.pins(PAIR), Optional.of(Actors.pair(1))),
-            SERVED);
+            process, Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(1))), SERVED);
 
     assertThat(next.ofMembers(Set.copyOf(MEMBERS.keys()), 1))
         .containsExactly(other.endpoint().address().orElseThrow());
