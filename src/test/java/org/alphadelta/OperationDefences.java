@@ -13,6 +13,10 @@ final class OperationDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "JOURNAL_CLOSES_AFTER_READS",
+              "actor.LevelJournalTest#closesAfterTheRunningReadAndRefusesLaterOnes",
+              edit("actor.LevelJournal", "awaitReaders();", "closed = true;")),
+          row(
               "PRUNING_CLAIM_NEEDS_TRUST",
               "actor.genesis.BlockSupplyTest#onlyAConfiguredPeerOrAThirdOfTheCommitteeIsBelieved",
               edit("actor.genesis.BlockSupply", "|= isConfigured", "|= true")),
