@@ -180,7 +180,7 @@ final class ProposalDefences {
           row(
               "OFFERS_ARE_REPEATED",
               "actor.chain.TransactionDeliveryTest#aRelayOffersAgainUntilABlockHasTheTransaction",
-              edit("actor.chain.TransactionRelay", "byPeer.forEach(this::offer);", "")),
+              edit("actor.chain.GossipSender", "byPeer.forEach(this::offer);", "")),
           row(
               "OVERDUE_SENDER_MOVES",
               "actor.chain.GossipRoutesTest#anOverdueSenderTriesEveryMemberAndItsNewTransfersFollow",
@@ -231,7 +231,7 @@ final class ProposalDefences {
           row(
               "OFFERS_WAIT_FOR_THE_READER",
               "actor.chain.TransactionDeliveryTest#aPeerThatDoesNotReadGetsNoFurtherOffer",
-              edit("actor.chain.TransactionRelay", "unread.add(peer)", "true")),
+              edit("actor.chain.GossipSender", "unread.add(peer)", "true")),
           row(
               "EXPIRED_IS_NOT_TAKEN_BACK",
               "actor.chain.TransactionDeliveryTest#anExpiredTransactionTakesTheLaterOnesAlongAndFreesItsSender",
@@ -319,13 +319,13 @@ final class ProposalDefences {
               "PROPOSAL_NO_SHARED_SLOTS",
               "actor.genesis.ProposalFilesIT#treesThatNobodyHasDoNotDelayAnotherProposal",
               edit(
-                  "actor.genesis.StateFetcher",
+                  "actor.genesis.WantedAccounts",
                   "first.values().forEach(this::start);",
                   "first.values().stream().limit(Math.max(0, 8 - downloads.size())).forEach(this::start);")),
           row(
               "PROPOSAL_DOWNLOADS_CANCELLED",
               "actor.genesis.ProposalFilesIT#aClosedProposalCausesNoMoreRequests",
-              edit("actor.genesis.StateFetcher", "forProposals.clear();", "")),
+              edit("actor.genesis.WantedAccounts", "forProposals.clear();", "")),
           row(
               "PROPOSAL_DISK_BUDGET",
               "actor.genesis.ProposalFilesIT#accountsBeyondTheBudgetAreRequestedOnlyAfterAYes",
@@ -333,7 +333,7 @@ final class ProposalDefences {
           row(
               "PROPOSAL_TREES_DELETED",
               "actor.genesis.ProposalFilesIT#theFilesOfAProposalThatClosedWhileTheNodeWasDownAreDeleted",
-              edit("actor.genesis.StateFetcher", "files.markFetched(named.root());", "")),
+              edit("actor.genesis.WantedAccounts", "files.markFetched(named.root());", "")),
           row(
               "PROPOSAL_FILES_DELETED",
               "actor.genesis.ProposalFilesIT#theFilesOfAProposalThatClosedWhileTheNodeWasDownAreDeleted",

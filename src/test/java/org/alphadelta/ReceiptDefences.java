@@ -35,7 +35,7 @@ final class ReceiptDefences {
           row(
               "RECEIPT_OF_AN_EARLIER_KEY",
               "actor.chain.MempoolTest#aRepeatedDraftPaysOnceWhateverTheKeyAndTheChain",
-              edit("actor.chain.Mempool", "!key.equals(sender)", "false")),
+              edit("actor.chain.OwnTransactions", "!key.equals(sender)", "false")),
           row(
               "RECEIPT_APPROVED_AT_THE_SIGNER",
               "signer.serve.SigningPolicyTest#anApprovalFixesEverythingThatDecidesWhatATransferPays",
@@ -70,7 +70,7 @@ final class ReceiptDefences {
           row(
               "DRAFT_GENESIS",
               "actor.chain.MempoolTest#aRepeatedDraftPaysOnceWhateverTheKeyAndTheChain",
-              edit("actor.chain.Mempool", "!genesis.equals(chain.genesis())", "false")));
+              edit("actor.chain.OwnTransactions", "!genesis.equals(chain.genesis())", "false")));
 
   private ReceiptDefences() {}
 }

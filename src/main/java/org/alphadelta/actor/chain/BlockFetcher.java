@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
@@ -68,14 +67,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private record Due() implements Command {}
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(150);
-
-  /**
-   * The interval at which this node announces its height again while no new block arrives. A peer
-   * that was still starting the chain may have missed the previous announcement. That peer must
-   * catch up, because the next block may need its vote.
-   */
-  private static final long REPEAT_MILLIS = 1_000;
+  static final Duration POLL_INTERVAL = Duration.ofMillis(150);
 
   /**
    * If the newest stored block is older, the first request waits for the peers' validator changes.
@@ -92,22 +84,13 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final ActorRef<Consensus.EvidenceFound> evidence;
   private final ActorRef<ChainLedger.Taken> taken;
   private final BlockSync<PeerConnection> sync;
+  private final HeightAnnouncer announcer;
   private final EarlyVerification early;
   private final TrustStore trust;
   private final HeaderTrail<PeerConnection> trail;
   private final MemberHeights heights;
   private final GaugeShare lag;
   private ChainHead head;
-  private long announcedMillis;
-
-  /** When the newest block was stored; empty until the first block after a start. */
-  private Optional<Long> advancedMillis = Optional.empty();
-
-  /** Whether the last repetition left out the peers that have the newest block. */
-  private boolean withheld;
-
-  /** Whether the newest block still has to be announced to committee members. */
-  private boolean unannounced;
 
   /** The height of the block for which this actor awaits the ledger's reply, or 0 if none. */
   private long applyingHeight;
@@ -141,12 +124,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.own = environment::holds;
     this.wallClock = environment.clock();
     this.head = head;
-    this.announcedMillis = clock.millis();
     this.ledger = ledger;
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
     this.sync =
         new BlockSync<>(own, peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
+    this.announcer = new HeightAnnouncer(clock, sync, this::status, this::reportClock);
     this.trust = environment.node().trust();
     this.trail = new HeaderTrail<>(head.chain());
     this.early = new EarlyVerification(verifier, ForkJoinPool.commonPool());
@@ -169,7 +152,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       case AlphaAdvanced alpha -> applyNext();
       case Taken(ChainLedger.Taken result) -> taken(result.head());
       case Due due -> {
-        announceIfDue();
+        announcer.announceIfDue(head);
         applyNext();
         ask();
         long behind = sync.lag(head);
@@ -207,62 +190,15 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  private void announceIfDue() {
-    boolean repeats = clock.millis() - announcedMillis >= REPEAT_MILLIS;
-    if ((repeats || withheld) && !awaitsBlock()) {
-      announce();
-    } else if (unannounced) {
-      announce(sync.peers().stream().filter(BlockFetcher::isMember).toList());
-    } else if (repeats) {
-      announce(sync.peersNotAt(head.height()));
-      withheld = true;
-    }
-  }
-
-  private boolean awaitsBlock() {
-    long interval =
-        ChainSettings.emptyBlockInterval(head.kind(), head.origin().parameters()).toMillis();
-    return advancedMillis
-        .filter(at -> StatusPace.awaitsBlock(head.kind(), interval, clock.millis() - at))
-        .isPresent();
-  }
-
-  private void announce() {
-    announce(sync.peers());
-  }
-
-  private void announce(Collection<PeerConnection> to) {
-    announcedMillis = clock.millis();
-    unannounced = false;
-    withheld = false;
-    PeerConnection.broadcast(to, status());
-    memberClocks
-        .aheadMillis(head.committee())
-        .ifPresent(ahead -> ledger.tell(new ChainLedger.ClockCompared(ahead)));
-  }
-
-  /**
-   * Announces this node's new height to its peers. Committee members get at most one announcement
-   * per {@link #POLL_INTERVAL}, because they learn of new blocks through consensus anyway. On a
-   * fast chain, this saves a third of the frames sent to them.
-   */
-  private void announceNew() {
-    if (withheld || clock.millis() - announcedMillis >= POLL_INTERVAL.toMillis()) {
-      announce();
-    } else {
-      unannounced = true;
-      PeerConnection.broadcast(
-          sync.peers().stream().filter(peer -> !isMember(peer)).toList(), status());
-    }
-  }
-
-  private static boolean isMember(PeerConnection peer) {
-    return peer.peerClass() == PeerClass.MEMBER;
-  }
-
   private PeerMessage status() {
     return new PeerMessage.ChainStatus(
         head.kind(), head.height(), head.hash(), Math.max(0, wallClock.millis()));
+  }
+
+  private void reportClock() {
+    memberClocks
+        .aheadMillis(head.committee())
+        .ifPresent(ahead -> ledger.tell(new ChainLedger.ClockCompared(ahead)));
   }
 
   private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
@@ -344,10 +280,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void advanced(ChainHead newer) {
     if (newer.height() > head.height()) {
       head = newer;
-      advancedMillis = Optional.of(clock.millis());
       heights.stored(head.chain(), head.committee(), head.height());
       sync.advanced(head, clock.millis());
-      announceNew();
+      announcer.announceNew();
     }
   }
 

@@ -6,16 +6,10 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import com.google.common.collect.Streams;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.consensus.engine.Effect;
@@ -44,9 +38,7 @@ import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.signer.ChainChannel;
 import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 
 /**
  * Runs the consensus {@link Engine} of one chain. It feeds peer messages, timeouts and validation
@@ -154,13 +146,6 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       SignatureTally signatures,
       RoundTimer rounds) {}
 
-  /**
-   * The maximum number of untrusted peers that receive this node's consensus messages. The peers
-   * that connected first are chosen. Without a limit, an attacker could open many connections and
-   * make this node send every vote to each of them.
-   */
-  static final int MAX_OBSERVERS = 8;
-
   /** How often an actor looks for the answer, or the return, of a remote signer. */
   static final Duration SIGNER_POLL = Duration.ofMillis(25);
 
@@ -174,13 +159,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private final RoundTimer rounds;
   private final ActorRef<Notification> pair;
   private final TimerScheduler<Command> timers;
-  private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
-
-  /**
-   * The names of the open connections that have delivered a message since the last status request.
-   */
-  private final Set<String> heard = new LinkedHashSet<>();
-
+  private final ConsensusPeers peers;
   private final ActorRef<Mempool.Gathered> gathered;
   private final ActorRef<ChainLedger.Answer> answers;
   private final ActorRef<Mempool.Matched> matched;
@@ -205,6 +184,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     this.kind = engine.chain().kind();
     this.blocks = setup.blocks();
     this.bodies = setup.bodies();
+    this.peers = new ConsensusPeers(kind, bodies);
     this.signatures = setup.signatures();
     this.rounds = setup.rounds();
     this.pair = pair;
@@ -239,11 +219,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   }
 
   private Progress progress() {
-    Set<PublicKey> validators = new LinkedHashSet<>();
-    connections.values().stream()
-        .filter(connection -> heard.contains(connection.name()))
-        .forEach(connection -> validators.addAll(connection.memberKeys()));
-    heard.clear();
+    Set<PublicKey> validators = peers.takeSenders();
     signatures.tick();
     int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
     return new Progress(round, validators, engine.awaitedVoters(), signatures.ownHeight());
@@ -300,20 +276,16 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     PeerConnection connection = event.connection();
     switch (event) {
       case PeerConnection.Opened opened -> {
-        connections.put(connection.name(), connection);
+        peers.opened(connection);
         run(new EngineInput.MeetPeer(peer(connection)));
       }
       case PeerConnection.Closed closed -> {
-        if (connections.remove(connection.name(), connection)) {
-          heard.remove(connection.name());
-        }
+        peers.closed(connection);
         run(new EngineInput.ForgetPeer(connection.name()));
       }
       case PeerConnection.Received received -> {
         if (received.message() instanceof PeerMessage.ConsensusFrame frame) {
-          if (connections.containsKey(connection.name())) {
-            heard.add(connection.name());
-          }
+          peers.receivedFrom(connection);
           connection.memberKeys().forEach(sender -> signatures.sent(sender, frame.message()));
           run(new EngineInput.Receive(peer(connection), frame.message()));
         } else if (received.message() instanceof CompactMessage message) {
@@ -349,12 +321,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     @Override
     public void askMissing(PublicKey holder, PartialBlock block) {
       PeerConnection.broadcast(
-          connectionsOf(holder), CompactMessage.MissingRequest.of(kind, block));
+          peers.connectionsOf(holder), CompactMessage.MissingRequest.of(kind, block));
     }
 
     @Override
     public void askWhole(PublicKey holder, Hash value) {
-      send(connectionsOf(holder), new ConsensusMessage.ValueRequest(working, value));
+      peers.send(peers.connectionsOf(holder), new ConsensusMessage.ValueRequest(working, value));
     }
 
     @Override
@@ -369,12 +341,6 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     @Override
     public void count(ChainMetrics.Rebuild result) {
       bodies.metrics().rebuilt(kind, result);
-    }
-
-    private List<PeerConnection> connectionsOf(PublicKey member) {
-      return connections.values().stream()
-          .filter(peer -> peer.keys().contains(member) && !says(peer, Verdict.NO_MEMBER))
-          .toList();
     }
   }
 
@@ -394,15 +360,14 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private void perform(Effect effect) {
     switch (effect) {
       case Effect.Broadcast broadcast -> {
-        broadcast(broadcast.message());
+        peers.broadcast(broadcast.message(), committee);
         signatures.broadcast(broadcast.message());
         if (broadcast.message() instanceof ConsensusMessage.VoteMessage(SignedVote own)) {
           blocks.heights().voted(engine.chain(), new OwnMessage.OfVote(own).position());
         }
       }
       case Effect.Send send ->
-          Optional.ofNullable(connections.get(send.to().name()))
-              .ifPresent(s -> send(List.of(s), send.message()));
+          peers.find(send.to()).ifPresent(to -> peers.send(List.of(to), send.message()));
       case Effect.RequestBody request ->
           rebuilder.request(request.message().value(), request.holder());
       case Effect.Schedule schedule ->
@@ -424,7 +389,10 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       }
       case Effect.Marked marked -> pair.tell(new Marked(kind));
       case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));
-      case Effect.PeerRefused refused -> refused(refused);
+      case Effect.PeerRefused refused ->
+          peers
+              .find(refused.peer())
+              .ifPresent(peer -> peer.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
       case Effect.SigningRefused refused ->
           LogCode.CHAIN_SIGNING_REFUSED.log("refused to sign: {}", refused.reason().sentence());
       case Effect.SafetyStop stop -> pair.tell(new SafetyStop(kind, stop.reason()));
@@ -451,64 +419,5 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     blocks
         .ledger()
         .tell(new ChainLedger.Validate(candidate, bodies.held().get(block.value()), answers));
-  }
-
-  private void refused(Effect.PeerRefused refused) {
-    Optional.ofNullable(connections.get(refused.peer().name()))
-        .ifPresent(s -> s.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
-  }
-
-  /**
-   * Broadcasts a consensus message. Peers outside the committee receive a proposal without its
-   * block, and fetch the block once it is final. At most {@link #MAX_OBSERVERS} untrusted peers
-   * receive the message. A member gets the block only if it counts this node as a member too.
-   */
-  private void broadcast(ConsensusMessage message) {
-    sendToMembers(
-        of(PeerClass.MEMBER).filter(peer -> says(peer, Verdict.MEMBER)).toList(), message);
-    send(
-        Streams.concat(
-                of(PeerClass.MEMBER).filter(peer -> !says(peer, Verdict.MEMBER)),
-                of(PeerClass.PINNED),
-                of(PeerClass.STRANGER).limit(MAX_OBSERVERS))
-            .toList(),
-        message instanceof ConsensusMessage.ProposalMessage whole ? whole.withoutBody() : message);
-  }
-
-  /** A compact block goes ahead of its proposal, so the receiver does not ask for the body. */
-  private void sendToMembers(List<PeerConnection> to, ConsensusMessage message) {
-    if (message instanceof ConsensusMessage.ProposalMessage whole
-        && whole.body().isPresent()
-        && to.stream().noneMatch(peer -> peer.standing().needsWholeBlocks())) {
-      Optional<CompactBlock> compact =
-          bodies
-              .held()
-              .get(whole.proposal().proposal().value())
-              .flatMap(block -> bodies.sender().abbreviate(block, committee.size()));
-      if (compact.isPresent()) {
-        PeerConnection.broadcast(to, new CompactMessage.CompactBody(kind, compact.get()));
-        send(to, whole.withoutBody());
-        return;
-      }
-    }
-    send(to, message);
-  }
-
-  private static boolean says(PeerConnection peer, Verdict ofThisNode) {
-    return peer.standing().recognition().equals(Optional.of(ofThisNode));
-  }
-
-  private Stream<PeerConnection> of(PeerClass peerClass) {
-    return connections.values().stream().filter(peer -> peer.peerClass() == peerClass);
-  }
-
-  /**
-   * Sends a message to several peers. It is encoded once, so slow peers share one copy of a block.
-   * Peers that would drop the message are left out.
-   */
-  private void send(Collection<PeerConnection> to, ConsensusMessage message) {
-    PeerConnection.broadcast(
-        to.stream().filter(peer -> !says(peer, Verdict.NO_MEMBER)).toList(),
-        PeerMessage.ConsensusFrame.fitting(kind, message));
   }
 }

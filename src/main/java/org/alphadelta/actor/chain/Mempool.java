@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.Bytes;
@@ -30,7 +29,6 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Draft;
-import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -48,11 +46,8 @@ import org.alphadelta.log.LogCode;
  * Holds one chain's pending transactions, signs this validator's own transactions, and decides when
  * the proposer builds a block.
  *
- * <p>Consensus asks for transactions once the minimum block interval has passed. The proposer then
- * normally builds a block as soon as a transaction is pending. If none arrives within the block
- * interval, it builds an empty block. Under load, it waits briefly until about as many transactions
- * have arrived as the last block held, like a group commit in a database. Clients tend to send more
- * transactions right after a block, and one larger block is cheaper than two.
+ * <p>{@link ProposalTiming} has the rules for that decision, and {@link Congestion} those for
+ * refusing clients.
  *
  * <p>Transactions from peers arrive in small batches through {@link TransactionRelay}. Once a
  * second, the mempool drops expired transactions and hands the relay those that are due to be
@@ -177,33 +172,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   static final Source OWN = new Source("own", true);
   static final Source PORT = new Source("port", false);
 
-  /**
-   * The congestion threshold. If this many transactions are pending and the next block is overdue,
-   * transfers from the public HTTP port are refused. More transactions would make the overdue block
-   * so large that it missed its round, and later rounds would be slower still.
-   */
-  static final int CONGESTED = 256;
-
-  static final Duration CONGESTED_AFTER = Duration.ofMillis(500);
-
-  /**
-   * Under load, a proposer waits briefly for more transactions before it builds a block. It waits
-   * for at most the time between the last two blocks, and never longer than this.
-   */
-  static final Duration MAX_LINGER = Duration.ofMillis(100);
-
-  /**
-   * When a node restarts, the other validators' propose timeouts are already running. So its
-   * mempool shortens the usual wait before it proposes an empty block, by at most this duration.
-   */
-  private static final Duration MAX_SKIPPED = Duration.ofMinutes(1);
-
-  /** Alpha and Delta are in step if their blocks are less than a tenth of an interval apart. */
-  private static final int IN_STEP_DIVISOR = 10;
-
   private final ChainEnvironment environment;
   private final MonotonicClock clock;
   private final TimerScheduler<Command> timers;
+  private final ProposalTiming timing;
+  private final Congestion congestion;
   private Optional<ActorRef<News>> listener = Optional.empty();
   private Optional<PendingTransactions> pool = Optional.empty();
   private Optional<BlockContext> next = Optional.empty();
@@ -211,35 +184,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private final RecentEntries recent = new RecentEntries();
   private Optional<ChainState> state = Optional.empty();
   private Optional<Gather> gathering = Optional.empty();
-  private Duration emptyBlockInterval;
-  private long advancedAtMillis;
-
-  /** The time between the last two blocks. */
-  private Duration blockTime = Duration.ZERO;
 
   /** Whether this validator has left the chain, or the chain has ended. */
   private boolean over;
-
-  /**
-   * The time since which the pending transactions have been waiting for a block. It is reset by
-   * each block, and when a transaction enters an empty mempool. The minimum block interval does not
-   * count as waiting, so this time may lie in the future.
-   */
-  private long waitingSinceMillis;
-
-  /**
-   * The number of transactions that stayed pending although the chain produced an empty block. The
-   * validator that proposed that block may never have received them, so they do not count as a sign
-   * that the chain is congested.
-   */
-  private int passedOver;
-
-  /**
-   * Under load, the proposer waits briefly until this many transactions are pending before it
-   * builds a block. The value is the last block's transaction count plus the number of transactions
-   * that stayed pending. It is 0 (no wait) if the last block had at most one transaction.
-   */
-  private int expected;
 
   /**
    * Creates the actor. {@code emptyBlockInterval} is the time between a block and the next empty
@@ -260,9 +207,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     super(context);
     this.environment = environment;
     this.clock = environment.monotonic();
-    this.emptyBlockInterval = emptyBlockInterval;
     this.timers = timers;
-    this.advancedAtMillis = clock.millis();
+    this.timing = new ProposalTiming(clock, emptyBlockInterval);
+    this.congestion = new Congestion(clock);
     timers.startTimerWithFixedDelay(new SweepDue(), SWEEP_INTERVAL);
   }
 
@@ -292,7 +239,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         next.ifPresent(block -> listen.listener().tell(new Proposers(block.committee())));
       }
       case SetEmptyBlockInterval(Duration duration) -> {
-        emptyBlockInterval = duration;
+        timing.setEmptyBlockInterval(duration);
         gathering.ifPresent(this::gather);
       }
       case AlphaAdvanced alpha -> keepInStep();
@@ -325,7 +272,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       held.dropAll(DropReasons.CHAIN_LEFT);
     }
     held.expire();
-    passedOver = Math.min(passedOver, held.size());
+    congestion.swept(held.size());
     List<TransactionTracker.Offer> offers = held.offers();
     if (!offers.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Overdue(offers)));
@@ -333,25 +280,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private List<Check> screen(Batch batch) {
-    List<Check> checks = pool.isEmpty() ? List.of() : pool.get().screen(batch);
-    int waiting = pool.map(PendingTransactions::size).orElse(0) - passedOver;
-    if (!isPort(batch.source())
-        || waiting < CONGESTED
-        || clock.millis() - waitingSinceMillis <= CONGESTED_AFTER.toMillis()) {
-      return checks;
-    }
-    Check overloaded =
-        new Check.Refused(
-            Rejection.of(
-                LedgerRejections.MEMPOOL_FULL,
-                waiting + " transactions are waiting for an overdue block. Try again later."));
-    return IntStream.range(0, checks.size())
-        .mapToObj(
-            i ->
-                checks.get(i) instanceof Check.Applies && batch.transactions().get(i).isTransfer()
-                    ? overloaded
-                    : checks.get(i))
-        .toList();
+    return pool.map(held -> congestion.screen(batch, held.screen(batch), held.size()))
+        .orElse(List.of());
   }
 
   static boolean isPort(Source source) {
@@ -377,51 +307,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));
       return;
     }
-    Optional<Signer> signer =
-        keys.get().get(submit.draft().sender().orElse(keys.get().current().publicKey()));
-    if (signer.isEmpty()) {
-      Rejection foreign =
-          Rejection.of(
-              "not-own-key",
-              "The sender is not one of this validator's keys. See 'adn keys list'.");
-      submit.replyTo().ifPresent(to -> to.tell(new CommandResult.Refused(foreign)));
-      return;
+    if (own.submit(keys.get(), submit)) {
+      signOwn();
     }
-    Optional<Rejection> refusal =
-        checkGenesis(submit.draft()).or(() -> checkNonce(submit.draft(), signer.get(), keys.get()));
-    if (refusal.isPresent()) {
-      submit.replyTo().ifPresent(to -> to.tell(new CommandResult.Refused(refusal.get())));
-      return;
-    }
-    own.submit(signer.get(), submit);
-    signOwn();
-  }
-
-  /** A request that is repeated after an upgrade must not become a second payment. */
-  private Optional<Rejection> checkGenesis(Draft draft) {
-    ChainId chain = next.orElseThrow().chain();
-    return draft
-        .genesis()
-        .filter(genesis -> !genesis.equals(chain.genesis()))
-        .map(
-            genesis ->
-                Rejection.of(
-                    "wrong-chain", "a request for genesis " + genesis.brief(), "chain " + chain));
-  }
-
-  /**
-   * The chain keeps receipts by key. All the validator's keys are checked here, so that a request
-   * that is repeated after a rotation does not pay again.
-   */
-  private Optional<Rejection> checkNonce(Draft draft, Signer sender, ValidatorKeys keys) {
-    return draft.payload() instanceof Payload.TransferPublic transfer && transfer.idempotent()
-        ? keys.all().stream()
-            // With a fixed number, it may be the pending transaction itself. The pool decides.
-            .filter(key -> draft.sequence().isEmpty() || !key.equals(sender))
-            .flatMap(
-                key -> pool.orElseThrow().checkNonce(key.publicKey(), transfer.nonce()).stream())
-            .findFirst()
-        : Optional.empty();
   }
 
   private void signOwn() {
@@ -432,18 +320,25 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   private final class OwnPool implements OwnTransactions.Pool {
     @Override
+    public ChainId chain() {
+      return next.orElseThrow().chain();
+    }
+
+    @Override
+    public Optional<Rejection> checkNonce(PublicKey sender, Bytes nonce) {
+      return pool.orElseThrow().checkNonce(sender, nonce);
+    }
+
+    @Override
     public Transaction complete(Signer sender, Draft draft) {
       long sequence = pool.orElseThrow().available(sender.publicKey()).nextSequence();
       return new Transaction(
-          next.orElseThrow().chain(),
-          sender.publicKey(),
-          draft.sequence().orElse(sequence),
-          draft.payload());
+          chain(), sender.publicKey(), draft.sequence().orElse(sequence), draft.payload());
     }
 
     @Override
     public Optional<Bytes> context(Payload payload) {
-      return state.flatMap(now -> VoteContext.of(next.orElseThrow().chain(), now, payload));
+      return state.flatMap(now -> VoteContext.of(chain(), now, payload));
     }
 
     @Override
@@ -469,8 +364,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
     if (!fresh.isEmpty()) {
       boolean alone = pool.orElseThrow().size() == fresh.size();
-      waitingSinceMillis =
-          alone ? Math.max(clock.millis(), waitingSinceMillis) : waitingSinceMillis;
+      if (alone) {
+        congestion.firstArrived();
+      }
       announce(fresh, batch.source(), alone);
       gathering.ifPresent(this::gather);
     }
@@ -483,11 +379,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * after it has just sent others, and the block that took those has started a longer pause.
    */
   private void announce(List<SignedTransaction> fresh, Source source, boolean alone) {
-    BlockContext block = next.orElseThrow();
-    Duration pause =
-        Duration.ofMillis(
-            ChainSettings.minBlockIntervalMillis(block.chain().kind(), block.parameters()));
-    Duration interval = GossipPace.interval(pause, blockTime);
+    Duration pause = minBlockInterval();
+    Duration interval = GossipPace.interval(pause, timing.blockTime());
     if (!source.member() || source.equals(OWN)) {
       recent.add(fresh, interval, clock.millis());
     }
@@ -497,19 +390,19 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     listener.ifPresent(to -> to.tell(new Fresh(fresh, source, urgent, interval)));
   }
 
+  private Duration minBlockInterval() {
+    BlockContext block = next.orElseThrow();
+    return Duration.ofMillis(
+        ChainSettings.minBlockIntervalMillis(block.chain().kind(), block.parameters()));
+  }
+
   private void gather(Gather gather) {
     gathering = Optional.of(gather);
-    int waiting = pool.map(PendingTransactions::size).orElse(0);
-    long lingerMillis = Math.min(MAX_LINGER.toMillis(), blockTime.toMillis());
-    long most =
-        waiting == 0
-            ? emptyBlockInterval.toMillis()
-            : Math.min(emptyBlockInterval.toMillis(), lingerMillis);
-    long pause = advancedAtMillis + most - clock.millis();
-    if (waiting >= Math.max(1, expected) || pause <= 0 || !gather.mayWait()) {
+    Duration delay = timing.delay(pool.map(PendingTransactions::size).orElse(0));
+    if (delay.isZero() || !gather.mayWait()) {
       deliver();
     } else {
-      timers.startSingleTimer(new GatherDue(), Duration.ofMillis(pause));
+      timers.startSingleTimer(new GatherDue(), delay);
     }
   }
 
@@ -520,10 +413,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * vote.
    */
   private void keepInStep() {
-    long interval = emptyBlockInterval.toMillis();
-    if (environment.settings().clustered()
-        && next.filter(block -> block.parameters().blockIntervalMillis() == interval).isPresent()
-        && clock.millis() - advancedAtMillis >= interval / IN_STEP_DIVISOR) {
+    if (environment.settings().clustered() && next.filter(timing::isOutOfStep).isPresent()) {
       deliver();
     }
   }
@@ -554,14 +444,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
     next = Optional.of(advanced.next());
     state = Optional.of(advanced.state());
-    blockTime = Duration.ofMillis(clock.millis() - advancedAtMillis);
-    waitingSinceMillis =
-        clock.millis()
-            + ChainSettings.minBlockIntervalMillis(
-                advanced.next().chain().kind(), advanced.next().parameters());
-    advancedAtMillis =
-        clock.millis()
-            - (resumed ? Math.min(emptyBlockInterval.toMillis(), MAX_SKIPPED.toMillis()) : 0);
+    timing.advanced(resumed);
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
     pool.ifPresentOrElse(
         held -> held.advance(advanced.state(), advanced.next(), advanced.included()),
@@ -576,9 +459,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     over |= advanced.next().committee().isEmpty();
     int included = advanced.included().size();
     int left = pool.orElseThrow().size();
-    passedOver = included == 0 ? left : Math.min(passedOver, left);
-    // Do not linger after a block with a single transaction. A lone client sends nothing more
-    // until its pending transaction is included.
-    expected = included > 1 ? included + left : 0;
+    congestion.advanced(included, left, minBlockInterval());
+    timing.observeLoad(included, left);
   }
 }

@@ -6,11 +6,14 @@ import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -25,8 +28,17 @@ final class OwnTransactions {
   /** The most transactions that wait for a remote signer. */
   static final int MAX_WAITING = 64;
 
+  private static final Rejection NOT_OWN_KEY =
+      Rejection.of(
+          "not-own-key", "The sender is not one of this validator's keys. See 'adn keys list'.");
+
   /** The mempool's side of a submission. */
   interface Pool {
+    ChainId chain();
+
+    /** Returns a rejection if the sender has used the nonce of an idempotent transfer. */
+    Optional<Rejection> checkNonce(PublicKey sender, Bytes nonce);
+
     /** Returns the transaction for a draft, by default with the next sequence number. */
     Transaction complete(Signer sender, Draft draft);
 
@@ -51,12 +63,50 @@ final class OwnTransactions {
     this.pool = pool;
   }
 
-  void submit(Signer signer, Mempool.Submit submit) {
-    if (waiting.size() < MAX_WAITING) {
-      waiting.add(new Waiting(signer, submit));
+  /**
+   * Queues a draft, or replies with the reason against it. Returns false if the draft is invalid.
+   */
+  boolean submit(ValidatorKeys keys, Mempool.Submit submit) {
+    Draft draft = submit.draft();
+    Optional<Signer> signer = keys.get(draft.sender().orElse(keys.current().publicKey()));
+    Optional<Rejection> refusal =
+        signer.isEmpty()
+            ? Optional.of(NOT_OWN_KEY)
+            : checkGenesis(draft).or(() -> checkNonce(draft, signer.get(), keys));
+    if (refusal.isPresent()) {
+      reply(submit, new CommandResult.Refused(refusal.get()));
+    } else if (waiting.size() < MAX_WAITING) {
+      waiting.add(new Waiting(signer.get(), submit));
     } else {
       reply(submit, CommandResult.notReady("The signer is too slow. Try again later."));
     }
+    return refusal.isEmpty();
+  }
+
+  /** A request that is repeated after an upgrade must not become a second payment. */
+  private Optional<Rejection> checkGenesis(Draft draft) {
+    ChainId chain = pool.chain();
+    return draft
+        .genesis()
+        .filter(genesis -> !genesis.equals(chain.genesis()))
+        .map(
+            genesis ->
+                Rejection.of(
+                    "wrong-chain", "a request for genesis " + genesis.brief(), "chain " + chain));
+  }
+
+  /**
+   * The chain keeps receipts by key. All the validator's keys are checked here, so that a request
+   * that is repeated after a rotation does not pay again.
+   */
+  private Optional<Rejection> checkNonce(Draft draft, Signer sender, ValidatorKeys keys) {
+    return draft.payload() instanceof Payload.TransferPublic transfer && transfer.idempotent()
+        ? keys.all().stream()
+            // With a fixed number, it may be the pending transaction itself. The pool decides.
+            .filter(key -> draft.sequence().isEmpty() || !key.equals(sender))
+            .flatMap(key -> pool.checkNonce(key.publicKey(), transfer.nonce()).stream())
+            .findFirst()
+        : Optional.empty();
   }
 
   /** Signs what it can. Returns whether transactions still wait, and another call is needed. */

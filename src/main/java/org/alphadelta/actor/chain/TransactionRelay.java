@@ -9,18 +9,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
@@ -28,22 +23,17 @@ import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TransactionRules;
 import org.alphadelta.ledger.pool.CostlyCheck;
-import org.alphadelta.ledger.pool.GossipPace;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
-import org.alphadelta.ledger.pool.TransactionPool.Source;
-import org.alphadelta.ledger.pool.TransactionTracker;
 import org.alphadelta.metrics.MempoolMetrics;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 
 /**
- * Passes transactions from peers and from the public HTTP port to the {@link Mempool}, and gossips
- * newly accepted transactions. It gossips them again while they wait, and to each new peer. {@link
- * GossipRoutes} chooses the recipients.
+ * Passes transactions from peers and from the public HTTP port to the {@link Mempool}. {@link
+ * GossipSender} gossips those that the mempool has accepted.
  *
  * <p>Each batch goes through three steps. First the mempool screens it, which means running the
  * cheap checks. Then {@link SignatureChecks} runs the {@link CostlyCheck}s of the transactions that
@@ -87,9 +77,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private record News(Mempool.News news) implements Command {}
 
   /** The last repeated offer to a peer has been written to its socket. */
-  private record Offered(PeerConnection peer) implements Command {}
+  record Offered(PeerConnection peer) implements Command {}
 
-  private record GossipDue() implements Command {}
+  record GossipDue() implements Command {}
 
   /** Runs a task after a delay. */
   interface Timer {
@@ -109,9 +99,8 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final ActorRef<Mempool.Command> mempool;
   private final SignatureChecks checks;
   private final MempoolMetrics metrics;
-  private final Timer timer;
+  private final GossipSender sender;
   private final ActorRef<Mempool.Screened> screened;
-  private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
   private final Map<String, Deque<TransactionBatch>> queues = new LinkedHashMap<>();
 
   /**
@@ -122,22 +111,6 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
 
   /** The batches that were sent to the mempool for its preliminary check and have no result yet. */
   private final List<TransactionBatch> asked = new ArrayList<>();
-
-  private final GossipRoutes routes;
-
-  /**
-   * The new transactions that wait for the end of the interval, in order of arrival. They do not
-   * wait if nothing was gossiped recently, if one is urgent, or if they fill a message.
-   */
-  private final Map<PeerConnection, List<SignedTransaction>> fresh = new LinkedHashMap<>();
-
-  /** The peers that have not read their last repeated offer. They get no other until they have. */
-  private final Set<PeerConnection> unread = new HashSet<>();
-
-  /** Whether a {@link GossipDue} is on its way. */
-  private boolean collecting;
-
-  private Duration gossipInterval = GossipPace.MIN_INTERVAL;
 
   static Behavior<Command> create(
       ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node, Timer timer) {
@@ -155,8 +128,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     this.mempool = mempool;
     this.checks = node.checks();
     this.metrics = node.metrics().mempool();
-    this.timer = timer;
-    this.routes = new GossipRoutes(node.keys().isPresent(), connections.values());
+    this.sender = new GossipSender(node.keys().isPresent(), context.getSelf(), timer);
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
     mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
   }
@@ -173,12 +145,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> screened(result.checks());
       case Handled(TransactionBatch batch) -> done(batch);
-      case News(Mempool.News news) -> onNews(news);
-      case Offered(PeerConnection peer) -> unread.remove(peer);
-      case GossipDue gossipDue -> {
-        collecting = false;
-        gossipFresh();
-      }
+      case News(Mempool.News news) -> sender.onNews(news);
+      case Offered(PeerConnection peer) -> sender.offerWritten(peer);
+      case GossipDue gossipDue -> sender.intervalEnded();
     }
     return this;
   }
@@ -187,15 +156,13 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     PeerConnection connection = event.connection();
     switch (event) {
       case PeerConnection.Opened opened -> {
-        connections.put(connection.name(), connection);
+        sender.opened(connection);
         if (GossipRoutes.receivesGossip(connection)) {
           mempool.tell(new Mempool.AskBacklog(connection.name()));
         }
       }
       case PeerConnection.Closed closed -> {
-        connections.remove(connection.name(), connection);
-        unread.remove(connection);
-        fresh.remove(connection);
+        sender.closed(connection);
         Optional.ofNullable(queues.get(connection.name())).ifPresent(TransactionRelay::keepFirst);
       }
       case PeerConnection.Received received -> {
@@ -343,102 +310,5 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
         screen(queue.getFirst());
       }
     }
-  }
-
-  private void onNews(Mempool.News news) {
-    switch (news) {
-      case Mempool.Fresh added -> collect(added);
-      case Mempool.Proposers(Committee committee) -> routes.proposers(committee);
-      case Mempool.Backlog(String peer, List<TransactionTracker.Offer> offers) ->
-          Optional.ofNullable(connections.get(peer)).ifPresent(to -> offerBacklog(to, offers));
-      case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> offerAgain(offers);
-    }
-  }
-
-  /** Sends a new peer the pending transactions that it would get if they were new. */
-  private void offerBacklog(PeerConnection peer, List<TransactionTracker.Offer> offers) {
-    Map<Source, Function<SignedTransaction, List<PeerConnection>>> bySource = new HashMap<>();
-    List<SignedTransaction> missed = new ArrayList<>();
-    for (TransactionTracker.Offer offer : offers) {
-      var route = bySource.computeIfAbsent(offer.from().orElse(Mempool.PORT), routes::fresh);
-      offer.transactions().stream()
-          .filter(signed -> route.apply(signed).contains(peer))
-          .forEach(missed::add);
-    }
-    if (!missed.isEmpty()) {
-      offer(peer, missed);
-    }
-  }
-
-  /**
-   * Gossips overdue transactions. If they have no route, an untrusted peer may be the only way to
-   * the committee.
-   */
-  private void offerAgain(List<TransactionTracker.Offer> offers) {
-    Optional<PeerConnection> lastResort = anyUntrusted();
-    Map<PeerConnection, List<SignedTransaction>> byPeer = new LinkedHashMap<>();
-    for (TransactionTracker.Offer offer : offers) {
-      Source source = offer.from().orElse(Mempool.PORT);
-      List<PeerConnection> peers = routes.overdue(source, offer.transactions());
-      if (peers.isEmpty() && !source.member()) {
-        peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
-      }
-      for (PeerConnection peer : peers) {
-        byPeer.computeIfAbsent(peer, key -> new ArrayList<>()).addAll(offer.transactions());
-      }
-    }
-    byPeer.forEach(this::offer);
-  }
-
-  /** Picks at random, because a rotation could give one sender the same peer every time. */
-  private Optional<PeerConnection> anyUntrusted() {
-    List<PeerConnection> untrusted =
-        connections.values().stream().filter(peer -> !GossipRoutes.receivesGossip(peer)).toList();
-    return untrusted.isEmpty()
-        ? Optional.empty()
-        : Optional.of(untrusted.get(ThreadLocalRandom.current().nextInt(untrusted.size())));
-  }
-
-  private void offer(PeerConnection peer, List<SignedTransaction> transactions) {
-    if (unread.add(peer)) {
-      List<TransactionGossip> frames = TransactionGossip.batches(transactions);
-      frames.subList(0, frames.size() - 1).forEach(peer::send);
-      peer.send(frames.getLast(), getContext().getSelf(), new Offered(peer));
-    }
-  }
-
-  private void collect(Mempool.Fresh news) {
-    var route = routes.fresh(news.source());
-    boolean full = false;
-    for (SignedTransaction signed : news.transactions()) {
-      for (PeerConnection peer : route.apply(signed)) {
-        List<SignedTransaction> waiting = fresh.computeIfAbsent(peer, key -> new ArrayList<>());
-        waiting.add(signed);
-        full |= waiting.size() >= Limits.MAX_GOSSIPED_TRANSACTIONS;
-      }
-    }
-    gossipInterval = news.interval();
-    if (news.urgent() || full || !collecting) {
-      gossipFresh();
-    }
-  }
-
-  private void gossipFresh() {
-    if (fresh.isEmpty()) {
-      return;
-    }
-    if (!collecting) {
-      collecting = true;
-      ActorRef<Command> self = getContext().getSelf();
-      timer.after(gossipInterval, () -> self.tell(new GossipDue()));
-    }
-    Map<List<SignedTransaction>, List<PeerConnection>> alike = new LinkedHashMap<>();
-    fresh.forEach(
-        (peer, waiting) -> alike.computeIfAbsent(waiting, key -> new ArrayList<>()).add(peer));
-    alike.forEach(
-        (waiting, peers) ->
-            TransactionGossip.batches(waiting)
-                .forEach(batch -> PeerConnection.broadcast(peers, batch)));
-    fresh.clear();
   }
 }

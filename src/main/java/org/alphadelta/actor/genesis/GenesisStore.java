@@ -35,8 +35,6 @@ import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.Succession;
-import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.log.LogCode;
@@ -201,15 +199,14 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private static final int MAX_FOLLOWERS = 8;
 
   private final ActorRef<Peers.Command> peers;
-  private final ActorRef<Notification> node;
   private final ParameterRequests requests = new ParameterRequests();
   private final GatewayRequests gateways;
   private final ProposalFiles files;
   private final HeldCertificates certificates;
+  private final CertificateIntake intake;
   private final TrustStore trust;
   private final AttestationPool pool;
   private final GenesisGossip gossip;
-  private final NodeEnvironment environment;
   private final SignatureChecks checks;
   private final ActorRef<GenesisServer.Command> server;
   private final ActorRef<StateFetcher.Command> fetcher;
@@ -217,12 +214,6 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final Set<ActorRef<CertificatesHeld>> certificateFollowers = new LinkedHashSet<>();
   private final Set<ActorRef<Serving>> servedFollowers = new LinkedHashSet<>();
   private final Set<ActorRef<ContradictionFound>> contradictionFollowers = new LinkedHashSet<>();
-
-  /** The certificates that the subscribers were last sent. */
-  private List<UpgradeCertificate> announced = List.of();
-
-  private Optional<ImportedUpgrade> imported = Optional.empty();
-  private Optional<String> contradiction = Optional.empty();
 
   public static Behavior<Command> create(
       NodeEnvironment environment, ActorRef<Peers.Command> peers, ActorRef<Notification> node) {
@@ -240,8 +231,6 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       ActorRef<Notification> node) {
     super(context);
     this.peers = peers;
-    this.environment = environment;
-    this.node = node;
     this.checks = environment.checks();
     this.pool = new AttestationPool(environment);
     this.gossip = new GenesisGossip(pool, this::offer, this::accuse);
@@ -258,6 +247,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
             context.messageAdapter(StateFetcher.Checked.class, AccountsChecked::new));
     this.trust = environment.trust();
     this.certificates = new HeldCertificates(environment);
+    this.intake = new CertificateIntake(environment, certificates, pool, node, new Publishing());
     this.server = spawn(GenesisServer.create(environment), "server");
     timers.startTimerWithFixedDelay(new FetchDue(), FETCH_EVERY);
     ActorRef<Command> self = context.getSelf();
@@ -267,8 +257,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         new Peers.ServeGenesis(
             Recipient.of(Destination.GENESIS_STORE, self, Event::new),
             found -> self.tell(new Certified(found))));
-    announceCertificates();
-    writeCertificates();
+    intake.start();
   }
 
   private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
@@ -293,11 +282,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case Hold hold -> {
         trust.update(known -> known.accepted(hold.pair().id()));
         gossip.hold(hold);
-        imported.ifPresent(ImportedUpgrade::proven);
+        intake.genesisAccepted();
         updateFiles(() -> files.keep(hold.pair()));
       }
-      case Certified certified -> certified(certified.certificates());
-
+      case Certified certified -> intake.certified(certified.certificates());
       case CatchUp(GenesisPair pair, int configured) ->
           fetcher.tell(
               new StateFetcher.CatchUp(new HistorySearch.Poll(pair, configured, configured > 0)));
@@ -326,12 +314,9 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       }
       case Served served ->
           served.replyTo().tell(pool.served(served.pair(), certificates.proven()));
-      case AwaitUpgrade await ->
-          imported =
-              Optional.of(new ImportedUpgrade(environment, await.pair(), await.replyTo()::tell));
+      case AwaitUpgrade await -> intake.await(await);
       case FetchDue due -> {
-        imported = imported.filter(search -> search.tick(gossip.connections()));
-        writeCertificates();
+        intake.tick(gossip.connections());
         updateFiles(files::tick);
         gateways.tick(requests.files(), files::isUrgent);
       }
@@ -377,35 +362,13 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           received.done();
         }
         case GenesisMessage.Certificates found -> {
-          imported.ifPresent(search -> offered(search, received.connection(), found));
-          if (!certified(found.certificates())) {
-            received
-                .connection()
-                .close(GoodbyeReason.MISBEHAVED, "an upgrade certificate is invalid");
-          }
+          intake.received(received.connection(), found);
           received.done();
         }
         case StateMessage answer -> fetcher.tell(new StateFetcher.Answered(received, answer));
         case GenesisMessage.GenesisChunk chunk -> received.done();
         case GenesisMessage.Endpoints endpoints -> received.done();
       }
-    }
-  }
-
-  private void offered(
-      ImportedUpgrade search, PeerConnection from, GenesisMessage.Certificates found) {
-    search
-        .offered(from, found.certificates())
-        .ifPresent(
-            why ->
-                LogCode.GENESIS_CERTIFICATE_INVALID.log(
-                    "ignoring the upgrade certificate from {}: {}",
-                    from.address(),
-                    why.sentence()));
-    if (search.vouched().isPresent()) {
-      imported = Optional.empty();
-      certificates.confirm(search.vouched().get());
-      writeCertificates();
     }
   }
 
@@ -447,7 +410,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    * should not stop the running chains. The write is retried later. An upgrade that needs the file
    * waits until then. A failed fsync is still thrown.
    */
-  private void toleratingDiskFailure(Runnable writing) {
+  static void toleratingDiskFailure(Runnable writing) {
     try {
       writing.run();
     } catch (DiskFailure failure) {
@@ -475,54 +438,19 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     contradictionFollowers.forEach(to -> to.tell(new ContradictionFound(found)));
   }
 
-  /** Returns false if a certificate for a served pair is invalid, which no honest peer sends. */
-  private boolean certified(List<UpgradeCertificate> found) {
-    for (UpgradeCertificate certificate : Succession.oldestFirst(found)) {
-      switch (certificates.keep(certificate)) {
-        case Trust.Verdict.New kept -> {
-          offer();
-          writeCertificates();
-        }
-        case Trust.Verdict.RuledOut rival ->
-            certificates.contested().ifPresent(why -> node.tell(new Contested(why)));
-        case Trust.Verdict.Invalid(Rejection why) -> {
-          LogCode.GENESIS_CERTIFICATE_INVALID.log(
-              "ignoring an upgrade certificate of {}: {}",
-              certificate.source().chain(),
-              why.sentence());
-          if (pool.ofAlpha(certificate.source().hash()).isPresent()) {
-            return false;
-          }
-        }
-        case Trust.Verdict.Ignored ignored -> {}
-      }
+  private final class Publishing implements CertificateIntake.Listener {
+    @Override
+    public void proven() {
+      offer();
     }
-    return true;
-  }
 
-  /** Also runs on each tick, because other actors can rule a certificate out or dispute it. */
-  private void writeCertificates() {
-    if (certificates.mustWrite()) {
-      certificates.write();
-    } else {
-      toleratingDiskFailure(certificates::write);
+    @Override
+    public void stored(List<UpgradeCertificate> held) {
+      offer();
+      peers.tell(new Peers.Explain(held));
+      fetcher.tell(new StateFetcher.Certified(certificates.proven()));
+      certificateFollowers.forEach(to -> to.tell(new CertificatesHeld(held)));
     }
-    if (!certificates.all().equals(announced)) {
-      announceCertificates();
-    }
-    if (contradiction.isEmpty()) {
-      contradiction = certificates.contradiction();
-      contradiction.ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
-    }
-  }
-
-  private void announceCertificates() {
-    List<UpgradeCertificate> held = certificates.all();
-    offer();
-    peers.tell(new Peers.Explain(held));
-    fetcher.tell(new StateFetcher.Certified(certificates.proven()));
-    certificateFollowers.forEach(to -> to.tell(new CertificatesHeld(held)));
-    announced = held;
   }
 
   private static <T> void follow(Set<ActorRef<T>> followers, ActorRef<T> one) {

@@ -7,20 +7,13 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -34,7 +27,6 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
-import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.StateMessage;
@@ -42,9 +34,6 @@ import org.alphadelta.wire.StateMessage;
 /**
  * Downloads genesis accounts, inherited accounts and state snapshots from peers. It handles one
  * chunk per actor message, because it shares its thread with the actors that serve peers.
- *
- * <p>All wanted trees are downloaded side by side, so a tree that nobody has delays no other. Their
- * number is bounded by the open proposals, which name at most two each.
  */
 final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command> {
   sealed interface Command extends LocalMessage {}
@@ -134,42 +123,19 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-  /**
-   * Decides which of several claims about one root is downloaded first: the greatest. A download
-   * with too small a count may refuse every outline, and would then block the true claim.
-   */
-  private static final Comparator<AccountsDownload.Wanted> PRIORITY =
-      Comparator.comparing((AccountsDownload.Wanted wanted) -> !wanted.budgeted())
-          .thenComparingLong(wanted -> wanted.named().count());
-
   private final NodeEnvironment environment;
   private final Executor cores;
   private final SnapshotFiles snapshots;
-  private final StateFiles files;
+  private final WantedAccounts accounts;
   private final InheritanceDownloads inheritances;
   private final HistorySearch history;
   private final Consumer<Optional<String>> awaiting;
   private final TimerScheduler<Command> timers;
-  private final Map<Hash, AccountsDownload> downloads = new LinkedHashMap<>();
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
   private final Set<PublicKey> badPeers = new LinkedHashSet<>();
 
-  /** The accounts of the genesis that this node joins, with the actors that wait for them. */
-  private final Map<AccountsRoot, Set<ActorRef<Fetched>>> forGenesis = new LinkedHashMap<>();
-
-  private final List<AccountsDownload.Wanted> forProposals = new ArrayList<>();
-  private Optional<ActorRef<Checked>> proposalFiles = Optional.empty();
-
-  /** The trees for which a {@link CheckDue} is in the mailbox. */
-  private final Set<Hash> checking = new HashSet<>();
-
-  private final Set<Hash> permanent = new HashSet<>();
-
   /** The roots of the last {@link Retain}, until the other trees have been deleted. */
   private Optional<Set<Hash>> sweepDue = Optional.empty();
-
-  /** True if the downloads must be compared with the wanted accounts again. */
-  private boolean scheduleDue;
 
   private int verifying;
   private Optional<SnapshotSearch> snapshot = Optional.empty();
@@ -202,7 +168,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     this.timers = timers;
     this.environment = environment;
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
-    this.files = snapshots.trees();
+    this.accounts = new WantedAccounts(environment, snapshots.trees(), connections);
     this.inheritances = new InheritanceDownloads(environment);
   }
 
@@ -213,7 +179,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       settle();
     } catch (DiskFailure failure) {
       // A proposal must not stop the running chains. Without its genesis, a node cannot run at all.
-      if (failure.isOfSync() || !forGenesis.isEmpty() || snapshot.isPresent()) {
+      if (failure.isOfSync() || accounts.missing().isPresent() || snapshot.isPresent()) {
         throw failure;
       }
       retryLater(failure);
@@ -228,11 +194,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         joining
             .flatMap(any -> history.missing())
             .or(() -> snapshot.map(SnapshotSearch::missing))
-            .or(
-                () ->
-                    forGenesis.keySet().stream()
-                        .findFirst()
-                        .map(accounts -> "a peer that serves " + accounts))
+            .or(() -> accounts.missing().map(named -> "a peer that serves " + named))
             .or(inheritances::missing);
     if (!now.equals(missing)) {
       missing = now;
@@ -242,20 +204,10 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private void handle(Command command) {
     switch (command) {
-      case Fetch fetch -> {
-        forGenesis
-            .computeIfAbsent(fetch.accounts(), key -> new LinkedHashSet<>())
-            .add(fetch.replyTo());
-        keep(fetch.accounts().root());
-      }
-      case Download download -> {
-        forProposals.clear();
-        forProposals.addAll(download.accounts());
-        proposalFiles = Optional.of(download.replyTo());
-        scheduleDue = true;
-      }
+      case Fetch fetch -> accounts.addForGenesis(fetch);
+      case Download download -> accounts.replaceForProposals(download);
       case Retain(Set<Hash> roots) -> sweepDue = Optional.of(roots);
-      case Keep(Hash root) -> keep(root);
+      case Keep(Hash root) -> accounts.keep(root);
       case Answered answered -> answered(answered.message(), answered.answer());
       case Verified verified -> verified(verified);
       case Search wanted -> search(wanted);
@@ -283,94 +235,27 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case Closed(PeerConnection connection) -> closed(connection);
       case TickDue due -> tick();
       case RetryDue due -> {}
-      case CheckDue(Hash tree) -> {
-        checking.remove(tree);
-        Optional.ofNullable(downloads.get(tree))
-            .filter(AccountsDownload::isChecking)
-            .ifPresent(AccountsDownload::checkNext);
-      }
+      case CheckDue(Hash tree) -> accounts.checkNext(tree);
     }
-  }
-
-  private void keep(Hash root) {
-    permanent.add(root);
-    scheduleDue = true;
   }
 
   /** Ends the finished downloads, starts the wanted ones and deletes unneeded trees. */
   private void settle() {
-    for (AccountsDownload download : List.copyOf(downloads.values())) {
-      if (download.isOver()) {
-        finish(download.wanted().named(), download.invalid());
-      }
-    }
+    accounts.reportFinished();
     if (timers.isTimerActive(new RetryDue())) {
       return;
     }
-    while (scheduleDue) {
-      scheduleDue = false;
-      schedule();
-    }
-    downloads.forEach(
-        (tree, download) -> {
-          if (download.isChecking() && checking.add(tree)) {
-            getContext().getSelf().tell(new CheckDue(tree));
-          }
-        });
+    accounts.advance(tree -> getContext().getSelf().tell(new CheckDue(tree)));
     sweepDue = sweepDue.filter(needed -> !snapshots.discardFetchedExcept(needed));
-  }
-
-  private void schedule() {
-    permanent.forEach(files::keep);
-    Map<Hash, AccountsDownload.Wanted> first = new LinkedHashMap<>();
-    Stream.concat(
-            forGenesis.keySet().stream().map(named -> new AccountsDownload.Wanted(named, false)),
-            forProposals.stream())
-        .forEach(one -> first.merge(one.named().root(), one, BinaryOperator.maxBy(PRIORITY)));
-    downloads.entrySet().removeIf(one -> !one.getValue().wanted().equals(first.get(one.getKey())));
-    first.keySet().removeAll(downloads.keySet());
-    first.values().forEach(this::start);
-  }
-
-  private void start(AccountsDownload.Wanted wanted) {
-    AccountsRoot named = wanted.named();
-    if (files.has(named)) {
-      finish(named, Optional.empty());
-      return;
-    }
-    if (!permanent.contains(named.root())) {
-      files.markFetched(named.root());
-    }
-    AccountsDownload download = new AccountsDownload(files, wanted);
-    downloads.put(named.root(), download);
-    download.tick(sources(download));
-  }
-
-  private void finish(AccountsRoot named, Optional<Rejection> invalid) {
-    downloads.remove(named.root());
-    scheduleDue = true;
-    Optional.ofNullable(forGenesis.remove(named))
-        .ifPresent(waiting -> waiting.forEach(to -> to.tell(new Fetched(named.root(), invalid))));
-    if (forProposals.removeIf(wanted -> wanted.named().equals(named))) {
-      proposalFiles.ifPresent(to -> to.tell(new Checked(named, invalid)));
-    }
   }
 
   /** Drops the downloads, whose state may no longer match the disk. They resume after a pause. */
   private void retryLater(DiskFailure failure) {
-    downloads.clear();
+    accounts.restart();
     inheritances.restart();
-    scheduleDue = true;
     timers.startSingleTimer(new RetryDue(), RETRY_DELAY);
 
     LogCode.STORAGE_WRITE_FAILED.log("{}; the download will be retried", failure.getMessage());
-  }
-
-  /** Returns the peers that a download may ask: none while the disk is too full for its budget. */
-  private Set<PeerConnection> sources(AccountsDownload download) {
-    return download.wanted().budgeted() && environment.budget().checkDisk().isPresent()
-        ? Set.of()
-        : connections;
   }
 
   private void search(Search wanted) {
@@ -384,7 +269,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void tick() {
-    downloads.values().forEach(download -> download.tick(sources(download)));
+    accounts.tick();
     if (history.tick(connections)
         && joining.isPresent()
         && snapshot.map(one -> one.tick(connections)).orElse(!history.awaitsArchive())) {
@@ -413,7 +298,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void updateTimer() {
-    if (downloads.isEmpty()
+    if (accounts.isIdle()
         && joining.isEmpty()
         && !history.isCatchingUp()
         && sweepDue.isEmpty()
@@ -429,7 +314,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     history.closed(connection);
     snapshot.ifPresent(search -> search.closed(connection));
     inheritances.closed(connection);
-    downloads.values().forEach(download -> download.closed(connection));
+    accounts.closed(connection);
   }
 
   private void answered(PeerConnection.Received message, StateMessage answer) {
@@ -464,7 +349,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
    */
   private void verify(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk) {
     Optional<StatePart> part =
-        Optional.ofNullable(downloads.get(tree))
+        accounts
+            .download(tree)
             .flatMap(AccountsDownload::urgent)
             .or(() -> snapshot.flatMap(search -> search.download(tree)))
             .or(() -> inheritances.download(tree))
@@ -502,8 +388,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     handle(
         message,
         () ->
-            Optional.ofNullable(downloads.get(tree))
-                .flatMap(download -> download.take(from, answer, sources(download)))
+            accounts
+                .take(from, tree, answer)
                 .or(() -> snapshot.flatMap(search -> search.take(from, tree, answer, connections)))
                 .or(() -> inheritances.take(from, tree, answer, connections)));
   }

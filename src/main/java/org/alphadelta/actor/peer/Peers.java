@@ -10,7 +10,6 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
@@ -37,15 +35,12 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * Manages all peer connections. It allocates connection slots, introduces each connection to the
- * actors that receive its messages, and gossips addresses. {@link PeerConnector} opens the
- * connections.
+ * Introduces each peer connection to the actors that receive its messages, and gossips addresses.
+ * {@link PeerConnector} opens the connections, and {@link OpenConnections} decides which stay.
  */
 public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
@@ -188,17 +183,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private record HandshakeDue() implements Command {}
 
-  /** Untrusted peers behind tunnels have no known address, and share the slots of one range. */
-  private static final Optional<AddressRange> TUNNEL_RANGE = AddressRange.ofLiteral("0.0.0.0");
-
   private static final Duration DIAL_EVERY = Duration.ofMillis(200);
 
   private final PeerSettings settings;
   private final Optional<ValidatorKeys> keys;
   private final KeySigning signing;
   private final ServedPairs served;
-  private final Map<ActorRef<Peer.Command>, ConnectionSlots.Slot> connections =
-      new LinkedHashMap<>();
   private final Dialing dialing = new Dialing();
   private final AddressBook book;
   private final SavedEndpoints saved;
@@ -208,11 +198,11 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final Tunnels tunnels;
   private final TunnelPlan tunnelPlan;
   private final PeerConnector connector;
-  private final ConnectionSlots slots;
+  private final OpenConnections open;
+  private final PeerRoster roster;
   private final Recipient<?> addresses;
   private final StaleNodes stale;
   private final UnreachablePeers unreachable;
-  private final PeerRoster roster;
   private List<Signer> shown = List.of();
   private Consumer<PeerChange> changes = change -> {};
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
@@ -241,14 +231,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.hosts = new KnownHosts(book, now());
     this.gossip = new AddressGossip(book, new OwnEndpoints(settings, served), environment.checks());
     this.plan = new DialPlan(settings, environment, served, book, dialing);
-    this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
     this.connector = new PeerConnector(context, settings, environment, served, hosts);
     this.tunnels = connector.tunnels();
     this.tunnelPlan = new TunnelPlan(tunnels);
     this.roster = new PeerRoster(settings.clock(), this::changed);
+    this.open = new OpenConnections(settings, book, hosts, roster, this::hungUp);
     this.stale = new StaleNodes(settings.nodeKey());
     this.unreachable =
-        new UnreachablePeers(settings.peers().keySet(), this::isReached, LogCode::log);
+        new UnreachablePeers(settings.peers().keySet(), open::isReached, LogCode::log);
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
     showKeys();
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
@@ -264,13 +254,13 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case ServeGenesis serve -> {
         refusals = serve.refusals();
         served.genesisStore(serve.store());
-        connections().forEach(connection -> introduce(connection, List.of(serve.store())));
+        open.all().forEach(connection -> introduce(connection, List.of(serve.store())));
       }
       case Run run -> served.run(run.current());
       case Explain explain -> served.explain(explain.certificates());
       case Schedule(GenesisPairId pair, long activation) -> {
         if (served.schedule(pair, activation)) {
-          connections().forEach(served::announceUpgrade);
+          open.all().forEach(served::announceUpgrade);
         }
       }
       case Report report -> changes = report.changes();
@@ -278,19 +268,15 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           ask.replyTo()
               .tell(
                   new Connections(
-                      connections(),
+                      open.all(),
                       roster.sinceMillis(),
-                      served.announcements(connections()),
+                      served.announcements(open.all()),
                       unreachable.foreign()));
       case Established established -> established(established.connection());
-      case KeyProven(PeerConnection connection, PublicKey key) -> {
-        if (reclassify(connection, Stream.concat(Stream.of(key), connection.keys().stream()))) {
-          recognize(connection);
-        }
-      }
+      case KeyProven(PeerConnection connection, PublicKey key) -> open.keyProven(connection, key);
       case EndpointsSigned(var signed) -> {
         gossip.own().signed(signed, now());
-        AddressGossip.tell(connections(), signed.results());
+        AddressGossip.tell(open.all(), signed.results());
       }
       case HungUp left -> hungUp(left.peer());
       case Ended ended -> ended(ended);
@@ -301,10 +287,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         }
       }
       case AddressesChecked(AddressGossip.Checked checked) -> {
-        gossip.checked(checked, connections(), now());
+        gossip.checked(checked, open.all(), now());
         if (checked.endpoints().valid().stream()
             .anyMatch(one -> served.isMember(one.endpoint().validator()))) {
-          connections().forEach(book::classifySentry);
+          open.all().forEach(book::classifySentry);
         }
       }
       case RefusedWith refused -> refusals.accept(refused.certificates());
@@ -323,7 +309,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case Incoming incoming -> connector.accept(incoming.connection());
       case TunnelAccepted tunnel -> connector.acceptTunnel(tunnel.relay(), tunnel.channel());
       case HandshakeDue due ->
-          connector.beginHandshakes(Math.max(settings.maxPeers(), connections.size()));
+          connector.beginHandshakes(Math.max(settings.maxPeers(), open.slots().size()));
       case DialDue due -> maintainConnections();
     }
     return this;
@@ -337,28 +323,30 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private void maintainConnections() {
     unreachable.update();
     saved.update(now());
-    connections().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
+    open.all().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
     hosts.renew(now());
     showKeys();
     served
-        .announcements(connections())
+        .announcements(open.all())
         .ifPresent(u -> stale.newWarnings(u, now()).forEach(LogCode.PEER_OUTDATED::log));
-    plan.exhausted(connections.values(), now())
+    plan.exhausted(open.slots(), now())
         .forEach(
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "trying other peers for the genesis"));
-    plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
-    connections().stream()
-        .filter(peer -> peer.member().isEmpty())
-        .forEach(this::movesToMembersThread);
+    dial();
+    open.moveSentries();
     tunnels.update(neighbors());
     tunnelPlan
         .advance(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now())
         .forEach(connector::dialTunnel);
   }
 
+  private void dial() {
+    plan.due(open.slots(), now()).forEach(attempt -> connector.dial(attempt, dialing));
+  }
+
   private Neighbors neighbors() {
     return new Neighbors(
-        connections(), shown.stream().map(Signer::publicKey).collect(Collectors.toSet()));
+        open.all(), shown.stream().map(Signer::publicKey).collect(Collectors.toSet()));
   }
 
   private void changed(PeerChange change) {
@@ -369,16 +357,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     return settings.ticks().millis();
   }
 
-  private List<PeerConnection> connections() {
-    return connections.values().stream().map(ConnectionSlots.Slot::connection).toList();
-  }
-
-  private boolean isReached(ListenAddress address) {
-    Optional<PublicKey> node = book.nodeAt(address);
-    return connections().stream()
-        .anyMatch(c -> !c.isLost() && !c.isTunnel() && node.equals(Optional.of(c.nodeKey())));
-  }
-
   /**
    * A sentry cannot dial its validator, which may be its only source for the genesis of an upgrade.
    */
@@ -386,7 +364,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     boolean begins = to.isPresent() && !served.isSearching();
     served.search(to);
     if (begins) {
-      connections().stream()
+      open.all().stream()
           .filter(PeerConnection::isPrivatePeer)
           .forEach(peer -> introduce(peer, List.of(to.orElseThrow())));
     }
@@ -398,11 +376,11 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     if (fresh.isEmpty()) {
       return; // a second Opened event would reset a recipient's state for the connection
     }
-    connections().stream()
+    open.all().stream()
         .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
         .forEach(connection -> introduce(connection, fresh));
     // Dial immediately: after a failover the validator misses votes until it is connected.
-    plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
+    dial();
   }
 
   private void follow(GenesisPairId pair, Members members) {
@@ -411,20 +389,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     served.follow(pair, members);
     membersChanged();
     // These endpoints were not forwarded while their keys were unknown.
-    AddressGossip.tell(connections(), book.endpoints(joining::contains, now()));
-    plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
+    AddressGossip.tell(open.all(), book.endpoints(joining::contains, now()));
+    dial();
   }
 
   private void membersChanged() {
     book.forgetUnwanted();
     showKeys();
-    for (PeerConnection connection : connections()) {
-      boolean wasMember = connection.member().isPresent();
-      if (reclassify(connection, connection.keys().stream())
-          && wasMember != connection.member().isPresent()) {
-        recognize(connection);
-      }
-    }
+    open.membersChanged();
   }
 
   /** Proves and advertises this validator's keys, if they have changed or a renewal is due. */
@@ -432,73 +404,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     List<Signer> now = keys.map(served::shown).orElse(List.of());
     if (!now.equals(shown)) {
       shown = now;
-      connections.keySet().forEach(peer -> peer.tell(new Peer.Show(now)));
+      open.all().forEach(connection -> connection.peer().tell(new Peer.Show(now)));
     }
     List<Supplier<SignedEndpoint>> tasks = gossip.own().due(now, now());
     if (!tasks.isEmpty()) {
       ActorRef<Command> self = getContext().getSelf();
       signing.sign(tasks, () -> true, signed -> self.tell(new EndpointsSigned(signed)));
-    }
-  }
-
-  /**
-   * Classifies an open connection again. A former member must now compete for its slot. Returns
-   * whether the connection stays open.
-   */
-  private boolean reclassify(PeerConnection connection, Stream<PublicKey> proven) {
-    if (!connections.containsKey(connection.peer())) {
-      return false;
-    }
-    boolean wasMember = connection.member().isPresent();
-    book.classify(connection, proven);
-    if (wasMember == connection.member().isPresent()) {
-      return true;
-    }
-    if (!wasMember) {
-      return !movesToMembersThread(connection);
-    }
-    hosts.renew(now());
-    ConnectionSlots.Slot slot = slot(connection);
-    ConnectionSlots.Allocation allocation =
-        slots.allocate(
-            slot,
-            connections.values().stream().filter(s -> !s.connection().equals(connection)).toList());
-    connections.put(connection.peer(), slot);
-    evict(allocation);
-    return allocation.stays();
-  }
-
-  /** Asks a member or a sentry to reconnect if it shares the thread of untrusted peers. */
-  private boolean movesToMembersThread(PeerConnection connection) {
-    boolean moves = hosts.learn(connection, now());
-    if (moves) {
-      connection.close(GoodbyeReason.SLOT_NEEDED, "reconnect to be served as a committee member");
-    }
-    return moves;
-  }
-
-  /** Tells a peer that has a validator key whether it counts as a member here. */
-  private static void recognize(PeerConnection connection) {
-    if (!connection.keys().isEmpty()) {
-      Verdict verdict = connection.member().isPresent() ? Verdict.MEMBER : Verdict.NO_MEMBER;
-      PeerInterceptor.transmit(connection, new PeerMessage.Recognition(verdict), () -> {});
-    }
-  }
-
-  private ConnectionSlots.Slot slot(PeerConnection connection) {
-    return new ConnectionSlots.Slot(
-        connection,
-        connection.isTunnel()
-            ? TUNNEL_RANGE
-            : connection.standing().range().filter(r -> !hosts.isNamed(r)),
-        now());
-  }
-
-  private void evict(ConnectionSlots.Allocation allocation) {
-    for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
-      PeerConnection leaving = eviction.connection();
-      leaving.close(eviction.reason(), eviction.text());
-      hungUp(leaving.peer());
     }
   }
 
@@ -520,26 +431,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     dialing
         .established(connection.peer())
         .ifPresent(attempt -> book.found(attempt.address(), connection.nodeKey()));
-    book.classify(connection, connection.keys().stream());
-    if (movesToMembersThread(connection)) {
+    if (!open.admit(connection)) {
       return;
     }
-    ConnectionSlots.Slot slot = slot(connection);
-    ConnectionSlots.Allocation allocation = slots.allocate(slot, connections.values());
-    if (allocation.stays()) {
-      // Before the evictions, so that a peer whose connection is replaced does not leave.
-      roster.opened(connection);
-    }
-    evict(allocation);
-    if (!allocation.stays()) {
-      return;
-    }
-    connections.put(connection.peer(), slot);
     tunnels.update(neighbors());
     gossip.own().met(connection);
     settings.interceptor().opened(connection);
     introduce(connection, served.recipients(connection));
-    recognize(connection);
+    OpenConnections.recognize(connection);
     if (keys.isPresent()) {
       connection.peer().tell(new Peer.Show(shown)); // they may have changed since the dial
     }
@@ -549,15 +448,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void hungUp(ActorRef<Peer.Command> peer) {
     connector.handshakeEnded(peer);
-    ConnectionSlots.Slot slot = connections.remove(peer);
-    if (slot != null) {
-      tunnels.update(neighbors());
-      roster.closed(slot.connection());
-      settings.interceptor().closed(slot.connection(), slot.connection().standing().departure());
-      served
-          .recipients(slot.connection())
-          .forEach(to -> to.tell(new PeerConnection.Closed(slot.connection())));
-    }
+    open.remove(peer).ifPresent(this::closed);
+  }
+
+  private void closed(PeerConnection connection) {
+    tunnels.update(neighbors());
+    roster.closed(connection);
+    settings.interceptor().closed(connection, connection.standing().departure());
+    served.recipients(connection).forEach(to -> to.tell(new PeerConnection.Closed(connection)));
   }
 
   private void ended(Ended ended) {
@@ -566,7 +464,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     dialing.ended(ended.peer());
     ended
         .dialed()
-        .filter(attempt -> !plan.isConnected(attempt, connections.values()))
+        .filter(attempt -> !plan.isConnected(attempt, open.slots()))
         .ifPresent(attempt -> dialing.failed(attempt, now()));
   }
 }

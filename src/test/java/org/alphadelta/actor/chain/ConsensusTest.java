@@ -201,7 +201,7 @@ class ConsensusTest extends ActorSystemTest {
   @Test
   void fewStrangersSeeAProposalAndNoneItsBlock() {
     List<FakePeer> strangers =
-        IntStream.rangeClosed(0, Consensus.MAX_OBSERVERS)
+        IntStream.rangeClosed(0, ConsensusPeers.MAX_OBSERVERS)
             .mapToObj(
                 i ->
                     new FakePeer(life, "s" + i, e -> consensus.tell(new Consensus.Event(e)))

@@ -347,7 +347,7 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void aProposerLingersForAMomentOnly() {
     linger();
-    life.time.timePasses(Mempool.MAX_LINGER);
+    life.time.timePasses(ProposalTiming.MAX_LINGER);
     assertThat(agreement.receiveMessage().candidates()).hasSize(1);
   }
 
@@ -474,7 +474,7 @@ class MempoolTest extends ActorSystemTest {
     aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
     assertThat(add(pay(3, 0))).as("after an idle hour").isEqualTo("accepted");
 
-    nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
+    nanos.addAndGet(Congestion.CONGESTED_AFTER.multipliedBy(2).toNanos());
     assertThat(add(pay(3, 1))).isEqualTo("mempool-full");
     assertThat(add(pay(3, 0))).as("it waits already").isEqualTo("accepted");
     assertThat(addAll(pay(3, 1), pay(3, 1))).containsExactly("mempool-full", "mempool-full");
@@ -488,7 +488,7 @@ class MempoolTest extends ActorSystemTest {
 
     block(pay(2, 0));
     assertThat(add(pay(3, 1))).isEqualTo("accepted");
-    nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
+    nanos.addAndGet(Congestion.CONGESTED_AFTER.multipliedBy(2).toNanos());
     assertThat(add(pay(3, 2))).as("the next block is late too").isEqualTo("mempool-full");
   }
 
@@ -568,7 +568,7 @@ class MempoolTest extends ActorSystemTest {
     blockWithPause();
     aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
 
-    nanos.addAndGet(Mempool.CONGESTED_AFTER.plusMillis(1_900).toNanos());
+    nanos.addAndGet(Congestion.CONGESTED_AFTER.plusMillis(1_900).toNanos());
     assertThat(add(pay(3, 0))).isEqualTo("accepted");
     nanos.addAndGet(Duration.ofMillis(1).toNanos());
     assertThat(add(pay(3, 1))).isEqualTo("mempool-full");
@@ -581,7 +581,7 @@ class MempoolTest extends ActorSystemTest {
     block();
     awaitWaiting(300);
 
-    nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
+    nanos.addAndGet(Congestion.CONGESTED_AFTER.multipliedBy(2).toNanos());
 
     assertThat(add(pay(3, 0))).isEqualTo("accepted");
   }

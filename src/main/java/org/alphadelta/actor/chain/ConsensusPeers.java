@@ -1,0 +1,144 @@
+package org.alphadelta.actor.chain;
+
+import com.google.common.collect.Streams;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.consensus.engine.PeerIdentity;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.pool.CompactBlock;
+import org.alphadelta.wire.CompactMessage;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
+
+/**
+ * The connections of one chain's {@link Consensus}. Decides which peers get a message, and in which
+ * form.
+ */
+final class ConsensusPeers {
+  /**
+   * The maximum number of untrusted peers that receive this node's consensus messages. The peers
+   * that connected first are chosen. Without a limit, an attacker could open many connections and
+   * make this node send every vote to each of them.
+   */
+  static final int MAX_OBSERVERS = 8;
+
+  private final ChainKind kind;
+  private final Consensus.Bodies bodies;
+  private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
+
+  /**
+   * The names of the open connections that have delivered a message since the last status request.
+   */
+  private final Set<String> heard = new LinkedHashSet<>();
+
+  ConsensusPeers(ChainKind kind, Consensus.Bodies bodies) {
+    this.kind = kind;
+    this.bodies = bodies;
+  }
+
+  void opened(PeerConnection connection) {
+    connections.put(connection.name(), connection);
+  }
+
+  void closed(PeerConnection connection) {
+    if (connections.remove(connection.name(), connection)) {
+      heard.remove(connection.name());
+    }
+  }
+
+  void receivedFrom(PeerConnection connection) {
+    if (connections.containsKey(connection.name())) {
+      heard.add(connection.name());
+    }
+  }
+
+  /** Returns the validators that have sent a message since the previous call. */
+  Set<PublicKey> takeSenders() {
+    Set<PublicKey> validators = new LinkedHashSet<>();
+    connections.values().stream()
+        .filter(connection -> heard.contains(connection.name()))
+        .forEach(connection -> validators.addAll(connection.memberKeys()));
+    heard.clear();
+    return validators;
+  }
+
+  /** Returns the connection of a peer, or empty if it has closed. */
+  Optional<PeerConnection> find(PeerIdentity peer) {
+    return Optional.ofNullable(connections.get(peer.name()));
+  }
+
+  /** Returns the connections on which a member would answer this node. */
+  List<PeerConnection> connectionsOf(PublicKey member) {
+    return connections.values().stream()
+        .filter(peer -> peer.keys().contains(member) && !says(peer, Verdict.NO_MEMBER))
+        .toList();
+  }
+
+  /**
+   * Broadcasts a consensus message. Peers outside the committee receive a proposal without its
+   * block, and fetch the block once it is final. At most {@link #MAX_OBSERVERS} untrusted peers
+   * receive the message. A member gets the block only if it counts this node as a member too.
+   */
+  void broadcast(ConsensusMessage message, Committee committee) {
+    sendToMembers(
+        of(PeerClass.MEMBER).filter(peer -> says(peer, Verdict.MEMBER)).toList(),
+        message,
+        committee);
+    send(
+        Streams.concat(
+                of(PeerClass.MEMBER).filter(peer -> !says(peer, Verdict.MEMBER)),
+                of(PeerClass.PINNED),
+                of(PeerClass.STRANGER).limit(MAX_OBSERVERS))
+            .toList(),
+        message instanceof ConsensusMessage.ProposalMessage whole ? whole.withoutBody() : message);
+  }
+
+  /** A compact block goes ahead of its proposal, so the receiver does not ask for the body. */
+  private void sendToMembers(
+      List<PeerConnection> to, ConsensusMessage message, Committee committee) {
+    if (message instanceof ConsensusMessage.ProposalMessage whole
+        && whole.body().isPresent()
+        && to.stream().noneMatch(peer -> peer.standing().needsWholeBlocks())) {
+      Optional<CompactBlock> compact =
+          bodies
+              .held()
+              .get(whole.proposal().proposal().value())
+              .flatMap(block -> bodies.sender().abbreviate(block, committee.size()));
+      if (compact.isPresent()) {
+        PeerConnection.broadcast(to, new CompactMessage.CompactBody(kind, compact.get()));
+        send(to, whole.withoutBody());
+        return;
+      }
+    }
+    send(to, message);
+  }
+
+  /**
+   * Sends a message to several peers. It is encoded once, so slow peers share one copy of a block.
+   * Peers that would drop the message are left out.
+   */
+  void send(Collection<PeerConnection> to, ConsensusMessage message) {
+    PeerConnection.broadcast(
+        to.stream().filter(peer -> !says(peer, Verdict.NO_MEMBER)).toList(),
+        PeerMessage.ConsensusFrame.fitting(kind, message));
+  }
+
+  private static boolean says(PeerConnection peer, Verdict ofThisNode) {
+    return peer.standing().recognition().equals(Optional.of(ofThisNode));
+  }
+
+  private Stream<PeerConnection> of(PeerClass peerClass) {
+    return connections.values().stream().filter(peer -> peer.peerClass() == peerClass);
+  }
+}

@@ -1,0 +1,146 @@
+package org.alphadelta.actor.genesis;
+
+import akka.actor.typed.ActorRef;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.genesis.GenesisStore.CertificatesContradict;
+import org.alphadelta.actor.genesis.GenesisStore.Contested;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
+
+/**
+ * Takes upgrade certificates in for the {@link GenesisStore}. It has {@link HeldCertificates} judge
+ * and store them, drops peers that send invalid ones, and tells the node about conflicts.
+ */
+final class CertificateIntake {
+  /** The store's reactions to a change. */
+  interface Listener {
+    /** A new certificate is proven, and can be served. */
+    void proven();
+
+    /** The list of the certificates on disk has changed. */
+    void stored(List<UpgradeCertificate> held);
+  }
+
+  private final NodeEnvironment environment;
+  private final HeldCertificates certificates;
+  private final AttestationPool pool;
+  private final ActorRef<GenesisStore.Notification> node;
+  private final Listener listener;
+
+  /** The certificates that the listener was last sent. */
+  private List<UpgradeCertificate> announced = List.of();
+
+  private Optional<ImportedUpgrade> imported = Optional.empty();
+  private Optional<String> contradiction = Optional.empty();
+
+  CertificateIntake(
+      NodeEnvironment environment,
+      HeldCertificates certificates,
+      AttestationPool pool,
+      ActorRef<GenesisStore.Notification> node,
+      Listener listener) {
+    this.environment = environment;
+    this.certificates = certificates;
+    this.pool = pool;
+    this.node = node;
+    this.listener = listener;
+  }
+
+  /** Reports the certificates that were stored before this start. */
+  void start() {
+    announce();
+    writeCertificates();
+  }
+
+  void await(GenesisStore.AwaitUpgrade await) {
+    imported = Optional.of(new ImportedUpgrade(environment, await.pair(), await.replyTo()::tell));
+  }
+
+  void genesisAccepted() {
+    imported.ifPresent(ImportedUpgrade::proven);
+  }
+
+  void tick(Collection<PeerConnection> connections) {
+    imported = imported.filter(search -> search.tick(connections));
+    writeCertificates();
+  }
+
+  void received(PeerConnection from, GenesisMessage.Certificates found) {
+    imported.ifPresent(search -> offered(search, from, found));
+    if (!certified(found.certificates())) {
+      from.close(GoodbyeReason.MISBEHAVED, "an upgrade certificate is invalid");
+    }
+  }
+
+  /** Returns false if a certificate for a served pair is invalid, which no honest peer sends. */
+  boolean certified(List<UpgradeCertificate> found) {
+    for (UpgradeCertificate certificate : Succession.oldestFirst(found)) {
+      switch (certificates.keep(certificate)) {
+        case Trust.Verdict.New kept -> {
+          listener.proven();
+          writeCertificates();
+        }
+        case Trust.Verdict.RuledOut rival ->
+            certificates.contested().ifPresent(why -> node.tell(new Contested(why)));
+        case Trust.Verdict.Invalid(Rejection why) -> {
+          LogCode.GENESIS_CERTIFICATE_INVALID.log(
+              "ignoring an upgrade certificate of {}: {}",
+              certificate.source().chain(),
+              why.sentence());
+          if (pool.ofAlpha(certificate.source().hash()).isPresent()) {
+            return false;
+          }
+        }
+        case Trust.Verdict.Ignored ignored -> {}
+      }
+    }
+    return true;
+  }
+
+  private void offered(
+      ImportedUpgrade search, PeerConnection from, GenesisMessage.Certificates found) {
+    search
+        .offered(from, found.certificates())
+        .ifPresent(
+            why ->
+                LogCode.GENESIS_CERTIFICATE_INVALID.log(
+                    "ignoring the upgrade certificate from {}: {}",
+                    from.address(),
+                    why.sentence()));
+    if (search.vouched().isPresent()) {
+      imported = Optional.empty();
+      certificates.confirm(search.vouched().get());
+      writeCertificates();
+    }
+  }
+
+  /** Also runs on each tick, because other actors can rule a certificate out or dispute it. */
+  private void writeCertificates() {
+    if (certificates.mustWrite()) {
+      certificates.write();
+    } else {
+      GenesisStore.toleratingDiskFailure(certificates::write);
+    }
+    if (!certificates.all().equals(announced)) {
+      announce();
+    }
+    if (contradiction.isEmpty()) {
+      contradiction = certificates.contradiction();
+      contradiction.ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
+    }
+  }
+
+  private void announce() {
+    announced = certificates.all();
+    listener.stored(announced);
+  }
+}
