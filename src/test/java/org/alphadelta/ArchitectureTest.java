@@ -73,16 +73,7 @@ public class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              in(
-                  "log",
-                  "cli",
-                  "cluster.cli",
-                  "swap.cli",
-                  "harness",
-                  "testnet",
-                  "chaos",
-                  "bench",
-                  "toolbox"))
+              in("log", "cli", "swap.cli", "harness", "testnet", "chaos", "bench", "toolbox"))
           .should()
           .accessTargetWhere(
               DescribedPredicate.describe("a line is written", ArchitectureTest::writesALine))
@@ -100,6 +91,11 @@ public class ArchitectureTest {
   @ArchTest
   static final ArchRule packagesFormNoCycle =
       slices().matching("org.alphadelta.(**)").should().beFreeOfCycles();
+
+  /** A subpackage with its own layer must not stand on a package that uses its parent. */
+  @ArchTest
+  static final ArchRule topLevelPackagesFormNoCycle =
+      slices().matching("org.alphadelta.(*)..").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule constructorsTakeFiveParametersAtMost =

@@ -10,7 +10,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.root.Commands;
-import org.alphadelta.cluster.cli.ClusterCommand;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;
 import picocli.CommandLine;
@@ -92,7 +91,6 @@ public final class Main {
   public static CommandLine commands(CliContext context, List<Object> tools) {
     List<Object> commands = new ArrayList<>(Upgrades.commands(context));
     commands.add(new StartCommand(context));
-    commands.add(ClusterCommand.tree(context));
     commands.addAll(tools);
     return Commands.root(context, commands);
   }

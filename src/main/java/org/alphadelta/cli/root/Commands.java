@@ -20,6 +20,7 @@ import org.alphadelta.cli.HomeDefault;
 import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.backup.BackupCommand;
+import org.alphadelta.cli.cluster.ClusterCommand;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.cli.genesis.GenesisCommandGroup;
 import org.alphadelta.cli.journal.JournalCommand;
@@ -152,6 +153,7 @@ public final class Commands {
     all.put("journal", () -> JournalCommand.tree(context));
     all.put("signer", () -> SignerCommand.tree(context));
     all.put("backup", () -> BackupCommand.tree(context));
+    all.put("cluster", () -> ClusterCommand.tree(context));
     return all;
   }
 

@@ -1,4 +1,4 @@
-package org.alphadelta.cluster.cli;
+package org.alphadelta.cli.cluster;
 
 import java.util.Optional;
 import org.alphadelta.config.ClusterKeys;

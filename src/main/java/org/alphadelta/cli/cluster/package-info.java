@@ -1,8 +1,8 @@
 /**
  * The {@code adn cluster} commands, which set up and operate a validator that runs on several
- * machines. Read {@link org.alphadelta.cluster.cli.ClusterCommand} first.
+ * machines. Read {@link org.alphadelta.cli.cluster.ClusterCommand} first.
  */
 @NullMarked
-package org.alphadelta.cluster.cli;
+package org.alphadelta.cli.cluster;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package org.alphadelta.cluster.cli;
+package org.alphadelta.cli.cluster;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package org.alphadelta.cluster.cli;
+package org.alphadelta.cli.cluster;
 
 import static com.google.common.base.Strings.lenientFormat;
 

@@ -1,4 +1,4 @@
-package org.alphadelta.cluster.cli;
+package org.alphadelta.cli.cluster;
 
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
