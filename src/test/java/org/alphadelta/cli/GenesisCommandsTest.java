@@ -145,6 +145,9 @@ class GenesisCommandsTest {
           --governor GOVERNOR --account OTHERNET=1     | 'axtest'
           --governor GOVERNOR --account GOVERNOR=1 --account GOVERNOR=2 | account
           --governor GOVERNOR --notice 10 --freeze 10 --horizon 100000 | notice
+          --governor GOVERNOR --freeze 1.5h            | --freeze
+          --governor GOVERNOR --horizon 99999999999w   | --horizon
+          --governor GOVERNOR --freeze 1h --block-interval-ms 0 | interval
           --governor GOVERNOR --freeze 0               | freeze
           --governor GOVERNOR --min-block-interval-ms 2001 | 2001
           --governor GOVERNOR --new-account-fee -1     | --new-account-fee
@@ -174,6 +177,14 @@ class GenesisCommandsTest {
 
     GenesisPair read = InputFile.read(directory.resolve("paced/genesis.pair"), GenesisPair.CODEC);
     assertThat(read.alpha().parameters().chain().minBlockIntervalMillis()).isEqualTo(millis);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, 500", "1d12h, 64800", "3s, 2", "1h --block-interval-ms 500, 7200"})
+  void aPeriodIsBlocksOrATimeThatIsRoundedUp(String period, String blocks) throws Exception {
+    createWith("timed", "--generation 0 --voting-period " + period).exitsWith(0);
+
+    assertThat(shown("timed").path("alpha.voting_period").asText()).isEqualTo(blocks);
   }
 
   @Test

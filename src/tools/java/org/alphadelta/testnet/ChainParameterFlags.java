@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.cli.BlockPeriod;
 import org.alphadelta.core.chain.ChainParameters;
 import picocli.CommandLine.Option;
 
@@ -38,45 +39,53 @@ final class ChainParameterFlags {
 
   @Option(
       names = "--voting-period",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description = "Length of the voting period (default: 30, plus 4 per validator).")
-  private Optional<Long> votingPeriod = Optional.empty();
+  private Optional<BlockPeriod> votingPeriod = Optional.empty();
 
   @Option(
       names = "--notice",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
-          "Minimum number of blocks from the end of voting on an upgrade to its "
+          "Minimum period from the end of voting on an upgrade to its "
               + "activation (default: 2 more than the chain requires).")
-  private Optional<Long> notice = Optional.empty();
+  private Optional<BlockPeriod> notice = Optional.empty();
 
   @Option(
       names = "--freeze",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
           "Validators that vote Yes on an upgrade must report that they are ready at "
-              + "least this many blocks before it activates (default: ${DEFAULT-VALUE}).")
-  private long freeze = 5;
+              + "least this long before it activates (default: 5 blocks).")
+  private BlockPeriod freeze = BlockPeriod.of(5);
 
   @Option(
       names = "--horizon",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
-          "Maximum number of blocks from the submission of an upgrade proposal to its "
-              + "activation (default: ${DEFAULT-VALUE}).")
-  private long horizon = 1_000;
+          "Maximum period from the submission of an upgrade proposal to its "
+              + "activation (default: 1000 blocks).")
+  private BlockPeriod horizon = BlockPeriod.of(1_000);
 
   @Option(
       names = "--delta-min-alpha-blocks",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
-          "Number of blocks that the Alpha chain must finalize before the Delta chain "
-              + "produces its first block (default: ${DEFAULT-VALUE}).")
-  private long deltaMinAlphaBlocks = 3;
+          "Period for which the Alpha chain must run before the Delta chain "
+              + "produces its first block (default: 3 blocks).")
+  private BlockPeriod deltaMinAlphaBlocks = BlockPeriod.of(3);
 
   /** A validator's vote and its readiness report take a block and about a second each. */
   private long votingPeriod(int validators) {
-    return votingPeriod.orElse(BLOCKS_TO_VERIFY + 4L * validators);
+    return votingPeriod.map(this::blocks).orElse(BLOCKS_TO_VERIFY + 4L * validators);
+  }
+
+  private long intervalMillis() {
+    return blockInterval.orElse(Defaults.blockInterval(true).toMillis());
+  }
+
+  private long blocks(BlockPeriod period) {
+    return period.blocks(intervalMillis());
   }
 
   boolean hasNotice() {
@@ -88,9 +97,9 @@ final class ChainParameterFlags {
     Map<String, Object> keys = new HashMap<>();
     keys.put("parameters.voting-period", votingPeriod(validators));
     keys.put("parameters.notice", notice(validators));
-    keys.put("parameters.freeze", freeze);
-    keys.put("parameters.horizon", horizon);
-    keys.put("delta-starts-at", deltaMinAlphaBlocks);
+    keys.put("parameters.freeze", blocks(freeze));
+    keys.put("parameters.horizon", blocks(horizon));
+    keys.put("delta-starts-at", blocks(deltaMinAlphaBlocks));
     blockInterval.ifPresent(millis -> keys.put("block-interval", millis + "ms"));
     minBlockInterval
         .or(() -> blockInterval.map(ChainParameters::defaultMinBlockIntervalMillis))
@@ -99,7 +108,7 @@ final class ChainParameterFlags {
   }
 
   private long notice(int validators) {
-    return notice.orElse(leastNotice(validators) + 2);
+    return notice.map(this::blocks).orElse(leastNotice(validators) + 2);
   }
 
   /**
@@ -107,22 +116,22 @@ final class ChainParameterFlags {
    * activation height.
    */
   private long leastNotice(int validators) {
-    return freeze + validators;
+    return blocks(freeze) + validators;
   }
 
   /** Returns one error line for each option that is out of range. */
   List<String> impossible(int validators, long spareBlocks) {
     List<String> lines = new ArrayList<>();
-    long interval = blockInterval.orElse(Defaults.blockInterval(true).toMillis());
+    long interval = intervalMillis();
     long least = leastNotice(validators);
     within(lines, "--block-interval-ms", interval, LEAST_INTERVAL_MS, MOST_INTERVAL_MS);
     minBlockInterval.ifPresent(ms -> within(lines, "--min-block-interval-ms", ms, 0, interval));
     within(lines, "--voting-period", votingPeriod(validators), LEAST_VOTING, MOST_BLOCKS);
-    within(lines, "--freeze", freeze, 1, MOST_BLOCKS);
-    within(lines, "--delta-min-alpha-blocks", deltaMinAlphaBlocks, 1, MOST_BLOCKS);
+    within(lines, "--freeze", blocks(freeze), 1, MOST_BLOCKS);
+    within(lines, "--delta-min-alpha-blocks", blocks(deltaMinAlphaBlocks), 1, MOST_BLOCKS);
     within(lines, "--notice", notice(validators), least, MOST_BLOCKS);
     long activation = votingPeriod(validators) + notice(validators) + spareBlocks;
-    within(lines, "--horizon", horizon, activation, Long.MAX_VALUE);
+    within(lines, "--horizon", blocks(horizon), activation, Long.MAX_VALUE);
     return lines;
   }
 

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.alphadelta.api.json.ChainApi.DropJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -23,8 +24,9 @@ public final class InclusionOption {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
-      description = "Time limit for waiting (default: 60). Exits with 4 if it is exceeded.")
+      paramLabel = "TIME",
+      converter = TimeInput.InSeconds.class,
+      description = "Time limit for waiting (default: 60s). Exits with 4 if it is exceeded.")
   private int timeout = 60;
 
   /** Returns whether the user wants the command to wait for a block. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Option;
 
@@ -21,8 +22,9 @@ public final class WatchOption {
 
   @Option(
       names = "--interval",
-      paramLabel = "SECONDS",
-      description = "Time between polls of the node (default: 1).")
+      paramLabel = "TIME",
+      converter = TimeInput.InSeconds.class,
+      description = "Time between polls of the node (default: 1s).")
   private int interval = 1;
 
   /**

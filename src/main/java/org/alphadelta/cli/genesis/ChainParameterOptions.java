@@ -1,6 +1,7 @@
 package org.alphadelta.cli.genesis;
 
 import java.util.Optional;
+import org.alphadelta.cli.BlockPeriod;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisParameters;
 import picocli.CommandLine.Option;
@@ -51,51 +52,51 @@ final class ChainParameterOptions {
 
   @Option(
       names = "--voting-period",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
           "Length of an upgrade proposal's voting period (default: " + VOTING_PERIOD + ").")
-  private Optional<Long> votingPeriod = Optional.empty();
+  private Optional<BlockPeriod> votingPeriod = Optional.empty();
 
   @Option(
       names = "--notice",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
-          "Minimum number of blocks between the end of voting on an upgrade and its "
+          "Minimum period between the end of voting on an upgrade and its "
               + "activation (default: "
               + NOTICE
               + "). Must be at least --freeze plus the "
               + "committee size.")
-  private Optional<Long> notice = Optional.empty();
+  private Optional<BlockPeriod> notice = Optional.empty();
 
   @Option(
       names = "--freeze",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
           "Validators that vote Yes on an upgrade must report that they are ready at "
-              + "least this many blocks before it activates (default: "
+              + "least this long before it activates (default: "
               + FREEZE
               + ").")
-  private Optional<Long> freeze = Optional.empty();
+  private Optional<BlockPeriod> freeze = Optional.empty();
 
   @Option(
       names = "--horizon",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
-          "Maximum number of blocks between the submission of an upgrade proposal and its "
+          "Maximum period between the submission of an upgrade proposal and its "
               + "activation (default: "
               + HORIZON
               + ").")
-  private Optional<Long> horizon = Optional.empty();
+  private Optional<BlockPeriod> horizon = Optional.empty();
 
   @Option(
       names = "--resubmission-pause",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
-          "Number of blocks that a validator must wait after its upgrade proposal has "
+          "Period that a validator must wait after its upgrade proposal has "
               + "closed before it can submit another (default: "
               + RESUBMISSION_PAUSE
               + ").")
-  private Optional<Long> resubmissionPause = Optional.empty();
+  private Optional<BlockPeriod> resubmissionPause = Optional.empty();
 
   @Option(
       names = "--transfer-fee",
@@ -121,13 +122,13 @@ final class ChainParameterOptions {
 
   @Option(
       names = "--delta-min-alpha-blocks",
-      paramLabel = "BLOCKS",
+      paramLabel = "PERIOD",
       description =
-          "Number of blocks that the Alpha chain must finalize before the Delta chain "
+          "Period for which the Alpha chain must run before the Delta chain "
               + "produces its first block (default: "
               + DELTA_MIN_ALPHA_BLOCKS
               + ").")
-  private Optional<Long> deltaMinAlphaBlocks = Optional.empty();
+  private Optional<BlockPeriod> deltaMinAlphaBlocks = Optional.empty();
 
   /**
    * Returns the parameters of the source chain, or else the defaults, as the options change them.
@@ -139,15 +140,19 @@ final class ChainParameterOptions {
     long interval = blockInterval.orElse(base.blockIntervalMillis());
     return new ChainParameters(
         interval,
-        votingPeriod.orElse(base.votingPeriod()),
-        notice.orElse(base.notice()),
-        freeze.orElse(base.freeze()),
-        horizon.orElse(base.horizon()),
-        resubmissionPause.orElse(base.resubmissionPause()),
+        blocks(votingPeriod, interval).orElse(base.votingPeriod()),
+        blocks(notice, interval).orElse(base.notice()),
+        blocks(freeze, interval).orElse(base.freeze()),
+        blocks(horizon, interval).orElse(base.horizon()),
+        blocks(resubmissionPause, interval).orElse(base.resubmissionPause()),
         transferFee.orElse(base.transferFee()),
         minBlockInterval.orElse(minimumFor(interval, base)),
         memoByteFee.orElse(base.memoByteFee()),
         newAccountFee.orElse(base.newAccountFee()));
+  }
+
+  private static Optional<Long> blocks(Optional<BlockPeriod> given, long interval) {
+    return given.map(period -> period.blocks(interval));
   }
 
   /** A minimum that is the default share of the block interval keeps that share. */
@@ -159,7 +164,7 @@ final class ChainParameterOptions {
   }
 
   long deltaMinAlphaBlocks(Optional<GenesisParameters> source) {
-    return deltaMinAlphaBlocks
+    return blocks(deltaMinAlphaBlocks, parameters(source).blockIntervalMillis())
         .or(() -> source.map(GenesisParameters::deltaMinAlphaBlocks))
         .orElse(DELTA_MIN_ALPHA_BLOCKS);
   }

@@ -41,15 +41,14 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "create",
-    description =
-        "Create the files for a new network or an upgrade: the Alpha and Delta genesis "
-            + "blocks, the parameter files from which they are generated, and a pin file (the "
-            + "list of validators that nodes trust to vouch for the genesis). The defaults of "
-            + "the chain parameters apply only without --from.",
+    description = {
+      "Create the genesis of an upgrade, or of a network whose keys you hold yourself. Writes the genesis, its parameter files and a pin file.",
+      "A PERIOD is a number of Alpha blocks, or a time such as 90m, 24h or 7d. The defaults apply only without --from."
+    },
     footer = {
       "  adn genesis create --network testnet --generation 0 --out genesis0 --governor "
           + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje",
-      "  adn genesis create --from node1 --out genesis1 --transfer-fee 2",
+      "  adn genesis create --from node1 --out genesis1 --transfer-fee 2 --voting-period 2d",
       "  adn genesis create --from http://127.0.0.1:4180 --out mainnet0 --network mainnet "
           + "--inherit-accounts"
     })

@@ -19,6 +19,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cluster.PausedDatabase;
 import org.alphadelta.config.ConfigException;
@@ -70,8 +71,9 @@ final class SignerRecover extends ContextCommand {
 
   @Option(
       names = "--wait",
-      paramLabel = "SECONDS",
-      description = "How long to wait for new blocks (default: 30).")
+      paramLabel = "TIME",
+      converter = TimeInput.InSeconds.class,
+      description = "How long to wait for new blocks (default: 30s).")
   private int waitSeconds = 30;
 
   @Option(

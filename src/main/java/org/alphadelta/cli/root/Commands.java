@@ -4,6 +4,7 @@ import com.google.common.primitives.Primitives;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Topic;
+import org.alphadelta.cli.BlockPeriod;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
@@ -19,6 +21,7 @@ import org.alphadelta.cli.HelpSections;
 import org.alphadelta.cli.HomeDefault;
 import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.backup.BackupCommand;
 import org.alphadelta.cli.cluster.ClusterCommand;
 import org.alphadelta.cli.genesis.CertificateCommand;
@@ -217,6 +220,15 @@ public final class Commands {
       root.registerConverter(
           type, text -> read(text, Digits::toLong, "a whole number up to " + Long.MAX_VALUE));
     }
+    root.registerConverter(Duration.class, TimeInput::ofOption);
+    root.registerConverter(
+        BlockPeriod.class,
+        text ->
+            BlockPeriod.parse(text)
+                .orElseThrow(
+                    () ->
+                        new TypeConversionException(
+                            "'" + text + "' is not " + BlockPeriod.EXPECTED)));
     root.registerConverter(URI.class, Commands::url);
     root.registerConverter(Path.class, Commands::path);
     root.registerConverter(String.class, Commands::exact);

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "  adn signer approve --certificate upgrade.certificate --home signer1"
     })
 public final class SignerApprove extends ContextCommand {
-  private static final int MAX_MINUTES = 30 * 24 * 60;
+  private static final Duration MAX_VALIDITY = Duration.ofDays(30);
 
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
@@ -62,11 +62,11 @@ public final class SignerApprove extends ContextCommand {
   private Optional<Path> certificateFile = Optional.empty();
 
   @Option(
-      names = "--minutes",
-      paramLabel = "N",
+      names = "--for",
+      paramLabel = "TIME",
       description =
-          "The approval expires after this many minutes (default: 1440, one day). A signed Yes does not expire.")
-  private int minutes = 24 * 60;
+          "The approval expires after this time (default: 24h). A signed Yes does not expire.")
+  private Duration validity = Duration.ofDays(1);
 
   public SignerApprove(CliContext context) {
     super(context);
@@ -83,9 +83,8 @@ public final class SignerApprove extends ContextCommand {
       throw OperatorError.usage(
           "Give one of these: the ID of a request, --genesis FILE, or --certificate FILE.");
     }
-    if (minutes < 1 || minutes > MAX_MINUTES) {
-      throw OperatorError.usage(
-          "--minutes", String.valueOf(minutes), "1 to " + MAX_MINUTES + " (30 days)");
+    if (validity.isZero() || validity.compareTo(MAX_VALIDITY) > 0) {
+      throw OperatorError.usage("--for must be more than 0 and at most 30d.");
     }
     SignerHome home = directory.existing();
     Approvals approvals = new Approvals(home);
@@ -106,8 +105,7 @@ public final class SignerApprove extends ContextCommand {
         .upgrade()
         .ifPresent(upgrade -> UpgradeReview.lines(home, upgrade).forEach(shell()::say));
     confirmation.require(shell(), "You are approving: " + permission.sentence());
-    String expires =
-        SignerApprovals.time(approvals.approve(permission, Duration.ofMinutes(minutes)));
+    String expires = SignerApprovals.time(approvals.approve(permission, validity));
     certificate.ifPresent(approvals::attach);
     print(
         "approved " + permission.id().hex() + " until " + expires,

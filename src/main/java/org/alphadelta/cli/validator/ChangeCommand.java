@@ -10,6 +10,7 @@ import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.config.ConfigException;
@@ -44,9 +45,10 @@ abstract class ChangeCommand extends ContextCommand {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
+      paramLabel = "TIME",
+      converter = TimeInput.InSeconds.class,
       description =
-          "Time limit for each wait (default: ${DEFAULT-VALUE}). Exits with 4 if it is exceeded.")
+          "Time limit for each wait (default: ${DEFAULT-VALUE}s). Exits with 4 if it is exceeded.")
   private int timeout = 120;
 
   ChangeCommand(CliContext context) {

@@ -25,6 +25,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeLink;
@@ -95,8 +96,10 @@ final class AccountHistory extends ContextCommand {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
-      description = "Time limit for linking the old blocks of one page to the pins (default: 600).")
+      paramLabel = "TIME",
+      converter = TimeInput.InSeconds.class,
+      description =
+          "Time limit for linking the old blocks of one page to the pins (default: 600s).")
   private long timeoutSeconds = 600;
 
   private Optional<String> cursor = Optional.empty();

@@ -14,6 +14,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -63,10 +64,11 @@ final class AccountShow extends ContextCommand {
 
   @Option(
       names = "--max-age",
-      paramLabel = "SECONDS",
+      paramLabel = "TIME",
+      converter = TimeInput.InSeconds.class,
       description =
           "Exit with 3 if a balance is from an older block. A node can prove an outdated balance.")
-  private Optional<Long> maxAge = Optional.empty();
+  private Optional<Integer> maxAge = Optional.empty();
 
   /**
    * An account on one chain. At height 0, the block's fields are empty.

@@ -17,6 +17,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
@@ -79,9 +80,10 @@ public final class BlockCommand extends CommandGroup {
 
     @Option(
         names = "--timeout",
-        paramLabel = "SECONDS",
+        paramLabel = "TIME",
+        converter = TimeInput.InSeconds.class,
         description =
-            "Time limit for verifying an old block (default: 60). Exits with 4 if it is exceeded.")
+            "Time limit for verifying an old block (default: 60s). Exits with 4 if it is exceeded.")
     private int timeout = 60;
 
     Show(CliContext context) {

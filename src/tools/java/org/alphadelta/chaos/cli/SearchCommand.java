@@ -1,8 +1,6 @@
 package org.alphadelta.chaos.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigValueFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,29 +19,21 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.cli.ProgressLine;
+import org.alphadelta.cli.TimeInput;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** Base class of the commands that end with the smallest failing scenario and its report. */
 abstract class SearchCommand extends ChaosCommand {
-  /** Reads a time as a scenario file has it, such as "90s" or "10m". */
+  /** Reads a time above 0, such as "90s" or "10m". */
   static final class TimeLimit implements CommandLine.ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-      try {
-        Duration time = ConfigValueFactory.fromAnyRef(text).atKey("time").getDuration("time");
-        if (time.isPositive() && Character.isLetter(text.charAt(text.length() - 1))) {
-          return time;
-        }
-      } catch (ConfigException e) {
-        throw refusal(text);
+      Duration time = TimeInput.ofOption(text);
+      if (time.isZero()) {
+        throw new CommandLine.TypeConversionException("'" + text + "' is not a time above 0");
       }
-      throw refusal(text);
-    }
-
-    private static CommandLine.TypeConversionException refusal(String text) {
-      return new CommandLine.TypeConversionException(
-          "'" + text + "' is not a time such as 30s, 10m or 2h");
+      return time;
     }
   }
 
