@@ -49,8 +49,6 @@ class HelpExamplesIT {
           "genesis0",
           "adn genesis export",
           "genesis.pair",
-          "adn genesis fetch",
-          "genesis.pair",
           "adn proposal draft",
           "upgrade.terms",
           "adn tx sign",

@@ -161,7 +161,6 @@ class RunningJournalIT {
     for (String words :
         List.of(
             "streams",
-            "stats",
             "show",
             "grep " + proposal,
             "event node 1",

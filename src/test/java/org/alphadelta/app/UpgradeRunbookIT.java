@@ -128,7 +128,7 @@ class UpgradeRunbookIT {
       validator.until(
           "/v1/journal/streams/governor/events",
           events -> events.body().toString().contains("genesis-rebuilt"));
-    } else if (command.startsWith("adn upgrade watch")) {
+    } else if (command.startsWith("adn upgrade status --watch")) {
       validator.until(
           "/v1/proposals/" + proposal + "/tally",
           tally -> !tally.body().path("committed").isEmpty());

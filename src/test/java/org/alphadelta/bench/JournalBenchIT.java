@@ -84,7 +84,6 @@ class JournalBenchIT {
       for (String words :
           List.of(
               "streams --home home",
-              "stats --home home",
               "show --home home",
               "grep rejected --home home",
               "event governor 777 --home home",

@@ -84,8 +84,8 @@ class GenesisCommandsTest {
       assertThat(Files.readAllBytes(directory.resolve("again").resolve(cid)))
           .isEqualTo(Files.readAllBytes(directory.resolve("again/" + chain + ".params")));
     }
-    Cli.Outcome hash = cli.run("genesis", "hash", pair, "-o", "json");
-    assertThat(hash.json().path("alpha_hash")).isEqualTo(made.path("alpha_hash"));
+    Cli.Outcome hash = cli.run("genesis", "show", pair, "-o", "json");
+    assertThat(hash.json().path("alpha.hash")).isEqualTo(made.path("alpha_hash"));
     cli.run("genesis", "verify", pair, "--pins", pins).exitsWith(0);
     assertThat(cli.run("genesis", "show", pair).out())
         .contains(

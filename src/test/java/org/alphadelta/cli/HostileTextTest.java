@@ -61,7 +61,7 @@ class HostileTextTest {
         "journal streams",
         "journal show governor",
         "journal verify",
-        "genesis fetch none"
+        "genesis export none"
       })
   void escapesControlCharactersFromANode(String command) throws IOException {
     compare(command, 200, "text");
@@ -111,7 +111,7 @@ class HostileTextTest {
               "proposal votes ID",
               "proposal tally ID",
               "journal streams",
-              "genesis fetch none")) {
+              "genesis export none")) {
         Cli.Outcome outcome = run(node, command, "text");
 
         assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(ExitCode.NO);

@@ -145,7 +145,7 @@ class JournalCommandsTest {
 
   @Test
   void statisticsCountEventsByType() {
-    assertThat(journal(OK, "stats", "--home", home).out())
+    assertThat(journal(OK, "streams", "--home", home).out())
         .contains("governor: 14 events", "        6 governor.vote-recorded.1")
         .contains("1970-01-01T00:00:01.000Z to 1970-01-01T00:00:01.013Z");
   }
@@ -193,7 +193,7 @@ class JournalCommandsTest {
   @ValueSource(
       strings = {
         "show --file",
-        "stats --file",
+        "streams --file",
         "explain proposal --file",
         "export --file",
         "diff HOME"

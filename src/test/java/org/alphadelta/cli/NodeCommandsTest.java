@@ -251,7 +251,7 @@ class NodeCommandsTest {
     node.on(request, open);
     var watch =
         CompletableFuture.supplyAsync(
-            () -> run("proposal watch ID --home HOME"), task -> new Thread(task).start());
+            () -> run("proposal tally ID --watch --home HOME"), task -> new Thread(task).start());
 
     for (TallyJson next :
         List.of(
@@ -273,7 +273,7 @@ class NodeCommandsTest {
   void withoutTheOldChainTheCertificateEndsAWatch() throws IOException {
     serveUpgrades(ID);
 
-    JsonNode last = run("proposal watch ID --home HOME -o json").json();
+    JsonNode last = run("proposal tally ID --watch --home HOME -o json").json();
 
     assertThat(last.path("status").asText()).isEqualTo("approved");
     assertThat(last.fieldNames())
@@ -473,7 +473,7 @@ class NodeCommandsTest {
 
     refused(
         cli.type(
-            "genesis fetch %s --node %s --pins %s", directory.resolve("none"), node.url(), pins),
+            "genesis export %s --node %s --pins %s", directory.resolve("none"), node.url(), pins),
         3,
         "0 of 1");
     assertThat(directory.resolve("none")).doesNotExist();
@@ -485,7 +485,7 @@ class NodeCommandsTest {
         "GET /network/genesis/certificate",
         new GenesisCertificateJson(PairJson.of(source.id()), List.of(signed), List.of()));
 
-    cli.type("genesis fetch %s --node %s --pins %s", directory.resolve("got"), node.url(), pins)
+    cli.type("genesis export %s --node %s --pins %s", directory.resolve("got"), node.url(), pins)
         .exitsWith(0);
     assertThat(InputFile.read(directory.resolve("got"), GenesisPair.CODEC)).isEqualTo(source);
   }

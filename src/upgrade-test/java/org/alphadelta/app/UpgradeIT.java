@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
@@ -155,10 +156,10 @@ class UpgradeIT {
     assertThat(sole.get("/network/alpha/block/" + height + "?generation=0").body().toString())
         .contains(id);
     assertThat(sole.get("/network/delta/block/1?generation=0").status()).isEqualTo(200);
-    for (String view : List.of("show", "votes", "tally", "watch")) {
+    for (String view : List.of("show", "votes", "tally", "tally --watch")) {
       JsonNode shown =
           SoleValidator.command(
-              "proposal", view, id.substring(0, 8), "--home", sole.home().toString());
+              Typed.words("proposal " + view + " %s --home %s", id.substring(0, 8), sole.home()));
       assertThat(shown.path("proposal_id").asText()).as(view).isEqualTo(id);
     }
   }

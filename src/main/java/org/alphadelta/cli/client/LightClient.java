@@ -260,7 +260,7 @@ public final class LightClient {
           case ChainTrust.SPLIT_UNKNOWN ->
               " Request the key again, and keep the fields proof.split and proof.changes.";
           case ChainTrust.OTHER_CHAIN ->
-              " If you mean that chain, get its genesis with 'adn genesis fetch --pins'.";
+              " If you mean that chain, get its genesis with 'adn genesis export --pins'.";
           case BlockPin.CONTRADICTED ->
               " The node is behind that block or has a false history. Try another node.";
           case Trust.BEFORE_CHECKPOINT ->

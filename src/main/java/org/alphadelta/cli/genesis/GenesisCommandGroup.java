@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
     description =
         "Create, import, verify and compare genesis pairs (the genesis blocks of Alpha and "
             + "Delta).",
-    footer = "  adn genesis hash genesis.pair")
+    footer = "  adn genesis show genesis.pair")
 public final class GenesisCommandGroup extends CommandGroup {
   private GenesisCommandGroup() {}
 
@@ -23,9 +23,7 @@ public final class GenesisCommandGroup extends CommandGroup {
         .addSubcommand(new GenesisCreate(context))
         .addSubcommand(new GenesisImport(context))
         .addSubcommand(new GenesisViews.Export(context))
-        .addSubcommand(new GenesisViews.HashOf(context.shell()))
         .addSubcommand(new GenesisShow(context.shell()))
-        .addSubcommand(new GenesisViews.Fetch(context))
         .addSubcommand(new GenesisPin(context.shell()))
         .addSubcommand(new GenesisViews.Verify(context.shell()))
         .addSubcommand(new GenesisViews.Diff(context.shell()));

@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,11 +12,10 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.WrongPins;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
@@ -111,28 +109,6 @@ public final class GenesisViews {
   }
 
   @Command(
-      name = "hash",
-      description = "Print the genesis hashes of the Alpha and Delta chains.",
-      footer = "  adn genesis hash genesis0/genesis.pair")
-  static final class HashOf extends AdnCommand {
-    @Parameters(
-        paramLabel = "FILE",
-        description = "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
-    private Path file = Path.of("");
-
-    HashOf(Shell shell) {
-      super(shell);
-    }
-
-    @Override
-    protected int run() throws IOException {
-      GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-      print(text(pair), json(pair));
-      return ExitCode.DONE;
-    }
-  }
-
-  @Command(
       name = "diff",
       description =
           "Compare the Alpha and Delta genesis blocks in two files. Exits with 3 if they "
@@ -174,9 +150,7 @@ public final class GenesisViews {
   @Command(
       name = "verify",
       description =
-          "Verify that the Alpha and Delta genesis blocks in FILE are consistent, and "
-              + "that they match the network, generation and trusted validators listed in the "
-              + "--pins file. Exits with 3 if either check fails. Exits with 4 if the genesis "
+          "Verify that a genesis is consistent and matches a pin file. Exits with 3 if either check fails. Exits with 4 if the genesis "
               + "refers to initial balances that are missing from the 'state' directory next to "
               + "FILE.",
       footer = "  adn genesis verify genesis0/genesis.pair --pins pins.json")
@@ -224,17 +198,25 @@ public final class GenesisViews {
 
   @Command(
       name = "export",
-      description =
-          "Write a node's Alpha and Delta genesis blocks to a file. If the initial "
-              + "balances are stored separately from these blocks, they are written to a "
-              + "'state' directory next to that file.",
-      footer = "  adn genesis export genesis.pair --home node1")
+      description = {
+        "Write a node's genesis to a file.",
+        "With --home, the node may be stopped, and balances that are stored separately are written to a 'state' directory next to the file. With --node and --pins, enough of the pinned governors must have signed the genesis."
+      },
+      footer = {
+        "  adn genesis export genesis.pair --node http://127.0.0.1:4180 --pins pins.json",
+        "  adn genesis export genesis.pair --home node1"
+      })
   static final class Export extends ContextCommand {
-
     @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");
 
-    @Mixin private final HomeOption home = new HomeOption();
+    @Mixin private final NodeOption node = new NodeOption();
+
+    @Option(
+        names = "--pins",
+        paramLabel = "FILE",
+        description = "With --node, the pin file of the governors that you trust.")
+    private Optional<Path> pins = Optional.empty();
 
     Export(CliContext context) {
       super(context);
@@ -242,61 +224,31 @@ public final class GenesisViews {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      GenesisPair pair = held(home.existing(), context);
+      Optional<Home> home = node.home().map(HomeFiles::existing);
+      if (home.isPresent() && pins.isPresent()) {
+        throw OperatorError.usage("--pins needs --node. A home has its own pin file.");
+      }
+      GenesisPair pair = home.isPresent() ? held(home.get(), context) : download();
       HomeFiles.write(file, pair.canonical().toArray(), false);
-      HomeLayout layout = HomeFiles.layout(home.existing());
-      GenesisAccounts.of(pair, new StateFiles(new FileDisk(), layout.state()), shell())
-          .check(Optional.of(GenesisAccounts.beside(file)))
-          .forEach(
-              one ->
-                  shell()
-                      .say(
-                          "note: could not export accounts that this home no longer stores: "
-                              + one));
-      record Report(@JsonUnwrapped Summary pair, String file) {}
-      print(text(pair), new Report(json(pair), file.toString()));
-      return ExitCode.DONE;
-    }
-  }
-
-  @Command(
-      name = "fetch",
-      description =
-          "Download the Alpha and Delta genesis blocks from a running node. With --pins, "
-              + "accept the blocks only if enough of the validators listed in that file have "
-              + "signed their hashes.",
-      footer = "  adn genesis fetch genesis.pair --node http://127.0.0.1:4180 --pins pins.json")
-  static final class Fetch extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
-    private Path file = Path.of("");
-
-    @Option(
-        names = "--node",
-        required = true,
-        paramLabel = "URL",
-        description = "URL of a node's public port.")
-    private URI node = URI.create("http://127.0.0.1");
-
-    @Option(
-        names = "--pins",
-        paramLabel = "FILE",
-        description =
-            "Pin file: the list of governors (validators that vouch for a genesis) that "
-                + "you trust.")
-    private Optional<Path> pins = Optional.empty();
-
-    Fetch(CliContext context) {
-      super(context.shell());
-    }
-
-    @Override
-    protected int run() throws IOException, ConfigException {
-      progress().busy("Downloading");
-      GenesisPair pair = RemoteGenesis.pair(NodeHttpClient.at(node), pins, shell());
-      HomeFiles.write(file, pair.canonical().toArray(), false);
+      if (home.isPresent()) {
+        GenesisAccounts.of(
+                pair, new StateFiles(new FileDisk(), HomeFiles.layout(home.get()).state()), shell())
+            .check(Optional.of(GenesisAccounts.beside(file)))
+            .forEach(
+                one ->
+                    shell()
+                        .say(
+                            "note: could not export accounts that this home no longer stores: "
+                                + one));
+      }
       record Report(@JsonUnwrapped Summary pair, String file, boolean attested) {}
       print(text(pair), new Report(json(pair), file.toString(), pins.isPresent()));
       return ExitCode.DONE;
+    }
+
+    private GenesisPair download() throws IOException, ConfigException {
+      progress().busy("Downloading");
+      return RemoteGenesis.pair(node.publicPort(context), pins, shell());
     }
   }
 }

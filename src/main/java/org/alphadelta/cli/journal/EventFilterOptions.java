@@ -80,7 +80,7 @@ final class EventFilterOptions {
 
   /**
    * Returns the short name of an event type, such as {@code vote-cast}. The input is either the
-   * short name or the full name that {@code adn journal stats} prints.
+   * short name or the full name that {@code adn journal streams} prints.
    */
   private static String kind(String type) {
     return type.matches("[^.]+[.].+[.][0-9]+") ? EventCodecs.kind(type) : type;

@@ -21,7 +21,6 @@ public final class JournalCommand extends CommandGroup {
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new JournalCommand())
         .addSubcommand(new JournalStreams(context))
-        .addSubcommand(new JournalStats(context))
         .addSubcommand(new JournalEventCommands.Show(context))
         .addSubcommand(new JournalEventCommands.Grep(context))
         .addSubcommand(new JournalEventCommands.Tail(context))

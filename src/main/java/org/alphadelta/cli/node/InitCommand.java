@@ -16,7 +16,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NetworkOption;
-import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
@@ -147,14 +146,6 @@ public final class InitCommand extends ContextCommand {
   private Optional<String> adminPort = Optional.empty();
 
   @Option(
-      names = "--cluster-port",
-      paramLabel = "PORT",
-      description =
-          "For a validator that runs on several machines, the port on which the other "
-              + "machines reach this node (adn.cluster.port).")
-  private Optional<String> clusterPort = Optional.empty();
-
-  @Option(
       names = "--signer",
       paramLabel = "LINK_KEY",
       description =
@@ -283,7 +274,7 @@ public final class InitCommand extends ContextCommand {
     restHost.ifPresent(v -> chosen.put(ConfigKeys.REST_HOST.key(), quoted(v)));
     restPort.ifPresent(v -> chosen.put(ConfigKeys.REST_PORT.key(), quoted(v)));
     adminPort.ifPresent(v -> chosen.put(ConfigKeys.ADMIN_PORT.key(), quoted(v)));
-    clusterPort.ifPresent(v -> chosen.put(ClusterKeys.PORT.key(), quoted(v)));
+
     signer.ifPresent(v -> chosen.put(RemoteSignerKeys.LINK_KEY.key(), quoted(v)));
     signerPort.ifPresent(v -> chosen.put(RemoteSignerKeys.PORT.key(), quoted(v)));
     others.forEach(

@@ -23,8 +23,7 @@ public final class ProposalCommand extends CommandGroup {
             .addSubcommand(new ProposalQueryCommands.ListAll(context))
             .addSubcommand(new ProposalQueryCommands.Show(context))
             .addSubcommand(new ProposalQueryCommands.Votes(context))
-            .addSubcommand(new ProposalQueryCommands.TallyNow(context))
-            .addSubcommand(new ProposalQueryCommands.Watch(context));
+            .addSubcommand(new ProposalQueryCommands.TallyNow(context));
     ProposalAdminCommands.all(context).forEach(proposal::addSubcommand);
     return proposal;
   }

@@ -161,40 +161,40 @@ final class ProposalQueryCommands {
       description =
           "Show the vote count, the approval rules, and how many faulty validators each "
               + "chain would tolerate after the upgrade.",
-      footer = "  adn proposal tally 5f0c93ab --home node1")
+      footer = {
+        "  adn proposal tally 5f0c93ab --home node1",
+        "  adn proposal tally 5f0c93ab --home node1 --watch"
+      })
   static final class TallyNow extends AboutOne {
+    @Option(
+        names = "--watch",
+        description = "Print the count whenever it changes, until the proposal is decided.")
+    private boolean watches;
+
+    @Mixin private final WatchOption watch = new WatchOption();
+
     TallyNow(CliContext context) {
       super(context);
     }
 
     @Override
-    void show(ProposalLookup proposals, Hash proposal) {
-      TallyJson json = proposals.get(proposal, "/tally", TallyJson.class);
-      print(ProposalText.tally(json, proposals.blockInterval()), json);
-    }
-  }
-
-  @Command(
-      name = "watch",
-      description =
-          "Print an upgrade proposal's vote count whenever it changes, until the proposal "
-              + "is decided.",
-      footer = "  adn proposal watch 5f0c93ab --home node1")
-  static final class Watch extends AboutOne {
-    @Mixin private final WatchOption watch = new WatchOption();
-
-    Watch(CliContext context) {
-      super(context);
-    }
-
-    @Override
     void show(ProposalLookup proposals, Hash proposal) throws IOException, InterruptedException {
+      if (watches) {
+        follow(proposals, proposal);
+      } else {
+        TallyJson json = proposals.get(proposal, "/tally", TallyJson.class);
+        print(ProposalText.tally(json, proposals.blockInterval()), json);
+      }
+    }
+
+    private void follow(ProposalLookup proposals, Hash proposal)
+        throws IOException, InterruptedException {
       OptionalLong interval = proposals.blockInterval();
       AtomicBoolean isStored = new AtomicBoolean();
       watch.until(
           tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),
           () -> proposals.find(proposal, "/tally", TallyJson.class),
-          tally -> tally.map(Watch::count).orElse(List.of()),
+          tally -> tally.map(TallyNow::count).orElse(List.of()),
           tally -> {
             tally.ifPresent(json -> print(ProposalText.tally(json, interval), json));
             isStored.set(tally.isPresent());

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     name = "sign",
     description = {
       "Sign a transfer offline and write it to a file for 'adn tx send'.",
-      "Bring the genesis from 'adn genesis fetch', and the sender's next sequence number from "
+      "Bring the genesis from 'adn genesis export', and the sender's next sequence number from "
           + "'adn account show'."
     },
     footer =

@@ -297,7 +297,7 @@ class ProposalVerifyTest {
               Json.list(upgrades, UpgradeCertificateJson::of)));
       cli.run(
               "genesis",
-              "fetch",
+              "export",
               parameters.resolve("fetched"),
               "--node",
               node.url(),

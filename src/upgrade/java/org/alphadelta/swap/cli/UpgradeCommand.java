@@ -28,7 +28,6 @@ public final class UpgradeCommand extends CommandGroup {
         .addSubcommand(new PreflightCommand(context))
         .addSubcommand(new RetryCommand(context))
         .addSubcommand(new UpgradeQueryCommands.Show(context))
-        .addSubcommand(new UpgradeQueryCommands.Watch(context))
         .addSubcommand(new UpgradeQueryCommands.History(context));
   }
 }

@@ -30,6 +30,7 @@ import org.alphadelta.swap.Upgrade;
 import org.alphadelta.swap.UpgradeStatusText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The read-only subcommands of {@code adn upgrade}. */
 final class UpgradeQueryCommands {
@@ -41,48 +42,37 @@ final class UpgradeQueryCommands {
       description = "Show the progress of the newest upgrade.",
       footer = {
         "  adn upgrade status --home node1",
+        "  adn upgrade status --home node1 --watch",
         "  adn upgrade status --node http://127.0.0.1:4180 -o json"
       })
   static final class Show extends ContextCommand {
 
     @Mixin private final JournalSourceOption where = new JournalSourceOption();
 
-    Show(CliContext context) {
-      super(context);
-    }
-
-    @Override
-    protected int run() throws IOException, ConfigException {
-      UpgradesJson json = upgrades(where.journal(context), context.codecs());
-      print(text(json), json);
-      return ExitCode.DONE;
-    }
-  }
-
-  @Command(
-      name = "watch",
-      description = "Print each step of the newest upgrade until it is done.",
-      footer = "  adn upgrade watch --home node1")
-  static final class Watch extends ContextCommand {
-
-    @Mixin private final JournalSourceOption where = new JournalSourceOption();
+    @Option(names = "--watch", description = "Print each step until the upgrade is done.")
+    private boolean watches;
 
     @Mixin private final WatchOption watch = new WatchOption();
 
-    Watch(CliContext context) {
+    Show(CliContext context) {
       super(context);
     }
 
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
       SwapJournal journal = where.journal(context);
+      if (!watches) {
+        UpgradesJson json = upgrades(journal, context.codecs());
+        print(text(json), json);
+        return ExitCode.DONE;
+      }
       if (journal.node().isEmpty()) {
         throw new OperatorError(
             ExitCode.UNREACHABLE,
-            "node unreachable: the node is stopped. Start it, or use 'adn upgrade status'.");
+            "node unreachable: the node is stopped. Start it, or leave out --watch.");
       }
       watch.until(
-          Watch::isDone,
+          Show::isDone,
           () -> upgrades(journal, context.codecs()),
           UpgradeQueryCommands::text,
           json -> print(text(json), json));
