@@ -32,6 +32,8 @@ public final class HelpSections {
         UsageMessageSpec.SECTION_KEY_FOOTER,
         help ->
             "Examples:\n" + String.join("\n", help.commandSpec().usageMessage().footer()) + "\n\n");
+    sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+    sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandList::render);
     sections.replaceAll((key, section) -> help -> render(section, help));
     command.setHelpSectionMap(sections);
   }

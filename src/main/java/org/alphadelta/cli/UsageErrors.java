@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.config.NearestKey;
@@ -13,8 +14,6 @@ import picocli.CommandLine.ParameterException;
 
 /** Describes a mistake on the command line in one line, with the nearest command or option. */
 final class UsageErrors {
-  /** The commands of the tools jar, which a node's jar does not know. */
-  private static final List<String> TOOLS = List.of("testnet", "chaos", "bench");
 
   /** picocli's words for a value that is not in an enum. They show the constants' Java names. */
   private static final Pattern CHOICES =
@@ -68,12 +67,11 @@ final class UsageErrors {
 
   private static String unknownCommand(CommandSpec group, String typed) {
     List<String> known = new ArrayList<>(group.subcommands().keySet());
-    if (group.name().equals("adn")) {
-      if (TOOLS.contains(typed)) {
-        return "The command '" + typed + "' needs adn-tools.jar, which is not in use here";
-      }
-      known.addAll(TOOLS);
+    Set<String> tools = CommandList.tools(group).keySet();
+    if (tools.contains(typed)) {
+      return "The command '" + typed + "' needs adn-tools.jar, which is not in use here";
     }
+    known.addAll(tools);
     // A verb without its noun, such as 'adn vote'.
     Optional<String> below =
         group.subcommands().values().stream()

@@ -1,9 +1,8 @@
 package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.toolbox.CommandTree;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -61,6 +61,7 @@ class ReferencePagesTest {
 
   @Test
   void commandsPageHoldsTheHelpOfEveryCommand() throws Exception {
+
     StringBuilder page =
         new StringBuilder(
             """
@@ -69,11 +70,16 @@ class ReferencePagesTest {
             This page shows the `--help` text of each command. It is generated from the code.
 
             Every command accepts `-o text|json`. Results go to stdout, and messages go to stderr.
-            The commands `start`, `cluster`, `upgrade`, `testnet`, `chaos` and `bench` are not listed here. Run them with `--help`.
+            [Use the command line](command-line.md) has the habits that all commands share.
             """);
-    append(
-        page,
-        new Cli().root(new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter())));
+    CommandLine root = new CommandTree().root();
+    assumeTrue(
+        !"mainnet".equals(System.getProperty("adn.build")), "this build lacks 'adn upgrade'");
+    page.append('\n');
+    root.getSubcommands().keySet().stream()
+        .sorted()
+        .forEach(name -> page.append("[" + name + "](#adn-" + name + ")\n"));
+    append(page, root);
     same("commands.md", page.toString());
   }
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -56,6 +57,41 @@ class CommandHabitsTest {
                 tree.root().parseArgs(CommandTree.arguments(example));
               }
             });
+  }
+
+  @Test
+  void everyParagraphOfHelpConsistsOfWholeSentences() {
+    Stream<String[]> ofCommands = tree.all().map(command -> command.usageMessage().description());
+    Stream<String[]> ofArguments =
+        tree.all().flatMap(command -> command.args().stream()).map(ArgSpec::description);
+
+    assertThat(
+            Stream.concat(ofCommands, ofArguments)
+                .flatMap(Stream::of)
+                .filter(paragraph -> !paragraph.endsWith(".")))
+        .isEmpty();
+  }
+
+  @Test
+  void aGroupListsEachOfItsCommandsWithOneShortSentence() {
+    for (CommandSpec group : tree.all().filter(one -> !one.subcommands().isEmpty()).toList()) {
+      String help = group.commandLine().getUsageMessage();
+      for (String name : group.subcommands().keySet()) {
+        assertThat(help)
+            .as("'%s' has a job in CommandList, and a first sentence of at most two lines", name)
+            .containsPattern("\n  " + name + "  +[A-Z](.*\n    )?.*[.]\n(?!   )");
+      }
+    }
+  }
+
+  @Test
+  void theNodesOwnHelpListsTheToolsToo() {
+    Typed typed = new Typed();
+
+    assertThat(Main.run(typed.shell(), "--help")).isZero();
+    assertThat(typed.out())
+        .isEqualTo(tree.type("adn --help").out())
+        .containsSubsequence("\n  start ", "\n  status ", "\n  testnet ", "\n  journal ");
   }
 
   @Test

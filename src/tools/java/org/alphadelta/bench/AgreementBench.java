@@ -21,11 +21,10 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "agreement",
-    description = {
-      "Measures the throughput and latency of real validators on this machine. A transfer counts",
-      "once it is signed, verified and stored durably. A baseline (see 'adn bench floor') is",
-      "measured first. Between machines, compare only the ratios to that baseline."
-    },
+    description =
+        "Measure the throughput and latency of real validators on this machine. A transfer counts "
+            + "once it is signed, verified and stored durably. A baseline (see 'adn bench floor') is "
+            + "measured first. Between machines, compare only the ratios to that baseline.",
     footer = {
       "  adn bench agreement --window 50",
       "  adn bench agreement --window 1000 --via p2p -o json",

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "bench",
-    description = "Runs benchmarks of adn on this machine.",
+    description = "Run benchmarks of adn on this machine.",
     footer = {"  adn bench agreement --window 50", "  adn bench journal -o json"},
     subcommands = {
       AgreementBench.class,

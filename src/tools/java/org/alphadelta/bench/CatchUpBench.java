@@ -34,11 +34,10 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "catch-up",
-    description = {
-      "Measures how fast a validator catches up on Alpha blocks from three peers. The blocks are",
-      "written beforehand, and the chain does not grow meanwhile. The defaults take about 2.5",
-      "minutes on two cores. A network at peak load makes blocks of about 500 transfers."
-    },
+    description =
+        "Measure how fast a validator catches up on Alpha blocks from three peers. The blocks are "
+            + "written beforehand, and the chain does not grow meanwhile. The defaults take about 2.5 "
+            + "minutes on two cores. A network at peak load makes blocks of about 500 transfers.",
     footer = {"  adn bench catch-up", "  adn bench catch-up --blocks 500 --transfers 500 -o json"})
 final class CatchUpBench extends Benchmark {
   private static final int VALIDATORS = 4;

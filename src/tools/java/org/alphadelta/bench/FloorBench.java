@@ -13,11 +13,10 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "floor",
-    description = {
-      "Measures a baseline: the minimum cost of consensus on this machine. Processes propose and",
-      "vote over TLS, verify every signature and sync each vote and block, but have no ledger or",
-      "mempool. Also measures signing, hashing, disk syncs and TLS separately."
-    },
+    description =
+        "Measure a baseline: the minimum cost of consensus on this machine. Processes propose and "
+            + "vote over TLS, verify every signature and sync each vote and block, but have no ledger or "
+            + "mempool. Also measures signing, hashing, disk syncs and TLS separately.",
     footer = {"  adn bench floor --validators 4 --seconds 10"})
 final class FloorBench extends Benchmark {
   /** The number of transactions in a typical block of four validators under heavy load. */

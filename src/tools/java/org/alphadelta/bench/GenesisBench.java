@@ -26,10 +26,9 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "genesis",
-    description = {
-      "Measures startup times for different numbers of genesis accounts: the validators' first",
-      "start, a new node that downloads the genesis from them, and that node's restart."
-    },
+    description =
+        "Measure startup times for different numbers of genesis accounts: the validators' first "
+            + "start, a new node that downloads the genesis from them, and that node's restart.",
     footer = {"  adn bench genesis --accounts 1000,100000"})
 final class GenesisBench extends Benchmark {
   private static final int MOST_VALIDATORS = 16;

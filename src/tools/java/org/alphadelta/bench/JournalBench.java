@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "journal",
     description =
-        "Measures how fast a journal is written, checked at startup and recovered, "
+        "Measure how fast a journal is written, checked at startup and recovered, "
             + "compared with a raw LevelDB scan.",
     footer = {"  adn bench journal --events 100000"})
 final class JournalBench extends Benchmark {

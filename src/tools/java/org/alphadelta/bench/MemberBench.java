@@ -23,11 +23,10 @@ import picocli.CommandLine.Option;
 /** The {@code adn bench member} command. It measures one validator of a large committee. */
 @Command(
     name = "member",
-    description = {
-      "Measures the CPU time, traffic and memory of one validator in a committee of any size.",
-      "This process plays the other members, each over its own connection. The chains have",
-      "default timing. With --rate 0, it also measures how fast an idle network fills the disk."
-    },
+    description =
+        "Measure the CPU time, traffic and memory of one validator in a committee of any size. "
+            + "This process plays the other members, each over its own connection. The chains have "
+            + "default timing. With --rate 0, it also measures how fast an idle network fills the disk.",
     footer = {
       "  adn bench member --committee 40 --rate 1000",
       "  adn bench member --committee 100 --rate 0 --warm-up 5"

@@ -13,11 +13,10 @@ import picocli.CommandLine.Option;
 /** The {@code adn bench micro} command, which times individual consensus and ledger operations. */
 @Command(
     name = "micro",
-    description = {
-      "Runs JMH microbenchmarks and reports nanoseconds per operation. It times a consensus step",
-      "and the counting of a vote, with 4 and 100 validators. Per transfer, it times verification,",
-      "mempool admission, execution, the state root update, encoding and decoding."
-    },
+    description =
+        "Run JMH microbenchmarks and report nanoseconds per operation. It times a consensus step "
+            + "and the counting of a vote, with 4 and 100 validators. Per transfer, it times verification, "
+            + "mempool admission, execution, the state root update, encoding and decoding.",
     footer = {"  adn bench micro --millis 500"})
 final class MicroBench extends Benchmark {
   private static final int MOST_FORKS = 20;

@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "seat",
     description =
-        "Measures the database write with which a validator that runs on several machines "
+        "Measure the database write with which a validator that runs on several machines "
             + "records each signature. Compares it with a plain UPDATE, on a temporary "
             + "PostgreSQL server. With --moves or --restarts, counts instead the heights that such a validator misses during maintenance, among four validators with 2 s blocks.",
     footer = {"  adn bench seat --writes 1000", "  adn bench seat --moves 20 --restarts 5"})

@@ -21,11 +21,10 @@ import picocli.CommandLine.Option;
 /** The {@code adn bench signer} command. It measures what a remote signer adds to a block. */
 @Command(
     name = "signer",
-    description = {
-      "Compares the block time of validators with local keys and with remote signers.",
-      "Blocks are empty and follow each other at once. In the second network, every",
-      "validator has its own 'adn signer serve' process on loopback."
-    },
+    description =
+        "Compare the block time of validators with local keys and with remote signers. "
+            + "Blocks are empty and follow each other at once. In the second network, every "
+            + "validator has its own 'adn signer serve' process on loopback.",
     footer = {"  adn bench signer", "  adn bench signer --validators 1 --rounds 1 -o json"})
 final class SignerBench extends Benchmark {
   /** The most that a block with remote signers may take, in times of one with local keys. */

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "state",
     description =
-        "Measures block execution, state proofs, startup time and heap use for "
+        "Measure block execution, state proofs, startup time and heap use for "
             + "different numbers of accounts.",
     footer = {"  adn bench state --accounts 1000,100000"})
 final class StateBench extends Benchmark {

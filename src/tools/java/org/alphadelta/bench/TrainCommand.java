@@ -13,11 +13,10 @@ import picocli.CommandLine.Option;
 /** The {@code adn bench train} command, which runs the {@link Training} on request. */
 @Command(
     name = "train",
-    description = {
-      "Trains the AOT cache, with which nodes start sooner and use less CPU time.",
-      "It runs three throwaway validators on the loopback address for about a minute,",
-      "unless the cache is up to date. It needs Java 25 or newer."
-    },
+    description =
+        "Train the AOT cache, with which nodes start sooner and use less CPU time. "
+            + "It runs three throwaway validators on the loopback address for about a minute, "
+            + "unless the cache is up to date. It needs Java 25 or newer.",
     footer = {"  adn bench train"})
 final class TrainCommand extends Benchmark {
   @Option(

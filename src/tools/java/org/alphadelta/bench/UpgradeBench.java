@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "upgrade",
     description =
-        "Measures how long the Alpha and Delta chains pause during an upgrade of four "
+        "Measure how long the Alpha and Delta chains pause during an upgrade of four "
             + "real validators. Runs three scenarios: all validators take part, one has "
             + "crashed, and one votes No. The new chains inherit their accounts, and the first "
             + "scenario shows how much the pause depends on their number.",

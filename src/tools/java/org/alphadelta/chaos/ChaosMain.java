@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "chaos",
     description =
-        "Tests a network against Byzantine peers and faults, in simulation and with "
+        "Test a network against Byzantine peers and faults, in simulation and with "
             + "real processes.",
     footer = {
       "  adn chaos list scenarios",

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description =
-        "Explain from the journal what happened in an upgrade, to an upgrade proposal, in a validator change, to a validator, at "
+        "Explain in words what happened, and why. Ask what happened in an upgrade, to an upgrade proposal, in a validator change, to a validator, at "
             + "a block height, when the node joined the network, or when it stopped. 'stall' explains when and why chains stalled. 'conditions' explains every condition. Each "
             + "sentence of the output cites the events that it is based on.",
     footer = {

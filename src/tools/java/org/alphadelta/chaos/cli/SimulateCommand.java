@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "simulate",
     description =
-        "Simulates networks of real consensus engines with network faults, crashes "
-            + "and Byzantine validators, and checks safety and liveness. A seed always "
+        "Simulate networks of real consensus engines with network faults, crashes "
+            + "and Byzantine validators, and check safety and liveness. A seed always "
             + "produces the same run. A failing seed leaves a run with a report in adn-chaos/.",
     footer = {
       "  adn chaos simulate --seeds 2 --heights 10",

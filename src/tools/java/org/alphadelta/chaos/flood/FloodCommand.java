@@ -23,7 +23,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "flood",
     description =
-        "Floods three of four local validators, as untrusted peers and as a Byzantine "
+        "Flood three of four local validators, as untrusted peers and as a Byzantine "
             + "committee member. Checks that the flooded validators stay up, stay within their "
             + "memory budget, serve clients and keep deciding blocks.",
     footer = {"  adn chaos flood --kind each --seconds 2 --pace report"})

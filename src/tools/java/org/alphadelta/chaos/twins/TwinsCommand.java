@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "twins",
     description =
-        "Runs the Twins test: four validators, one of which runs twice with the same "
+        "Run the Twins test: four validators, one of which runs twice with the same "
             + "key, under all 262,144 combinations of proposers and partitions in three "
             + "rounds.",
     footer = {"  adn chaos twins --schedule 97"})

@@ -1,0 +1,119 @@
+package org.alphadelta.cli;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Writes the list of commands in {@code --help}: one sentence each, and long lists by job. */
+final class CommandList {
+  /** The commands of the tools jar. The node's jar lists them, but cannot load them. */
+  private static final Map<String, Map<String, String>> TOOLS =
+      Map.of(
+          "adn",
+          ImmutableMap.of(
+              "testnet", "Run a local network, to develop against or to try an upgrade.",
+              "chaos", "Test a network against Byzantine peers and faults.",
+              "bench", "Measure adn's speed on this machine."),
+          "adn upgrade",
+          Map.of("rehearse", "Try a proposed upgrade on a copy of the live accounts."));
+
+  /** The headings and commands of each long list, with the most used first. */
+  private static final Map<String, Map<String, String>> JOBS =
+      Map.of(
+          "adn",
+              ImmutableMap.of(
+                  "Run a node",
+                  "init start status watch config log",
+                  "Develop and test",
+                  "testnet chaos bench",
+                  "Hold and send credits",
+                  "keys account tx block",
+                  "Found and govern a network",
+                  "genesis validator proposal upgrade",
+                  "Protect a validator",
+                  "backup signer cluster",
+                  "Audit",
+                  "journal certificate proof",
+                  "About adn",
+                  "version completion"),
+          "adn journal",
+              ImmutableMap.of(
+                  "Read",
+                  "explain show tail grep event streams serve",
+                  "Audit",
+                  "verify checkpoint diff replay export",
+                  "Maintain and repair",
+                  "prune anchor retire"),
+          "adn proposal",
+              ImmutableMap.of(
+                  "Review and vote",
+                  "list show verify vote tally votes",
+                  "Propose an upgrade",
+                  "draft check publish submit withdraw"),
+          "adn signer",
+              ImmutableMap.of(
+                  "Run a remote signer",
+                  "init serve add-key",
+                  "Decide what it signs",
+                  "approvals approve dismiss withdraw log",
+                  "Any validator's signing state",
+                  "status recover"),
+          "adn chaos",
+              ImmutableMap.of(
+                  "Scenarios",
+                  "run list show replay shrink explore join",
+                  "Campaigns",
+                  "simulate twins kill cluster flood upgrade"));
+
+  private CommandList() {}
+
+  /** Returns the summaries, by name, of the tools' commands that belong to this group. */
+  static Map<String, String> tools(CommandSpec group) {
+    return TOOLS.getOrDefault(group.qualifiedName(), Map.of());
+  }
+
+  static String render(CommandLine.Help help) {
+    CommandSpec group = help.commandSpec();
+    Map<String, String> summaries = new LinkedHashMap<>();
+    help.subcommands().forEach((name, below) -> summaries.put(name, summary(below.commandSpec())));
+    summaries.putAll(tools(group));
+    int indent = 4 + summaries.keySet().stream().mapToInt(String::length).max().orElse(0);
+    Map<String, String> jobs =
+        JOBS.getOrDefault(
+            group.qualifiedName(), Map.of("Commands", String.join(" ", summaries.keySet())));
+    StringBuilder text = new StringBuilder();
+    jobs.forEach(
+        (job, names) -> {
+          text.append('\n').append(job).append(":\n");
+          for (String name : Splitter.on(' ').split(names)) {
+            String summary = summaries.get(name);
+            if (summary != null) { // the mainnet build has no 'upgrade'
+              text.append(row(name, summary, indent, group.usageMessage().width()));
+            }
+          }
+        });
+    return summaries.isEmpty() ? "" : text.toString();
+  }
+
+  /** Returns the first sentence of the description, without its explanations in brackets. */
+  private static String summary(CommandSpec command) {
+    return String.join(" ", command.usageMessage().description())
+        .replaceAll(" \\([^)]*\\)", "")
+        .replaceFirst("\\. .*", ".");
+  }
+
+  private static String row(String name, String summary, int indent, int width) {
+    StringBuilder text = new StringBuilder(Strings.padEnd("  " + name, indent - 1, ' '));
+    for (String word : Splitter.on(' ').split(summary)) {
+      if (text.length() - text.lastIndexOf("\n") + word.length() > width) {
+        text.append('\n').append(" ".repeat(indent - 1));
+      }
+      text.append(' ').append(word);
+    }
+    return text + "\n";
+  }
+}
