@@ -631,7 +631,7 @@ EventId stream:text sequence:u64
 StreamPosition stream:text sequence:u64 link:hash
 JournalAnchor journal:hash? newest:StreamPosition* before:StreamPosition*
 
-Member key:key role:1-2 first_key:key?
+Member key:key role:1-2 first_key:key? name:text
 Committee members:Member*
 ChainId network:0-2 generation:u32 kind:1-2 genesis:hash
 Anchor height:u64 hash:hash
@@ -641,10 +641,11 @@ GenesisHeader network:0-2 generation:u32 kind:1-2 predecessor:hash? parameters:h
 BlockHeader chain:ChainId height:u64 time:u64 previous:hash transaction_root:hash state_root:hash committee:hash
     next_committee:hash proposer:key upgrade:hash? anchor:Anchor? inherited:hash? epoch:u32
 
+Rationale title:text reason:text
 ProposalTerms source_network:0-2 target_network:0-2 target_generation:u32 activation_height:u64 alpha_expected_hash:hash
     alpha_params:cid delta_expected_hash:hash delta_params:cid delta_min_alpha_blocks:u64 min_governor_validators:u32
     min_public_validators:u32 readiness_required:0-1 alpha_header:GenesisHeader delta_header:GenesisHeader
-    successor:Committee
+    successor:Committee rationale:Rationale?
 BallotCount yes:u32 no:u32 abstain:u32
 Proposal id:hash terms:ProposalTerms proposer:key sequence:u64 created_at_height:u64 voting_ends_height:u64
     governors:BallotCount publics:BallotCount status:1-5
@@ -664,11 +665,11 @@ Evidence | first_vote:SignedVote second_vote:SignedVote
     | departed_proposal_chain:ChainId departed_proposal:SignedProposal last_proposal_height:u64
 Offence chain:ChainId? evidence:Evidence
 
-Application key:key rotates:key? signature:signature
-Add application:Application role:1-2
-Remove validator:key
-Replace validator:key application:Application
-SetRole validator:key role:1-2
+Application key:key rotates:key? signature:signature name:text
+Add application:Application role:1-2 rationale:Rationale?
+Remove validator:key rationale:Rationale?
+Replace validator:key application:Application rationale:Rationale?
+SetRole validator:key role:1-2 rationale:Rationale?
 Rotate validator:key application:Application
 Leave validator:key
 ValidatorChange | add:Add | remove:Remove | replace:Replace | set_role:SetRole | rotate:Rotate | leave:Leave

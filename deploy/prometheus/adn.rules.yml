@@ -68,7 +68,9 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "Validator {{ $labels.validator }} does not vote on {{ $labels.chain }}."
+          summary: >-
+            Validator {{ with printf "adn_validator_name_info{validator='%s'}" $labels.validator | query }}{{ . | first | label "display" }}{{ else }}{{ $labels.validator }}{{ end }}
+            does not vote on {{ $labels.chain }}.
           next_step: "Contact its operator. The chain stalls when a third of the validators are absent."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stalled-chain.md"
 
@@ -331,7 +333,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }}'s validator is the subject of a validator change."
-          next_step: "Read it with 'adn validator show ID'. If it is a request to leave that you did not send, the key is stolen. 'adn status' shows the ID."
+          next_step: "Read it with 'adn proposal show ID'. If it is a request to leave that you did not send, the key is stolen. 'adn status' shows the ID."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stolen-key.md"
 
       - alert: AdnChangeVoteNeeded
@@ -339,7 +341,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} has not voted on an open validator change."
-          next_step: "Read it with 'adn validator show ID', then vote with 'adn validator vote'. 'adn status' shows the ID."
+          next_step: "Read it with 'adn proposal show ID', then vote with 'adn proposal vote'. 'adn status' shows the ID."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/add-a-validator.md"
 
       - alert: AdnVoteNeeded
@@ -371,7 +373,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} sees an open or scheduled validator change."
-          next_step: "Follow it with 'adn validator show ID'. 'adn status' shows the ID."
+          next_step: "Follow it with 'adn proposal show ID'. 'adn status' shows the ID."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/add-a-validator.md"
 
       - alert: AdnProposalOpen

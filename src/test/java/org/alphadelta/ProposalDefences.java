@@ -148,6 +148,32 @@ final class ProposalDefences {
                   "committee.key(new ValidatorId(key)).isPresent()",
                   "false")),
           row(
+              "NAMING_LOOK_ALIKES",
+              "core.chain.ValidatorNamesTest",
+              edit("core.chain.Committee", "name.skeleton()", "name.text()")),
+          row(
+              "NAMING_TAKEN",
+              "ledger.IdentityRulesTest#aNewcomerCannotImitateAName",
+              edit("governance.ChangeRules", ".resembling(name)", ".named(name.text())")),
+          row(
+              "NAMING_SIGNED",
+              "ledger.IdentityRulesTest#theApplicantSignsItsName",
+              edit(
+                  "governance.Application",
+                  "name.map(DisplayName::text)",
+                  "Optional.<String>empty()")),
+          row(
+              "NAMING_PROVEN",
+              "cli.wallet.AccountShowTest#aNameThatTheNodeMadeUpIsRefusedWithPins",
+              edit(
+                  "cli.wallet.AccountShow",
+                  "named(client, trusted,",
+                  "named(client, Optional.empty(),")),
+          row(
+              "NAMING_TITLE",
+              "governance.RationaleTest",
+              edit("governance.Rationale", "!MISLEADING.matcher(text).find()", "true")),
+          row(
               "VOTE_CHANGE_LIMIT",
               "governance.GovernanceTest",
               edit("governance.Governance", "before.changes() >= CastBallot.MAX_CHANGES", "false")),

@@ -49,6 +49,7 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -412,8 +413,7 @@ final class NodeProcess {
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
     List<PublicKey> own =
         self.isPresent() ? new ValidatorKeyFiles(home.validatorKey()).publicKeys() : List.of();
-    var names =
-        new AtomicReference<>(config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(own));
+    var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
             .withListener(new JournalLog(context.codecs(), () -> network, names::get));

@@ -61,17 +61,17 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   }
 
   /**
-   * Returns whether text output shows validators by the operator's names. A command whose purpose
-   * is to print addresses or exact data returns false.
+   * Returns whether text output shows validators by their names. A command whose purpose is to
+   * print addresses or exact data returns false.
    */
   protected boolean showsNames() {
     return true;
   }
 
-  /** Returns the names from the command's {@code --home}, or else from the environment. */
+  /** Returns the names from the command's {@code --home}, or else from its {@code --node}. */
   protected final ValidatorNames names() {
     if (names.isEmpty()) {
-      names = Optional.of(KnownNames.of(spec, shell.environment()));
+      names = Optional.of(KnownNames.of(spec));
     }
     return names.orElseThrow();
   }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.log.LogFormat;
 
@@ -40,12 +39,7 @@ public final class ConfigKeys {
           ValueFormat.fileName(),
           "File whose first line is the passphrase of the key files. A relative path is "
               + "resolved against the home directory.");
-  public static final Setting<ValidatorNames> VALIDATOR_NAMES =
-      Setting.of(
-          "adn.validators.names",
-          "[]",
-          ValueFormat.validatorNames(),
-          "Your names for validators, such as [\"alice=axtest1...\"]. Text output and the log show them in place of addresses. Peers never see them.");
+
   public static final Setting<String> NODE_KEY_FILE =
       Setting.of(
           "adn.keys.node-key-file",
@@ -267,7 +261,6 @@ public final class ConfigKeys {
           NETWORK,
           ROLE,
           PASSPHRASE_FILE,
-          VALIDATOR_NAMES,
           NODE_KEY_FILE,
           P2P_HOST,
           P2P_PORT,

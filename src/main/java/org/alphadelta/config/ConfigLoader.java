@@ -7,7 +7,6 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,9 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 
 /**
  * Loads a node's configuration and reports all errors at once. A command-line option overrides an
@@ -101,24 +97,6 @@ public final class ConfigLoader {
         .flatMap(given -> setting.format().read(given.value()))
         .or(() -> setting.standard().flatMap(text -> setting.format().read(standard(text).value())))
         .orElseThrow();
-  }
-
-  /**
-   * Returns the operator's names for validators, with the home's own validator marked. Errors in
-   * the configuration are ignored, so that a command can still inspect a broken home.
-   */
-  public static ValidatorNames validatorNames(
-      Optional<Home> home, Map<String, String> environment) {
-    return peek(home, environment, ConfigKeys.VALIDATOR_NAMES)
-        .withOwn(home.map(ConfigLoader::ownKeys).orElse(List.of()));
-  }
-
-  private static List<PublicKey> ownKeys(Home home) {
-    try {
-      return new ValidatorKeyFiles(home.validatorKey()).publicKeys();
-    } catch (UncheckedIOException unreadable) {
-      return List.of();
-    }
   }
 
   /** Returns the absolute paths of the files that a home's configuration file includes. */

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.ipfs.IpfsUrl;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.ListenAddress;
@@ -155,13 +154,6 @@ public record ValueFormat<T>(
         .flatMap(text -> IpfsUrl.parse(text).stream())
         .map(url -> "\"" + url + "\"")
         .collect(Collectors.joining(",", "[", "]"));
-  }
-
-  /** Accepts a list of {@code name=address}. */
-  public static ValueFormat<ValidatorNames> validatorNames() {
-    return new ValueFormat<>(
-        "a list of name=address with no name or address twice; a name is a letter and up to 31 letters, digits, '.', '_' and '-'",
-        raw -> ValueFormat.<String>elements(raw, Optional::of).flatMap(ValidatorNames::parse));
   }
 
   public static ValueFormat<List<PeerAddress>> peers() {

@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -8,7 +10,10 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -21,8 +26,11 @@ import org.alphadelta.crypto.Ed25519;
  *
  * @param rotates the key that this key succeeds by a rotation; empty if governors are to admit it.
  *     Without it, a member could rotate to the key in a newcomer's application.
+ * @param name the name that the validator asks for. A rotation has none, because nobody votes on
+ *     it.
  */
-public record Application(PublicKey key, Optional<PublicKey> rotates, Signature signature)
+public record Application(
+    PublicKey key, Optional<PublicKey> rotates, Signature signature, Optional<DisplayName> name)
     implements Canonical {
   public static final Codec<Application> CODEC =
       Codec.of(
@@ -31,23 +39,56 @@ public record Application(PublicKey key, Optional<PublicKey> rotates, Signature 
           Field.of(1, "key", FieldType.PUBLIC_KEY, Application::key),
           Field.optional(2, "rotates", FieldType.PUBLIC_KEY, Application::rotates),
           Field.of(3, "signature", FieldType.SIGNATURE, Application::signature),
+          Field.optional(4, "name", DisplayName.TYPE, Application::name),
           Application::new);
 
-  public static Application sign(ChainId chain, Signer signer, Optional<PublicKey> rotates) {
-    PublicKey key = signer.publicKey();
-    return new Application(key, rotates, signer.sign(signingBytes(chain, key, rotates)));
+  public Application {
+    checkArgument(rotates.isEmpty() || name.isEmpty(), "a rotation cannot change a name");
   }
 
-  /** Returns the bytes to sign. Their content is {@code key} and then {@code rotates}, if any. */
+  /** Creates an application without a name. */
+  public Application(PublicKey key, Optional<PublicKey> rotates, Signature signature) {
+    this(key, rotates, signature, Optional.empty());
+  }
+
+  public static Application sign(ChainId chain, Signer signer, Optional<PublicKey> rotates) {
+    return sign(chain, signer, rotates, Optional.empty());
+  }
+
+  public static Application sign(
+      ChainId chain, Signer signer, Optional<PublicKey> rotates, Optional<DisplayName> name) {
+    PublicKey key = signer.publicKey();
+    return new Application(
+        key, rotates, signer.sign(signingBytes(chain, key, rotates, name)), name);
+  }
+
   public static Bytes signingBytes(ChainId chain, PublicKey key, Optional<PublicKey> rotates) {
+    return signingBytes(chain, key, rotates, Optional.empty());
+  }
+
+  /**
+   * Returns the bytes to sign. Their content is {@code key}, and then {@code rotates} or {@code
+   * name}, if any. The length tells which, because a name is shorter than a key.
+   */
+  public static Bytes signingBytes(
+      ChainId chain, PublicKey key, Optional<PublicKey> rotates, Optional<DisplayName> name) {
     Bytes content =
-        Bytes.join(List.of(key.bytes(), rotates.map(PublicKey::bytes).orElse(Bytes.EMPTY)));
+        Bytes.join(
+            List.of(
+                key.bytes(),
+                rotates.map(PublicKey::bytes).orElse(Bytes.EMPTY),
+                Bytes.utf8(name.map(DisplayName::text).orElse(""))));
     return Purpose.APPLICATION.signingBytes(chain, content);
+  }
+
+  /** Returns the applicant as a new validator. */
+  public Member member(Role role) {
+    return new Member(key, role).named(name);
   }
 
   /** Returns whether the key signed this for the chain, and is acceptable as a validator key. */
   public boolean verify(ChainId chain, SignatureVerifier verifier) {
-    return verifier.verify(key, signingBytes(chain, key, rotates), signature)
+    return verifier.verify(key, signingBytes(chain, key, rotates, name), signature)
         && Ed25519.isValid(key);
   }
 

@@ -1,10 +1,13 @@
 package org.alphadelta.governance;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 
 /** Creates the rejections of {@link ChangeRules}. The codes that callers test for are constants. */
 public final class ChangeRejections {
@@ -76,6 +79,22 @@ public final class ChangeRejections {
             + " belongs to no current validator. Run `adn validator list` to see them.");
   }
 
+  static Rejection nameTaken(DisplayName asked, DisplayName taken) {
+    return Rejection.of(
+        "name-taken",
+        lenientFormat(
+            "The name %s could be mistaken for the validator %s. Ask for an application with another name.",
+            asked, taken));
+  }
+
+  static Rejection nameDiffers(DisplayName asked) {
+    return Rejection.of(
+        "name-differs",
+        lenientFormat(
+            "The application asks for the name %s, but a new key does not change a validator's name. Ask for an application without --name.",
+            asked));
+  }
+
   static Rejection sameRole(ValidatorChange.SetRole change) {
     return Rejection.of(
         "same-role",
@@ -127,7 +146,7 @@ public final class ChangeRejections {
         UNKNOWN_CHANGE,
         "This chain has no validator change "
             + id
-            + ". Run `adn validator history` to see its changes.");
+            + ". Run `adn proposal list` to see its changes.");
   }
 
   static Rejection notOpen(ChangeProposal proposal) {

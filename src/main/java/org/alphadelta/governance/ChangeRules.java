@@ -11,6 +11,8 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernanceOutcome.Accepted;
 import org.alphadelta.governance.GovernanceOutcome.Refused;
@@ -231,7 +233,24 @@ public final class ChangeRules {
     PublicKey key = application.key();
     boolean fits = application.rotates().equals(change.member().filter(old -> change.isRequest()));
     return checkNewKey(key, committee, changes)
-        .or(() -> fits ? Optional.empty() : Optional.of(ChangeRejections.otherApplication(key)));
+        .or(() -> fits ? Optional.empty() : Optional.of(ChangeRejections.otherApplication(key)))
+        .or(() -> application.name().flatMap(name -> checkName(name, change, committee)));
+  }
+
+  /**
+   * A newcomer needs a name of its own. A new key for a member may only repeat that member's name.
+   */
+  private static Optional<Rejection> checkName(
+      DisplayName name, ValidatorChange change, Committee committee) {
+    if (change.member().isEmpty()) {
+      return committee
+          .resembling(name)
+          .flatMap(Member::name)
+          .map(taken -> ChangeRejections.nameTaken(name, taken));
+    }
+    return change.member().flatMap(committee::name).equals(Optional.of(name))
+        ? Optional.empty()
+        : Optional.of(ChangeRejections.nameDiffers(name));
   }
 
   /** Checks that a key has never been in the committee. */

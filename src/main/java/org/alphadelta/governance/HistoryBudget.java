@@ -3,6 +3,7 @@ package org.alphadelta.governance;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.DisplayName;
 
 /**
  * Limits the validator changes of a chain, so that the certificate of an upgrade can always carry
@@ -20,7 +21,7 @@ public final class HistoryBudget {
   private static final int HEADER_BYTES = 640;
 
   /** An upper bound for one member's signature and its entry in the next committee, in bytes. */
-  private static final int MEMBER_BYTES = 176;
+  private static final int MEMBER_BYTES = 178 + DisplayName.MAX_LENGTH;
 
   /** No chain that can be upgraded has more changes than this. */
   public static final int MAX_CHANGES = MAX_BYTES / (HEADER_BYTES + MEMBER_BYTES);

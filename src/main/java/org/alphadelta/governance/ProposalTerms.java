@@ -3,6 +3,7 @@ package org.alphadelta.governance;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -40,7 +41,8 @@ public record ProposalTerms(
     boolean readinessRequired,
     GenesisHeader alphaHeader,
     GenesisHeader deltaHeader,
-    Committee successor)
+    Committee successor,
+    Optional<Rationale> rationale)
     implements Canonical {
   public static final Codec<ProposalTerms> CODEC =
       Codec.of(
@@ -67,6 +69,7 @@ public record ProposalTerms(
           Field.of(13, "alpha_header", GenesisHeader.CODEC, ProposalTerms::alphaHeader),
           Field.of(14, "delta_header", GenesisHeader.CODEC, ProposalTerms::deltaHeader),
           Field.of(15, "successor", Committee.CODEC, ProposalTerms::successor),
+          Field.optional(16, "rationale", Rationale.CODEC, ProposalTerms::rationale),
           ProposalTerms::new);
 
   public ProposalTerms {
@@ -79,6 +82,42 @@ public record ProposalTerms(
         "the generation, heights and minimums of a proposal must not be negative; its activation"
             + " height is %s",
         activationHeight);
+  }
+
+  /** Creates terms without a title. */
+  public ProposalTerms(
+      NetworkId sourceNetwork,
+      NetworkId targetNetwork,
+      int targetGeneration,
+      long activationHeight,
+      Hash alphaExpectedHash,
+      Cid alphaParams,
+      Hash deltaExpectedHash,
+      Cid deltaParams,
+      long deltaMinAlphaBlocks,
+      int minGovernorValidators,
+      int minPublicValidators,
+      boolean readinessRequired,
+      GenesisHeader alphaHeader,
+      GenesisHeader deltaHeader,
+      Committee successor) {
+    this(
+        sourceNetwork,
+        targetNetwork,
+        targetGeneration,
+        activationHeight,
+        alphaExpectedHash,
+        alphaParams,
+        deltaExpectedHash,
+        deltaParams,
+        deltaMinAlphaBlocks,
+        minGovernorValidators,
+        minPublicValidators,
+        readinessRequired,
+        alphaHeader,
+        deltaHeader,
+        successor,
+        Optional.empty());
   }
 
   /** Returns the content ids of Alpha's and Delta's parameter file. */

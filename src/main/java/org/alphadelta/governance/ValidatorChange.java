@@ -11,6 +11,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
@@ -43,48 +44,71 @@ public sealed interface ValidatorChange extends Canonical {
           change -> change);
 
   /** Adds a new validator. */
-  record Add(Application application, Role role) implements ValidatorChange {
+  record Add(Application application, Role role, Optional<Rationale> rationale)
+      implements ValidatorChange {
+    public Add(Application application, Role role) {
+      this(application, role, Optional.empty());
+    }
+
     private static Codec<Add> codec() {
       return Codec.of(
           "add validator",
           Codec.SMALL_BYTES,
           Field.of(1, "application", Application.CODEC, Add::application),
           Field.of(2, "role", Role.TYPE, Add::role),
+          Field.optional(3, "rationale", Rationale.CODEC, Add::rationale),
           Add::new);
     }
   }
 
   /** Removes a validator. */
-  record Remove(PublicKey validator) implements ValidatorChange {
+  record Remove(PublicKey validator, Optional<Rationale> rationale) implements ValidatorChange {
+    public Remove(PublicKey validator) {
+      this(validator, Optional.empty());
+    }
+
     private static Codec<Remove> codec() {
       return Codec.of(
           "remove validator",
           Codec.SMALL_BYTES,
           Field.of(1, "validator", FieldType.PUBLIC_KEY, Remove::validator),
+          Field.optional(2, "rationale", Rationale.CODEC, Remove::rationale),
           Remove::new);
     }
   }
 
-  /** Gives a validator a new key without the consent of its old key. It keeps its role. */
-  record Replace(PublicKey validator, Application application) implements ValidatorChange {
+  /** Gives a validator a new key without the consent of its old key. It keeps its role and name. */
+  record Replace(PublicKey validator, Application application, Optional<Rationale> rationale)
+      implements ValidatorChange {
+    public Replace(PublicKey validator, Application application) {
+      this(validator, application, Optional.empty());
+    }
+
     private static Codec<Replace> codec() {
       return Codec.of(
           "replace validator key",
           Codec.SMALL_BYTES,
           Field.of(1, "validator", FieldType.PUBLIC_KEY, Replace::validator),
           Field.of(2, "application", Application.CODEC, Replace::application),
+          Field.optional(3, "rationale", Rationale.CODEC, Replace::rationale),
           Replace::new);
     }
   }
 
   /** Makes a validator a governor or a public validator. */
-  record SetRole(PublicKey validator, Role role) implements ValidatorChange {
+  record SetRole(PublicKey validator, Role role, Optional<Rationale> rationale)
+      implements ValidatorChange {
+    public SetRole(PublicKey validator, Role role) {
+      this(validator, role, Optional.empty());
+    }
+
     private static Codec<SetRole> codec() {
       return Codec.of(
           "set validator role",
           Codec.SMALL_BYTES,
           Field.of(1, "validator", FieldType.PUBLIC_KEY, SetRole::validator),
           Field.of(2, "role", Role.TYPE, SetRole::role),
+          Field.optional(3, "rationale", Rationale.CODEC, SetRole::rationale),
           SetRole::new);
     }
   }
@@ -112,6 +136,16 @@ public sealed interface ValidatorChange extends Canonical {
     }
   }
 
+  /** Returns the proposer's title and reason. A request has none. */
+  default Optional<Rationale> rationale() {
+    return Optional.empty();
+  }
+
+  /** Returns the name with which this change admits a new validator. */
+  default Optional<DisplayName> newName() {
+    return this instanceof Add add ? add.application().name() : Optional.empty();
+  }
+
   /** Returns the word for this kind of change in commands, JSON and the journal. */
   default String kind() {
     return switch (this) {
@@ -127,7 +161,12 @@ public sealed interface ValidatorChange extends Canonical {
   /** Describes this change in a few words, such as "remove alice". {@code name} shows a key. */
   default String summary(Function<PublicKey, String> name) {
     return switch (this) {
-      case Add add -> "add " + name.apply(add.application().key()) + " as " + noun(add.role());
+      case Add add ->
+          "add "
+              + name.apply(add.application().key())
+              + " as "
+              + noun(add.role())
+              + newName().map(one -> " named " + one).orElse("");
       case Remove remove -> "remove " + name.apply(remove.validator());
       case Replace replace ->
           "replace the key of "
@@ -193,9 +232,10 @@ public sealed interface ValidatorChange extends Canonical {
   /** Returns the same change with the key of its {@link #member} mapped by {@code lookUp}. */
   default ValidatorChange naming(UnaryOperator<PublicKey> lookUp) {
     return switch (this) {
-      case Remove remove -> new Remove(lookUp.apply(remove.validator()));
-      case Replace replace -> new Replace(lookUp.apply(replace.validator()), replace.application());
-      case SetRole role -> new SetRole(lookUp.apply(role.validator()), role.role());
+      case Remove remove -> new Remove(lookUp.apply(remove.validator()), rationale());
+      case Replace replace ->
+          new Replace(lookUp.apply(replace.validator()), replace.application(), rationale());
+      case SetRole role -> new SetRole(lookUp.apply(role.validator()), role.role(), rationale());
       case Add add -> this;
       case Rotate rotate -> this;
       case Leave leave -> this;
@@ -208,7 +248,7 @@ public sealed interface ValidatorChange extends Canonical {
     Optional<Member> before = member().flatMap(committee::member);
     before.ifPresent(members::remove);
     switch (this) {
-      case Add add -> members.add(new Member(add.application().key(), add.role()));
+      case Add add -> members.add(add.application().member(add.role()));
       case SetRole role -> members.add(before.orElseThrow().with(role.role()));
       case Replace replace -> members.add(before.orElseThrow().with(replace.application().key()));
       case Rotate rotate -> members.add(before.orElseThrow().with(rotate.application().key()));

@@ -164,8 +164,8 @@ public sealed interface SignerMessage
       List<CommitteeChange> changes,
       Optional<OwnMessage> seen)
       implements SignerMessage, Canonical {
-    /** The most changes in one request. */
-    public static final int MAX_CHANGES = 6;
+    /** The most changes in one request. Those of the largest committee fit into a frame. */
+    public static final int MAX_CHANGES = 4;
 
     public static final Codec<Recall> CODEC =
         Codec.of(

@@ -11,6 +11,8 @@ const MAX_RECONNECT_MILLIS = 5000;
 const MAX_STREAMS = 3;
 const POLL_MILLIS = 2000;
 
+const NAMES_MILLIS = 10_000;
+
 /** A failed request. Its message is a sentence. `status` is 0 if the node did not answer. */
 export class ApiError extends Error {
   constructor(status, problem) {
@@ -165,9 +167,27 @@ function followWhileVisible() {
   update();
 }
 
+/** The validators' names, as the node claims them. A name holds for a key on every network. */
+let names = { byKey: new Map(), millis: 0, chains: '' };
+const keyPart = (address) => /^[a-z]+1([a-z0-9]{52})[a-z0-9]{6}$/.exec(address)?.[1];
+
+/** Returns the {name, earlier_key} of a validator's address, or undefined. */
+export function validatorName(address) {
+  return keyPart(address) && names.byKey.get(keyPart(address));
+}
+
+async function readNames(status) {
+  const chains = status.chains.map((chain) => chain.genesis_hash + chain.committee_size).join();
+  if (chains === names.chains && (!chains || Date.now() - names.millis < NAMES_MILLIS)) return;
+  const all = (await get('/v1/validators/names')).names;
+  const byKey = new Map(all.map((one) => [keyPart(one.address), one]));
+  names = { byKey, millis: Date.now(), chains };
+}
+
 async function readStatus() {
   try {
     const status = await get('/v1/node/status');
+    await readNames(status).catch(() => {}); // Pages then show addresses.
     // A stream can die without an error, as when a laptop sleeps.
     if (node.connection === 'lost' && failures === 0) connect();
     Object.assign(node, { status, statusMillis: Date.now(), error: null, connection: 'live' });

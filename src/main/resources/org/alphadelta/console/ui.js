@@ -1,5 +1,6 @@
 // The building blocks of all pages. Each returns a lit-html template; console.css styles it.
 import { html, nothing, repeat } from './lit.js';
+import { validatorName } from './api.js';
 import * as format from './format.js';
 
 const MAX_FOREIGN_CHARACTERS = 2000;
@@ -62,9 +63,32 @@ export function foreign(text) {
   return html`<bdi class="foreign">${shown}${more}</bdi>`;
 }
 
-/** A shortened hash, key or address; a link if `address` is given. */
+/** Returns what stands before and after a validator's short address: 'alice (' and ')'. */
+function around(value) {
+  const known = validatorName(value);
+  if (!known) return ['', ''];
+  return [`${format.visible(known.name)} (`, known.earlier_key ? ', earlier key)' : ')'];
+}
+
+/** A sentence from the node, with its addresses shortened and its validators named. */
+export function named(text) {
+  const show = (address) => around(address).join(format.short(address));
+  return foreign(text.replace(/\b[a-z]{2,12}1[02-9ac-hj-np-z]{58}\b/g, show));
+}
+
+/** A proposer's title and reason, if any. Show them after the facts, which they may contradict. */
+export function rationale(words) {
+  if (!words) return nothing;
+  return html`<p class="rationale"><span class="muted">The proposer says:</span>
+    <strong><q>${foreign(words.title)}</q></strong>
+    ${words.reason ? html`<q>${foreign(words.reason)}</q>` : nothing}</p>`;
+}
+
+/** A shortened hash, key or address, with a validator's name; a link if `address` is given. */
 export function id(value, address) {
-  const text = html`<code class="id" title=${value}>${format.visible(format.short(value))}</code>`;
+  const [before, after] = around(value);
+  const code = html`<code class="id" title=${value}>${format.visible(format.short(value))}</code>`;
+  const text = html`${before}${code}${after}`;
   return address ? html`<a href=${address}>${text}</a>` : text;
 }
 

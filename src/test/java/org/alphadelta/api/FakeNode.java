@@ -36,6 +36,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -139,7 +140,8 @@ public final class FakeNode implements NodePort {
 
   @Override
   public ValidatorNames names() {
-    return new ValidatorNames(new TreeMap<>(Map.of(world.key(4).publicKey(), "dave")));
+    return new ValidatorNames(
+        new TreeMap<>(Map.of(world.key(4).publicKey(), new DisplayName("dave"))));
   }
 
   @Override

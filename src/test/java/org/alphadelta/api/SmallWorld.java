@@ -76,7 +76,7 @@ final class SmallWorld {
   final List<CertifiedBlock> delta = new ArrayList<>();
 
   SmallWorld() {
-    committee = Actors.committee(4, 1);
+    committee = Actors.named(Actors.committee(4, 1), 4, "dave");
     pair = pair(0, Optional.empty(), committee);
     successor =
         pair(

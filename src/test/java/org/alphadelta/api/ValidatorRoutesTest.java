@@ -121,7 +121,7 @@ class ValidatorRoutesTest {
 
   @Test
   void acceptsOnlyAnUneditedApplicationForThisChain() {
-    String application = servers.postAdmin("/v1/admin/validators/application", "").body();
+    String application = servers.postAdmin("/v1/admin/validators/application?name=erin", "").body();
     String request = "{\"kind\":\"add\",\"role\":\"public\",\"application\":" + application + "}";
     String otherKey =
         request.replace(
@@ -129,6 +129,8 @@ class ValidatorRoutesTest {
             new Address(SmallWorld.NETWORK, v(7)).toString());
 
     LoopbackServers.problem(servers.postAdmin(CHANGES, otherKey), 422, "bad-application");
+    LoopbackServers.problem(
+        servers.postAdmin(CHANGES, request.replace("erin", "eve")), 422, "bad-application");
     LoopbackServers.problem(
         servers.postAdmin(CHANGES, request.replace("\"generation\":0", "\"generation\":1")),
         422,

@@ -3,14 +3,11 @@ package org.alphadelta.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.harness.ChainTiming;
-import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,17 +22,13 @@ class IdentityIT {
   void namesAndMetricsOutliveARotationAndAnUpgrade() throws IOException, InterruptedException {
     try (SoleValidator sole = SoleValidator.onDemand(directory)) {
       String first = sole.address();
-      Files.write(
-          new HomeLayout(sole.home()).config(),
-          List.of("adn.validators.names = [\"alice=" + first + "\"]"),
-          StandardOpenOption.APPEND);
+
       sole.start();
       sole.startDelta();
       type(sole, "validator rotate-key --yes");
       sole.runTo(sole.get("/network/alpha/height/latest").body().path("height").asLong() + 15);
       sole.until("/v1/validators", all -> !all.body().findValuesAsText("address").contains(first));
-      assertThat(type(sole, "validator history"))
-          .contains("alice (earlier key) to alice (this node)");
+      assertThat(type(sole, "proposal list")).contains(", earlier key) to v1 (");
 
       upgrade(sole);
       sole.stop();
@@ -45,13 +38,13 @@ class IdentityIT {
       sole.until(
           "/v1/validators",
           all -> all.body().findValuesAsText("identity").equals(List.of(first, first)));
-      assertThat(type(sole, "validator list")).contains("alice (this node)");
+      assertThat(type(sole, "validator list")).contains("v1 (", ", this node)");
       assertThat(sole.metrics())
           .contains(
               "adn_validator_info{validator=\"" + first,
               "adn_signatures_made_total{chain=\"alpha\",validator=\"" + first);
       new Cli()
-          .type("validator propose role alice public --home %s", sole.home())
+          .type("validator propose role v1 public --home %s", sole.home())
           .isRefused(3, "no-governor-left");
     }
   }
@@ -78,7 +71,7 @@ class IdentityIT {
     type(sole, "proposal vote " + id + " yes --yes");
     sole.until(
         "/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());
-    assertThat(type(sole, "proposal votes " + id)).contains("alice (this node)");
+    assertThat(type(sole, "proposal votes " + id)).contains("v1 (", ", this node)");
     sole.runTo(activation);
     sole.until(
         "/network/delta/height/latest?generation=1",

@@ -102,7 +102,8 @@ class RestExamplesIT {
             "add",
             Optional.empty(),
             Optional.of(ApplicationJson.of(validator.alpha(), application)),
-            Optional.of(Role.PUBLIC));
+            Optional.of(Role.PUBLIC),
+            Optional.empty());
     String id =
         validator
             .postAsAdmin(

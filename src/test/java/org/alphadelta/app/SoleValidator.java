@@ -155,7 +155,7 @@ final class SoleValidator implements AutoCloseable {
         network,
         ChainTiming.ON_DEMAND.options(network),
         address ->
-            Stream.concat(RUNNING.inheriting().stream(), Stream.of("--governor", address))
+            Stream.concat(RUNNING.inheriting().stream(), Stream.of("--governor", "v1=" + address))
                 .toList());
   }
 
@@ -187,7 +187,8 @@ final class SoleValidator implements AutoCloseable {
 
   private static List<String> governedBy(String address, List<String> options) {
     return Stream.concat(
-            options.stream(), Stream.of("--governor", address, "--account", address + "=1000000"))
+            options.stream(),
+            Stream.of("--governor", "v1=" + address, "--account", address + "=1000000"))
         .toList();
   }
 

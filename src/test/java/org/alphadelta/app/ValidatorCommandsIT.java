@@ -7,12 +7,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +28,7 @@ class ValidatorCommandsIT {
   @TempDir private Path directory;
 
   @Test
-  void rotatesTwiceAndKeepsSigningWithoutItsOldKeys() throws IOException {
+  void rotatesTwiceAndKeepsSigningWithoutItsOldKeys() throws IOException, InterruptedException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
       sole.awaitBlocks(2);
@@ -37,21 +42,55 @@ class ValidatorCommandsIT {
           Json.read(type(sole, "list", "-o", "json").exitsWith(0).out(), ValidatorsJson.class);
       CommitteeMemberJson member = now.alpha().orElseThrow().validators().getFirst();
       assertThat(member.identity()).hasToString(sole.address()).isNotEqualTo(member.address());
-      assertThat(type(sole, "list").exitsWith(0).out()).contains(member.address() + " (this node)");
-      assertThat(type(sole, "history").exitsWith(0).out().lines()).hasSize(2);
-      assertThat(type(sole, "history", "--limit", "1").exitsWith(0).out().lines()).hasSize(1);
+      assertThat(type(sole, "list").exitsWith(0).out())
+          .contains("v1 (" + member.address().brief() + ", this node)");
+      assertThat(adn(sole, "proposal list").exitsWith(0).out().lines()).hasSize(2);
+      assertThat(adn(sole, "proposal list --limit 1").exitsWith(0).out().lines()).hasSize(1);
+      for (String proof : List.of("", " --pins " + sole.genesis(0).resolve("pins.json"))) {
+        assertThat(adn(sole, "account show v1" + proof).exitsWith(0).out())
+            .contains(member.address().toString());
+      }
+      assertThat(sole.metrics()).contains("name=\"v1\",validator=\"" + sole.address());
 
       assertThat(type(sole, "leave", "--yes").exitsWith(3).err()).contains("no-governor-left");
-      type(sole, "propose", "role", sole.address(), "public").isRefused(3, "no-governor-left");
+      type(sole, "propose", "role", "v1", "public").isRefused(3, "no-governor-left");
       type(sole, "apply").isRefused(3, "already-a-member");
       type(sole, "propose", "add", sole.pair().toString(), "--role", "public").exitsWith(3);
       type(sole, "propose", "add", sole.pair().toString()).isRefused(2, "--role");
       String add = "validator propose add %s --home %s";
       new Cli().answering("").type(add, sole.pair(), sole.home()).exitsWith(2);
       new Cli().answering("governor").type(add, sole.pair(), sole.home()).exitsWith(3);
-      type(sole, "vote", "5f0c93ab", "yes").isRefused(3, "unknown-change");
-      type(sole, "vote", "5f0c93ab", "abstain").isRefused(2, "yes, no");
+      votesOnANewcomer(sole);
     }
+  }
+
+  /** The newcomer never confirms, so the change stays open. */
+  private void votesOnANewcomer(SoleValidator sole) throws IOException {
+    propose(sole, "vl", "text").isRefused(3, "name-taken");
+    String id =
+        propose(sole, "erin", "json").json().at("/change/change_id").asText().substring(0, 8);
+    assertThat(adn(sole, "proposal list").out())
+        .contains("named erin", "Welcome", "adn proposal vote " + id);
+    assertThat(adn(sole, "proposal vote " + id + " yes --yes --force").exitsWith(0).err())
+        .contains("named erin", "Welcome");
+    assertThat(adn(sole, "proposal show " + id).exitsWith(0).out()).contains("vote yes");
+    assertThat(adn(sole, "proposal list -o json").json().path("awaiting_vote")).isEmpty();
+    adn(sole, "proposal vote " + id + " abstain").exitsWith(2);
+  }
+
+  private Cli.Outcome propose(SoleValidator sole, String name, String format) throws IOException {
+    Application application =
+        Application.sign(sole.alpha(), Actors.pair(9), Optional.empty(), DisplayName.parse(name));
+    Path file =
+        Files.write(
+            directory.resolve(name + ".json"),
+            Json.write(ApplicationJson.of(sole.alpha(), application)).toArray());
+    return type(
+        sole, "propose", "add", file.toString(), "--role=public", "--title=Welcome", "-o", format);
+  }
+
+  private static Cli.Outcome adn(SoleValidator sole, String line) {
+    return new Cli().type(line + " --home %s", sole.home());
   }
 
   /**

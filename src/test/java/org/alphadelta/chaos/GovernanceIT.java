@@ -14,6 +14,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
@@ -145,7 +146,12 @@ class GovernanceIT {
 
     assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
         .contains("needed 1, missing 1, can still pass", "tolerates none")
-        .contains("stays " + node.address() + " (this node) governor, last signed height");
+        .contains(
+            "stays "
+                + node.name()
+                + " ("
+                + Address.ofAnyNetwork(node.address()).orElseThrow().brief()
+                + ", this node) governor, last signed height");
   }
 
   @Test

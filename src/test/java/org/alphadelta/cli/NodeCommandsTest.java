@@ -33,6 +33,10 @@ import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeListJson;
+import org.alphadelta.api.json.ValidatorApi.NameJson;
+import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.proposal.SentryAdvice;
 import org.alphadelta.config.ConfigException;
@@ -42,8 +46,10 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
@@ -51,9 +57,12 @@ import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalAnchor;
@@ -150,6 +159,7 @@ class NodeCommandsTest {
     Cli.Outcome voted = cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0);
     assertThat(voted.out().strip()).isEqualTo("transaction " + ID);
     assertThat(node.asked())
+        .filteredOn(request -> request.startsWith("POST"))
         .containsExactly(
             "POST /v1/admin/votes Bearer %s {\"proposal\":\"%s\",\"ballot\":\"no\"}"
                 .formatted(TOKEN, ID));
@@ -283,19 +293,41 @@ class NodeCommandsTest {
   }
 
   @Test
-  void validatorsHaveTheOperatorsNamesInTextOnly() throws IOException {
-    Files.writeString(
-        home.resolve("config/adn.conf"),
-        "adn.validators.names = [\"carol=%s\", \"me=%s\"]\n"
-            .formatted(Responses.address(3), address),
-        StandardOpenOption.APPEND);
+  void validatorsHaveNamesInTextOnly() {
+    Address carol = Responses.address(3);
+    node.on(
+        "GET /v1/validators/names",
+        new NamesJson(List.of(new NameJson(carol, new DisplayName("carol"), false))));
     node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally(address, true));
 
-    assertThat(run("proposal tally ID --home HOME").out())
-        .contains("divergent carol ", "me (this node)");
-    assertThat(run("proposal tally ID --home HOME -o json").out()).doesNotContain("carol");
+    assertThat(run("proposal tally ID --node " + node.url()).out())
+        .contains("divergent carol (" + carol.brief() + ")");
+    assertThat(run("proposal tally ID -o json --node " + node.url()).out()).doesNotContain("carol");
+    assertThat(run("proposal tally ID --home HOME").out()).contains(address + " (this node)");
     assertThat(run("keys list --home HOME").out()).contains(address).doesNotContain("this node");
-    assertThat(run("config show --home HOME").out()).contains("me=" + address);
+  }
+
+  @Test
+  void anAbbreviatedIdMustBeUniqueAmongUpgradesAndChanges() {
+    Hash rival = Hash.ofHex("5f".repeat(4) + "00".repeat(28));
+    serveUpgrades(ID);
+    var change =
+        new ChangeProposal(
+            rival,
+            new ValidatorChange.Remove(Actors.v(2)),
+            Actors.v(1),
+            1,
+            9,
+            List.of(),
+            List.of(),
+            0,
+            ChangeStatus.OPEN,
+            0);
+    node.on(
+        "GET /v1/validators/changes?skip=0",
+        new ChangeListJson(1, List.of(ChangeJson.of(NetworkId.TESTNET, change)), Optional.empty()));
+
+    refused(run("proposal vote 5f5f5f5f yes --yes --home HOME"), 2, rival.hex());
   }
 
   @Test

@@ -78,17 +78,26 @@ class ConsoleIT {
     Tab tab = scene.open(scene.node(), "#/validators");
     assertThat(tab.main()).containsText("The validators have not changed.");
     JsonNode proposed =
-        validator(scene.node(), "propose", "role", scene.movers().getLast().address(), "public");
+        type(
+            scene.node(),
+            "validator",
+            "propose",
+            "role",
+            scene.movers().getLast().name(),
+            "public",
+            "--title=<b>Fewer</b> governors",
+            "--reason=Its operator has asked for it.");
     String id = proposed.at("/change/change_id").asText();
-    validator(scene.node(), "vote", id, "yes", "--yes");
+    type(scene.node(), "proposal", "vote", id, "yes", "--yes");
     assertThat(tab.main()).containsText("has 1 of the 3 Yes votes");
+    assertThat(tab.main().locator(".rationale")).containsText("<b>Fewer</b> governors");
     tab.inspect("validator-change");
 
     for (LiveMember voter : scene.movers().subList(1, 3)) {
       await(
           "the change at " + voter.name(),
           () -> voter.ask("/v1/validators/changes/" + id).isPresent());
-      validator(voter, "vote", id, "yes", "--yes");
+      type(voter, "proposal", "vote", id, "yes", "--yes");
     }
     scene
         .network()
@@ -100,9 +109,9 @@ class ConsoleIT {
     browser.assertNoProblems();
   }
 
-  private static JsonNode validator(LiveMember node, String... words) {
+  private static JsonNode type(LiveMember node, String... words) {
     return OperatorCommands.json(
-        Stream.of(List.of("validator"), List.of(words), List.of("--home", node.home().toString()))
+        Stream.of(List.of(words), List.of("--home", node.home().toString()))
             .flatMap(List::stream)
             .toList());
   }

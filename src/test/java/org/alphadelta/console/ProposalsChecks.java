@@ -36,6 +36,7 @@ final class ProposalsChecks implements PageChecks {
         .hasText(new String[] {"2", "3", "Not met"});
     Locator silent = rows(tab, "Votes of the validators").first();
     assertThat(silent).containsText("Not voted");
+    assertThat(silent).containsText(scene.movers().getLast().name() + " (ax");
     assertThat(silent.locator("code"))
         .hasAttribute("title", scene.movers().getLast().address().toString());
     assertThat(tab.main()).containsText("3 of 4 voted, 2 ready");
@@ -80,7 +81,12 @@ final class ProposalsChecks implements PageChecks {
     assertThat(changes.first().locator("td"))
         .hasText(new String[] {"Members", "4 governors, 0 public", "3 governors, 0 public"});
     assertThat(changes.nth(1).locator("td"))
-        .hasText(new String[] {"Member " + scene.stayer().address(), "governor", "removed"});
+        .hasText(
+            new String[] {
+              "Member " + scene.stayer().name() + " (" + scene.stayer().address() + ")",
+              "governor",
+              "removed"
+            });
   }
 
   /** The network's only proposal inherits the accounts, so the browser is given another root. */

@@ -14,6 +14,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
@@ -21,6 +22,7 @@ import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.Rationale;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.ledger.CommitteeChange;
@@ -36,7 +38,7 @@ import org.alphadelta.ledger.TestChains;
 public final class ChangedUpgrade {
   public static final GenesisPair SOURCE = Pairs.testnet(1);
   public static final Committee VOTERS =
-      Actors.rotated(Actors.committee(List.of(2, 3, 4), List.of()), 2, 6);
+      Actors.named(Actors.rotated(Actors.committee(List.of(2, 3, 4), List.of()), 2, 6), 6, "bob");
   public static final GenesisPair TARGET = target(VOTERS);
   public static final TestChains CHAINS = Pairs.chains(SOURCE);
 
@@ -56,7 +58,12 @@ public final class ChangedUpgrade {
     request(1, new ValidatorChange.Leave(v(1)));
     ProposalTerms terms =
         Records.with(
-            Pairs.terms(SOURCE, TARGET, CHAINS.alpha.height() + 30), "readinessRequired", false);
+            Records.with(
+                Pairs.terms(SOURCE, TARGET, CHAINS.alpha.height() + 30),
+                "rationale",
+                Optional.of(new Rationale("Go on", "Without the founder."))),
+            "readinessRequired",
+            false);
     Hash id = Pairs.propose(CHAINS, 6, terms);
     List.of(3, 4, 6).forEach(i -> Pairs.include(CHAINS, i, new Payload.CastVote(id, Ballot.YES)));
     CHAINS.alphaTo(terms.activationHeight());
@@ -101,7 +108,11 @@ public final class ChangedUpgrade {
   }
 
   private static Application application(int key, Optional<PublicKey> rotates) {
-    return Application.sign(CHAINS.alpha.chain(), Actors.pair(key), rotates);
+    return Application.sign(
+        CHAINS.alpha.chain(),
+        Actors.pair(key),
+        rotates,
+        key == 2 ? DisplayName.parse("bob") : Optional.empty());
   }
 
   private static void add(int newcomer) {

@@ -10,6 +10,7 @@ import static org.alphadelta.governance.Actors.v;
 import static org.alphadelta.ledger.TestChains.VERIFIER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Strings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +29,7 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
@@ -196,7 +198,10 @@ class UpgradeAfterChangesTest {
                       new Member(
                           new PublicKey(Sha256.plain(Bytes.utf8("key " + i)).bytes()),
                           Role.PUBLIC,
-                          new ValidatorId(v(1))))
+                          new ValidatorId(v(1)),
+                          Optional.of(
+                              new DisplayName(
+                                  Strings.padEnd("v" + i, DisplayName.MAX_LENGTH, 'x')))))
               .toList();
       List<VoteSignature> all =
           members.stream().skip(1).map(m -> new VoteSignature(m.key(), any)).toList();

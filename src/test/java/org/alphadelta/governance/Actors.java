@@ -4,9 +4,11 @@ import static org.alphadelta.core.Hashes.hash;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
@@ -63,5 +65,17 @@ public final class Actors {
   public static Committee rotated(Committee before, int from, int to) {
     return Committee.of(
         before.members().stream().map(m -> m.key().equals(v(from)) ? m.with(v(to)) : m).toList());
+  }
+
+  /** Returns the committee with a name for one of its members. */
+  public static Committee named(Committee committee, int validator, String name) {
+    return new Committee(
+        committee.members().stream()
+            .map(
+                one ->
+                    one.key().equals(v(validator))
+                        ? one.named(Optional.of(new DisplayName(name)))
+                        : one)
+            .toList());
   }
 }

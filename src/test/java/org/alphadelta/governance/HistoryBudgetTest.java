@@ -40,10 +40,10 @@ class HistoryBudgetTest {
 
   @ParameterizedTest
   @CsvSource({
-    "TESTNET, 2700, accepted, accepted",
-    "TESTNET, 2800, history-full, accepted",
-    "TESTNET, 5460, history-full, history-full",
-    "MAINNET, 5460, accepted, accepted"
+    "TESTNET, 2500, accepted, accepted",
+    "TESTNET, 2600, history-full, accepted",
+    "TESTNET, 5070, history-full, history-full",
+    "MAINNET, 5070, accepted, accepted"
   })
   void requestsStopFirstAndMainnetHasNoLimit(
       NetworkId network, int past, String request, String proposal) {

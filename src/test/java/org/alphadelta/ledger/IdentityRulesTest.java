@@ -2,6 +2,7 @@ package org.alphadelta.ledger;
 
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
@@ -11,17 +12,21 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.Rationale;
 import org.alphadelta.governance.ValidatorChange;
 import org.junit.jupiter.api.Test;
 
 /** The chain after an upgrade, before which validator 4 had rotated to key 6. */
 class IdentityRulesTest {
   private static final ValidatorId FOURTH = new ValidatorId(v(4));
-  private static final Committee FOUNDERS = Actors.rotated(Actors.committee(4, 0), 4, 6);
+  private static final Committee FOUNDERS =
+      Actors.named(Actors.rotated(Actors.committee(4, 0), 4, 6), 6, "dora");
   private static final GenesisPair PAIR =
       Pairs.pair(1, FOUNDERS, 1, Optional.of(Pairs.testnet(4).alpha().hash()));
 
@@ -41,6 +46,7 @@ class IdentityRulesTest {
     for (CommitteeHistory history : List.of(chains.alpha.committees(), chains.delta.committees())) {
       assertThat(history.at(history.lastChange()).key(FOURTH)).contains(v(6));
       assertThat(history.at(history.lastChange() + 1).key(FOURTH)).contains(v(7));
+      assertThat(history.current().name(v(7))).contains(new DisplayName("dora"));
     }
   }
 
@@ -66,6 +72,65 @@ class IdentityRulesTest {
     assertThat(upgradeTo(Actors.rotated(FOUNDERS, 6, 7))).isEqualTo("wrong-identity");
     assertThat(upgradeTo(Actors.rotated(FOUNDERS, 3, 7))).isEqualTo("wrong-identity");
     assertThat(upgradeTo(Actors.committee(4, 0))).isEqualTo("wrong-identity");
+  }
+
+  @Test
+  void aNewcomerCannotImitateAName() {
+    assertThat(add(named("erin"))).isEqualTo("accepted");
+    assertThat(add(named("dora"))).isEqualTo("name-taken");
+    assertThat(add(named("cl0-ra"))).isEqualTo("name-taken");
+  }
+
+  @Test
+  void theApplicantSignsItsName() {
+    assertThat(
+            add(
+                new Application(
+                    v(7), Optional.empty(), named("erin").signature(), DisplayName.parse("eve"))))
+        .isEqualTo("bad-signature");
+  }
+
+  @Test
+  void aNewKeyDoesNotChangeAName() {
+    assertThat(verdict(new Payload.ProposeChange(new ValidatorChange.Replace(v(6), named("dora")))))
+        .isEqualTo("accepted");
+    assertThat(verdict(new Payload.ProposeChange(new ValidatorChange.Replace(v(2), named("dora")))))
+        .isEqualTo("name-differs");
+    assertThatThrownBy(
+            () ->
+                Application.sign(
+                    chains.alpha.chain(),
+                    Actors.pair(7),
+                    Optional.of(v(6)),
+                    DisplayName.parse("eve")))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void theIdCoversTheLongestTitleAndReason() {
+    var words =
+        Optional.of(
+            new Rationale(
+                "t".repeat(Rationale.MAX_TITLE_BYTES), "r".repeat(Rationale.MAX_REASON_BYTES)));
+    var payload =
+        new Payload.ProposeChange(new ValidatorChange.Replace(v(4), named("dora"), words));
+    Pairs.include(chains, 1, Payload.ProposeChange.CODEC.decode(payload.canonical()).orThrow());
+
+    ChangeProposal open = chains.alpha.state().governance().changes().open().getFirst();
+    assertThat(open.change().rationale()).isEqualTo(words);
+    assertThat(open.id())
+        .isEqualTo(payload.change().id(chains.alpha.chain(), v(1), 0))
+        .isNotEqualTo(
+            new ValidatorChange.Replace(v(4), named("dora")).id(chains.alpha.chain(), v(1), 0));
+  }
+
+  private Application named(String name) {
+    return Application.sign(
+        chains.alpha.chain(), Actors.pair(7), Optional.empty(), Optional.of(new DisplayName(name)));
+  }
+
+  private String add(Application application) {
+    return verdict(new Payload.ProposeChange(new ValidatorChange.Add(application, Role.PUBLIC)));
   }
 
   private String upgradeTo(Committee next) {

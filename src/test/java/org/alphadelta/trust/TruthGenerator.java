@@ -24,6 +24,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
@@ -87,7 +88,10 @@ final class TruthGenerator {
         new ArrayDeque<>(IntStream.rangeClosed(1, LAST_KEY).mapToObj(Actors::v).toList());
     List<Member> founders =
         IntStream.rangeClosed(0, seed % 7)
-            .mapToObj(i -> new Member(unused.remove(), i == 0 ? Role.GOVERNOR : role(dice)))
+            .mapToObj(
+                i ->
+                    new Member(unused.remove(), i == 0 ? Role.GOVERNOR : role(dice))
+                        .named(DisplayName.parse("v" + i)))
             .toList();
     GenesisPair pair =
         genesis(NetworkId.TESTNET, 0, Committee.of(founders), Optional.empty(), 1_000);

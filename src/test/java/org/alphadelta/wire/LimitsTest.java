@@ -26,6 +26,7 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
@@ -35,6 +36,7 @@ import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.Rationale;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.Payload;
@@ -224,6 +226,15 @@ class LimitsTest {
     return Committee.of(
         keys(Committee.MAX_MEMBERS)
             .map(k -> new Member(k, Role.PUBLIC, new ValidatorId(PublicKey.ofHex("ab".repeat(32)))))
+            .map(
+                m ->
+                    m.named(
+                        Optional.of(
+                            new DisplayName(
+                                "v"
+                                    + Sha256.plain(m.key().bytes())
+                                        .hex()
+                                        .substring(0, DisplayName.MAX_LENGTH - 1)))))
             .toList());
   }
 
@@ -244,7 +255,10 @@ class LimitsTest {
         true,
         some.alphaHeader(),
         some.deltaHeader(),
-        committee());
+        committee(),
+        Optional.of(
+            new Rationale(
+                "t".repeat(Rationale.MAX_TITLE_BYTES), "r".repeat(Rationale.MAX_REASON_BYTES))));
   }
 
   private static SignedTransaction transaction(Payload payload) {

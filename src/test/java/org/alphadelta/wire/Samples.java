@@ -18,8 +18,10 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Manifest;
+import org.alphadelta.governance.Rationale;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -35,6 +37,9 @@ public final class Samples {
 
   private final Random random;
 
+  /** Names and titles have their own draws, so that they leave the other fields of a seed alone. */
+  private final Random words;
+
   private final Map<Class<?>, Function<Samples, ?>> others;
 
   public Samples(long seed) {
@@ -44,6 +49,7 @@ public final class Samples {
   /** Creates a sampler. {@code others} has the generators for types that are not records. */
   public Samples(long seed, Map<Class<?>, Function<Samples, ?>> others) {
     this.random = new Random(seed);
+    this.words = new Random(~seed);
     this.others = others;
   }
 
@@ -81,6 +87,10 @@ public final class Samples {
       return random.nextBoolean();
     } else if (raw == String.class) {
       return text(name);
+    } else if (raw == DisplayName.class) {
+      return new DisplayName("v" + words.nextInt(1_000_000));
+    } else if (raw == Rationale.class) {
+      return new Rationale("Title " + words.nextInt(100), words.nextBoolean() ? "" : "A reason.");
     } else if (raw == Bytes.class) {
       return bytes(name.equals("nonce") ? Hello.NONCE_BYTES : random.nextInt(20));
     } else if (raw == Hash.class) {
@@ -116,7 +126,8 @@ public final class Samples {
   private Object container(ParameterizedType generic, String name) {
     Type element = generic.getActualTypeArguments()[0];
     if (generic.getRawType() == Optional.class) {
-      return random.nextBoolean() ? Optional.of(value(element, name)) : Optional.empty();
+      Random draws = element == DisplayName.class || element == Rationale.class ? words : random;
+      return draws.nextBoolean() ? Optional.of(value(element, name)) : Optional.empty();
     }
     List<Object> list = new ArrayList<>();
     for (int i = random.nextInt(4); i > 0; i--) {

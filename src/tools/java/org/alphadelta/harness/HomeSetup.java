@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.disk.HomeLayout;
@@ -97,5 +99,18 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
   public void importGenesis(Path genesis, Path home) {
     JsonNode unused =
         adn.apply(words("genesis import %s --home %s", genesis.resolve("genesis.pair"), home));
+  }
+
+  /**
+   * Returns the value of {@code --governor} or {@code --public} that names a validator after its
+   * node, if that is a valid name.
+   */
+  public static String named(String node, Address address) {
+    return DisplayName.parse(node).map(name -> name + "=").orElse("") + address;
+  }
+
+  /** Returns the options of {@code adn validator apply} that do the same. */
+  public static List<String> nameOptions(String node) {
+    return DisplayName.parse(node).isPresent() ? List.of("--name", node) : List.of();
   }
 }

@@ -16,6 +16,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
@@ -145,7 +146,7 @@ public final class LiveNetwork implements AutoCloseable {
     Path genesis = directory.resolve("genesis");
     List<String> create = new ArrayList<>(numbers);
     for (LiveMember member : members) {
-      create.addAll(List.of("--governor", member.address()));
+      create.addAll(List.of("--governor", member.name() + "=" + member.address()));
       create.addAll(List.of("--account", member.address() + "=" + CREDITS));
     }
     if (accounts.size() > MOST_NAMED_ACCOUNTS) {
@@ -254,7 +255,10 @@ public final class LiveNetwork implements AutoCloseable {
    * counts towards approving an upgrade.
    */
   public Committee committee() {
-    return Committee.of(members.stream().map(m -> new Member(m.key(), Role.GOVERNOR)).toList());
+    return Committee.of(
+        members.stream()
+            .map(m -> new Member(m.key(), Role.GOVERNOR).named(DisplayName.parse(m.name())))
+            .toList());
   }
 
   public GenesisPairId pair() {

@@ -71,7 +71,10 @@ public record ProposedUpgrade(
     Generation next = successor(source);
     List<String> all = new ArrayList<>(options);
     for (LiveMember member : governors) {
-      all.addAll(words("--governor %s", new Address(next.network(), member.key())));
+      all.addAll(
+          words(
+              "--governor %s",
+              HomeSetup.named(member.name(), new Address(next.network(), member.key()))));
     }
     GenesisPairId target = HomeSetup.QUIET.genesis(parameters, next, Optional.of(source), all);
 

@@ -175,7 +175,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                 context.messageAdapter(Ratifier.Notification.class, FromRatifier::new),
                 context.messageAdapter(UpgradeProtocol.Notification.class, FromUpgrade::new),
                 context.messageAdapter(EvidenceKeeper.Notification.class, FromKeeper::new)));
-    children.peers().tell(new Peers.Report(new PeerLog(board::names).andThen(feed.peers()::add)));
+    children
+        .peers()
+        .tell(
+            new Peers.Report(new PeerLog(board::network, board::names).andThen(feed.peers()::add)));
     children
         .genesisStore()
         .tell(

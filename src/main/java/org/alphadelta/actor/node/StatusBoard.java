@@ -1,6 +1,7 @@
 package org.alphadelta.actor.node;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.genesis.DoubleAttestations;
@@ -45,6 +47,7 @@ import org.alphadelta.ledger.ChainHead;
 /** Collects the actors' latest notifications. It builds the node's status and facts from them. */
 final class StatusBoard {
   private final NodeSetup setup;
+  private volatile NetworkId network;
   private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
   private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
   private final Map<GenesisPairId, AwaitedAccounts> awaited = new LinkedHashMap<>();
@@ -68,6 +71,7 @@ final class StatusBoard {
 
   StatusBoard(NodeSetup setup) {
     this.setup = setup;
+    this.network = setup.environment().pins().network();
 
     this.facts = new NodeFacts(setup);
     this.offenders = new RecentOffenders(setup.peers().ticks());
@@ -102,6 +106,10 @@ final class StatusBoard {
             setup.environment().pins().governors().size(),
             "verified (" + verified.source() + ")",
             Optional.of(verified.source()));
+    if (chains.isEmpty()) {
+      network = verified.pair().id().network();
+      setup.names().updateAndGet(names -> names.following(List.of(verified.pair().committee())));
+    }
     accepted = Optional.of(verified);
     searching = false;
     phase = NodePhase.VERIFIED;
@@ -118,11 +126,35 @@ final class StatusBoard {
     if (advanced.kind() == ChainKind.ALPHA
         && (before == null || !before.view().head().committee().equals(head.committee()))) {
       long known = before == null ? 0 : before.view().height();
-      setup.names().updateAndGet(names -> names.following(head.committees().from(known)));
+      ChainHead newest = newestAlpha();
+      network = newest.chain().network();
+      setup
+          .names()
+          .updateAndGet(
+              names ->
+                  names
+                      .following(head.committees().from(known))
+                      .following(List.of(newest.committee())));
     }
   }
 
-  /** Returns the operator's names, with all keys that Alpha has named. Any thread may ask. */
+  /** An upgrade may rename a validator, and an archived chain may report after its successor. */
+  private ChainHead newestAlpha() {
+    return chains.values().stream()
+        .filter(one -> one.kind() == ChainKind.ALPHA)
+        .map(one -> one.view().head())
+        .max(
+            Comparator.comparingInt((ChainHead head) -> -head.chain().network().number())
+                .thenComparingInt(head -> head.chain().generation()))
+        .orElseThrow();
+  }
+
+  /** Returns the network of the newest chains. Any thread may ask. */
+  NetworkId network() {
+    return network;
+  }
+
+  /** Returns the validators' names, with all keys that Alpha has named. Any thread may ask. */
   ValidatorNames names() {
     return setup.currentNames();
   }

@@ -2,13 +2,16 @@ package org.alphadelta.actor.peer;
 
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLine;
 import org.alphadelta.wire.PeerClass;
 
 /** Logs the peers that come and go. */
-public record PeerLog(Supplier<ValidatorNames> names) implements Consumer<PeerChange> {
+public record PeerLog(Supplier<NetworkId> network, Supplier<ValidatorNames> names)
+    implements Consumer<PeerChange> {
   /** Untrusted peers have their own codes, so they cannot use up the lines of trusted peers. */
   static LogCode codeOf(PeerClass peerClass, boolean hasLeft) {
     if (peerClass == PeerClass.STRANGER) {
@@ -42,7 +45,7 @@ public record PeerLog(Supplier<ValidatorNames> names) implements Consumer<PeerCh
 
   private String describe(PeerConnection peer) {
     return peer.member()
-            .map(key -> "validator " + names.get().brief(key))
+            .map(key -> "validator " + names.get().of(new Address(network.get(), key)))
             .orElse("node " + peer.nodeKey().brief())
         + " at "
         + peer.address();

@@ -22,6 +22,7 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
@@ -64,7 +65,8 @@ public interface ChainApi {
     }
   }
 
-  record MemberJson(Address address, PublicKey key, Role role, PublicKey firstKey) {}
+  record MemberJson(
+      Address address, PublicKey key, Role role, PublicKey firstKey, Optional<DisplayName> name) {}
 
   /**
    * A validator set. {@code tolerates} is the number of Byzantine validators that the set can
@@ -82,7 +84,11 @@ public interface ChainApi {
               committee.members(),
               m ->
                   new MemberJson(
-                      new Address(network, m.key()), m.key(), m.role(), m.id().firstKey()));
+                      new Address(network, m.key()),
+                      m.key(),
+                      m.role(),
+                      m.id().firstKey(),
+                      m.name()));
       return new CommitteeJson(
           committee.hash(),
           committee.size(),

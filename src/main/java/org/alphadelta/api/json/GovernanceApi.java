@@ -23,6 +23,7 @@ import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.Rationale;
 import org.alphadelta.governance.Readiness;
 import org.alphadelta.governance.Tally;
 
@@ -91,7 +92,8 @@ public interface GovernanceApi {
       boolean readinessRequired,
       GenesisHeaderJson alphaHeader,
       GenesisHeaderJson deltaHeader,
-      CommitteeJson successor) {
+      CommitteeJson successor,
+      Optional<Rationale> rationale) {
     public static TermsJson of(ProposalTerms t) {
       return new TermsJson(
           t.sourceNetwork(),
@@ -108,7 +110,8 @@ public interface GovernanceApi {
           t.readinessRequired(),
           GenesisHeaderJson.of(t.alphaHeader()),
           GenesisHeaderJson.of(t.deltaHeader()),
-          CommitteeJson.of(t.targetNetwork(), t.successor()));
+          CommitteeJson.of(t.targetNetwork(), t.successor()),
+          t.rationale());
     }
   }
 

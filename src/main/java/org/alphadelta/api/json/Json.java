@@ -46,8 +46,10 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.Rationale;
 
 /**
  * Reads and writes the records of this package.
@@ -72,6 +74,10 @@ public final class Json {
       Map.of(
           Hash.class,
           "64 hexadecimal digits",
+          DisplayName.class,
+          "a name of up to 24 lower-case letters, digits and hyphens that is not reserved",
+          Rationale.class,
+          "a title of 1 to 80 bytes and a reason of up to 500, each one line of visible text",
           Bytes.class,
           "hexadecimal digits",
           List.class,
@@ -246,6 +252,7 @@ public final class Json {
         values, ValidatorId.class, ValidatorId::hex, hex -> new ValidatorId(PublicKey.ofHex(hex)));
     asText(values, Bytes.class, Bytes::hex, Bytes::ofHex);
     asText(values, Address.class, Address::toString, Json::address);
+    asText(values, DisplayName.class, DisplayName::text, DisplayName::new);
     // Jackson would also accept these request fields with white space around them.
     values.addDeserializer(Ballot.class, parser(s -> Ballot.ofLabel(s).orElseThrow(), false));
     values.addDeserializer(ChainKind.class, parser(s -> ChainKind.ofLabel(s).orElseThrow(), false));

@@ -1,8 +1,15 @@
 package org.alphadelta.api.json;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.Json.Numeric;
@@ -11,26 +18,27 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GovernorBound;
-import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeOutlook;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeSchedule;
 import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.Rationale;
 import org.alphadelta.governance.ValidatorChange;
 
 /**
  * The JSON records for the validators and their changes. Heights are Alpha's, unless a name says
- * otherwise. In a request, a validator is named by its address, its key in hexadecimal, or its name
- * in the node's configuration.
+ * otherwise. In a request, a validator is named by its address, its key in hexadecimal, or its
+ * name.
  */
 public interface ValidatorApi {
   /**
@@ -57,14 +65,43 @@ public interface ValidatorApi {
       long height,
       String tolerates,
       GovernorBound governorBound,
-      List<CommitteeMemberJson> validators) {
-    public Committee toCommittee() {
-      return Committee.of(
-          Json.list(
-              validators,
-              one -> new Member(one.key(), one.role(), new ValidatorId(one.identity().key()))));
+      List<CommitteeMemberJson> validators) {}
+
+  /**
+   * The names of the validators that this node has seen in a committee, and of their earlier keys.
+   */
+  record NamesJson(List<NameJson> names) {
+    /** The most entries. Earlier keys are the first to be left out. */
+    private static final int MAX_NAMES = 2_000;
+
+    public static NamesJson of(NetworkId network, ValidatorNames known) {
+      return new NamesJson(
+          known.names().entrySet().stream()
+              .map(
+                  one ->
+                      new NameJson(
+                          new Address(network, one.getKey()),
+                          one.getValue(),
+                          known.replaced().contains(one.getKey())))
+              .sorted(Comparator.comparing(NameJson::earlierKey))
+              .limit(MAX_NAMES)
+              .toList());
+    }
+
+    public ValidatorNames toNames() {
+      SortedMap<PublicKey, DisplayName> all = new TreeMap<>();
+      SortedSet<PublicKey> replaced = new TreeSet<>();
+      for (NameJson one : names) {
+        all.put(one.address().key(), one.name());
+        if (one.earlierKey()) {
+          replaced.add(one.address().key());
+        }
+      }
+      return new ValidatorNames(all, List.of(), new TreeMap<>(), replaced);
     }
   }
+
+  record NameJson(Address address, DisplayName name, boolean earlierKey) {}
 
   /**
    * A member of a committee.
@@ -82,7 +119,8 @@ public interface ValidatorApi {
       Address identity,
       long since,
       Optional<Long> lastSeen,
-      boolean seen) {}
+      boolean seen,
+      Optional<DisplayName> name) {}
 
   /**
    * One page of the validator changes, newest first. If there are older ones, {@code next_skip} is
@@ -98,6 +136,8 @@ public interface ValidatorApi {
    * @param validator the member concerned; empty for "add"
    * @param newKey the key that joins the committee
    * @param role the role that the validator gets, for "add" and "role"
+   * @param name the newcomer's name, for "add"
+   * @param rationale the proposer's own words, which may be false
    * @param votingEndsHeight empty for "rotate" and "leave", which need no votes
    * @param awaitsConfirmation whether the node with the new key has yet to show that it is in sync
    * @param closedAtHeight the height at which the change ceased to be open
@@ -112,6 +152,8 @@ public interface ValidatorApi {
       Optional<Address> validator,
       Optional<Address> newKey,
       Optional<Role> role,
+      Optional<DisplayName> name,
+      Optional<Rationale> rationale,
       long createdAtHeight,
       Optional<Long> votingEndsHeight,
       List<ChangeVoteJson> votes,
@@ -132,6 +174,8 @@ public interface ValidatorApi {
           change.member().map(address),
           change.incoming().map(Application::key).map(address),
           change.newRole(),
+          change.newName(),
+          change.rationale(),
           p.createdAtHeight(),
           Optional.of(p.votingEndsHeight()).filter(height -> !change.isRequest()),
           Json.list(
@@ -150,6 +194,7 @@ public interface ValidatorApi {
    *
    * @param tally present while the change is open for votes
    * @param outlook present while the change is open or scheduled
+   * @param namesakes the former validators whose names resemble a pending newcomer's
    * @param deltaEffectiveHeight the first Delta height of the new committee, once Delta has
    *     followed
    */
@@ -158,6 +203,7 @@ public interface ValidatorApi {
       ChangeJson change,
       Optional<ChangeTallyJson> tally,
       Optional<OutlookJson> outlook,
+      List<Address> namesakes,
       Optional<Long> deltaEffectiveHeight) {}
 
   /** The governors' votes. {@code silent} lists the governors that have not voted. */
@@ -221,11 +267,16 @@ public interface ValidatorApi {
    * A key's signed request to join the committee of one chain. It holds no secret, so its operator
    * can mail it to a governor.
    */
-  record ApplicationJson(ChainIdJson chain, Address address, Bytes signature) {
+  record ApplicationJson(
+      ChainIdJson chain,
+      Address address,
+      @JsonInclude(NON_ABSENT) Optional<DisplayName> name,
+      Bytes signature) {
     public static ApplicationJson of(ChainId chain, Application application) {
       return new ApplicationJson(
           ChainIdJson.of(chain),
           new Address(chain.network(), application.key()),
+          application.name(),
           application.signature().bytes());
     }
 
@@ -235,7 +286,7 @@ public interface ValidatorApi {
      * @throws IllegalArgumentException if the signature has the wrong length
      */
     public Application application() {
-      return new Application(address.key(), Optional.empty(), new Signature(signature));
+      return new Application(address.key(), Optional.empty(), new Signature(signature), name);
     }
   }
 
@@ -251,7 +302,8 @@ public interface ValidatorApi {
       String kind,
       Optional<String> validator,
       Optional<ApplicationJson> application,
-      Optional<Role> role) {}
+      Optional<Role> role,
+      Optional<Rationale> rationale) {}
 
   /** Asks a governor's node to vote yes or no. {@code force} overrides the quorum check. */
   record ChangeVoteRequestJson(Ballot ballot, Optional<Boolean> force) {}

@@ -81,7 +81,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen) {
                         "the id of a validator change")
                     .withDetail("This chain has no validator change " + id + ".")
                     .withHint(
-                        "`adn validator history` and GET /v1/validators/changes list the changes.")
+                        "`adn proposal list` and GET /v1/validators/changes list the changes.")
                     .exception());
   }
 

@@ -26,6 +26,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.DisplayName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,8 @@ final class JsonSchemas {
           "^[0-9a-f]{64}$",
           Bytes.class,
           "^[0-9a-f]*$",
+          DisplayName.class,
+          DisplayName.PATTERN,
           Address.class,
           "^[a-z]+1[0-9a-z]+$");
 

@@ -29,6 +29,8 @@ import org.alphadelta.api.http.Status;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.ConditionCode;
 
 /**
@@ -137,8 +139,8 @@ final class Metrics {
 
   private Metrics() {}
 
-  static Answer text(NodeStatus status, MetricSnapshots recorded) {
-    return text(snapshots(status, recorded));
+  static Answer text(NodeStatus status, ValidatorNames names, MetricSnapshots recorded) {
+    return text(snapshots(status, names, recorded));
   }
 
   /** Returns the metrics of a node that waits for disk space. */
@@ -160,9 +162,11 @@ final class Metrics {
     return Answer.of(Status.OK, writer.getContentType(), Bytes.of(out.toByteArray()));
   }
 
-  private static MetricSnapshots snapshots(NodeStatus status, MetricSnapshots recorded) {
+  private static MetricSnapshots snapshots(
+      NodeStatus status, ValidatorNames names, MetricSnapshots recorded) {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     all.metricSnapshot(build(status));
+    all.metricSnapshot(names(status.network(), names));
     recorded.forEach(all::metricSnapshot);
     status
         .identity()
@@ -254,6 +258,32 @@ final class Metrics {
                         "network", status.network().label()))
                 .build())
         .build();
+  }
+
+  /** Other metrics have only the identity, so that their series outlive a new key or name. */
+  private static InfoSnapshot names(NetworkId network, ValidatorNames known) {
+    InfoSnapshot.Builder info =
+        InfoSnapshot.builder()
+            .name("adn_validator_name")
+            .help("Name of each validator that has one, alone and beside its short address");
+    ValidatorNames unmarked = known.withOwn(List.of());
+    known
+        .names()
+        .forEach(
+            (key, name) -> {
+              if (!known.replaced().contains(key)) {
+                Labels labels =
+                    Labels.of(
+                        "validator",
+                        new Address(network, known.id(key).firstKey()).toString(),
+                        "name",
+                        name.text(),
+                        "display",
+                        unmarked.of(new Address(network, key)));
+                info.dataPoint(InfoDataPointSnapshot.builder().labels(labels).build());
+              }
+            });
+    return info.build();
   }
 
   private static InfoSnapshot validator(Address address) {

@@ -98,6 +98,7 @@ public final class NodeRoutes {
   private CompletionStage<Answer> metrics(Call call) {
     // Waits for the status, so that the text is not rendered on a thread of the actors.
     NodeStatus status = node.status().toCompletableFuture().join();
-    return CompletableFuture.completedFuture(Metrics.text(status, node.metrics().scrape()));
+    return CompletableFuture.completedFuture(
+        Metrics.text(status, node.names(), node.metrics().scrape()));
   }
 }

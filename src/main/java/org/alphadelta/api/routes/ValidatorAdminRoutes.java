@@ -36,6 +36,8 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Application;
@@ -66,7 +68,8 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
                 "Sign an application to join the committee",
                 Operation.Body.NONE,
                 this::apply)
-            .named("signApplication", ApplicationJson.class),
+            .named("signApplication", ApplicationJson.class)
+            .with("name", "The name that the validator asks for. Default: none."),
         post("/changes", "Propose a validator change", SMALL, this::propose)
             .named("proposeValidatorChange", SubmittedChangeJson.class)
             .accepting(ChangeRequestJson.class),
@@ -112,12 +115,21 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
   }
 
   private ApplicationJson apply(Call call) {
+    Optional<DisplayName> name = call.text("name").map(ValidatorAdminRoutes::name);
     CommitteeView view = CommitteeView.read(client, call);
     ChainId chain = view.alpha().chain();
     Signer key = keys().current();
     ChangeRules.checkNewKey(key.publicKey(), view.committee(), view.changes())
         .ifPresent(ValidatorAdminRoutes::refuse);
-    return ApplicationJson.of(chain, Application.sign(chain, key, Optional.empty()));
+    return ApplicationJson.of(chain, Application.sign(chain, key, Optional.empty(), name));
+  }
+
+  private static DisplayName name(String text) {
+    return DisplayName.parse(text)
+        .orElseThrow(
+            () ->
+                Problem.malformed("name", Call.brief(text), Json.describe(DisplayName.class))
+                    .exception());
   }
 
   private SubmittedChangeJson propose(Call call) {
@@ -127,12 +139,15 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
         view,
         switch (asked.kind()) {
           case "add" ->
-              new ValidatorChange.Add(application(asked, view), required("role", asked.role()));
-          case "remove" -> new ValidatorChange.Remove(named(asked, view));
+              new ValidatorChange.Add(
+                  application(asked, view), required("role", asked.role()), asked.rationale());
+          case "remove" -> new ValidatorChange.Remove(named(asked, view), asked.rationale());
           case "replace" ->
-              new ValidatorChange.Replace(named(asked, view), application(asked, view));
+              new ValidatorChange.Replace(
+                  named(asked, view), application(asked, view), asked.rationale());
           case "role" ->
-              new ValidatorChange.SetRole(named(asked, view), required("role", asked.role()));
+              new ValidatorChange.SetRole(
+                  named(asked, view), required("role", asked.role()), asked.rationale());
           default ->
               throw Problem.malformed(
                       "kind", Call.brief(asked.kind()), "add, remove, replace or role")
@@ -208,7 +223,7 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
                             "id-unknown",
                             "The change was sent as transaction "
                                 + transaction
-                                + " while the validator's key or chain changed. Run `adn validator history` to see its id.")));
+                                + " while the validator's key or chain changed. Run `adn proposal list` to see its id.")));
     return response(
         view, change.id(chain, self, sequence), transaction, change, view.outlook(change));
   }
@@ -261,17 +276,15 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
   private PublicKey named(ChangeRequestJson asked, CommitteeView view) {
     String text = required("validator", asked.validator());
     try {
-      return client
-          .node()
-          .names()
-          .key(text)
-          .map(key -> client.node().names().keyIn(view.committee(), key).orElse(key))
+      return view.committee()
+          .named(text)
+          .map(Member::key)
           .orElseGet(() -> Call.key("validator", view.network(), text));
     } catch (ProblemException unknown) {
       throw Problem.malformed(
               "validator",
               Call.brief(text),
-              "an address of " + view.network() + ", a key, or a name in this node's configuration")
+              "an address of " + view.network() + ", a key, or a name from `adn validator list`")
           .exception();
     }
   }

@@ -21,6 +21,7 @@ import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeListJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeTallyJson;
 import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
+import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.core.Hash;
@@ -42,6 +43,11 @@ public record ValidatorRoutes(NodeClient client) {
     return List.of(
         Operation.get("/v1/validators", "List the validators of both chains", this::validators)
             .named("listValidators", ValidatorsJson.class),
+        Operation.get(
+                "/v1/validators/names",
+                "List the names of present and former validators",
+                this::names)
+            .named("listValidatorNames", NamesJson.class),
         Operation.get(
                 "/v1/validators/changes", "List the validator changes, newest first", this::changes)
             .named("listValidatorChanges", ChangeListJson.class)
@@ -72,6 +78,18 @@ public record ValidatorRoutes(NodeClient client) {
                 Json.list(changes.open(), one -> ChangeJson.of(network, one)))));
   }
 
+  private CompletionStage<Answer> names(Call call) {
+    return CompletableFuture.completedFuture(
+        Answer.ok(NamesJson.of(client.node().network(), client.node().names())));
+  }
+
+  private List<Address> namesakes(ChangeProposal proposal, NetworkId network) {
+    return proposal.change().newName().filter(name -> proposal.status().isPending()).stream()
+        .flatMap(name -> client.node().names().keys(name::resembles).stream())
+        .map(key -> new Address(network, key))
+        .toList();
+  }
+
   private Optional<LedgerView> open(PairName pair, ChainKind kind) {
     return client.node().read(pair, kind, view -> view).toCompletableFuture().join();
   }
@@ -98,7 +116,8 @@ public record ValidatorRoutes(NodeClient client) {
                         .flatMap(ChangeProposal::effectiveHeight)
                         .orElse(1L),
                     Optional.ofNullable(lastSeen.get(member.key())),
-                    view.seen().contains(member.key()))));
+                    view.seen().contains(member.key()),
+                    member.name())));
   }
 
   private CompletionStage<Answer> changes(Call call) {
@@ -149,6 +168,7 @@ public record ValidatorRoutes(NodeClient client) {
                     .filter(one -> one.status() == ChangeStatus.OPEN && !one.change().isRequest())
                     .map(one -> ChangeTallyJson.of(chain.network(), one, view.committee())),
                 view.outlook(proposal).map(outlook -> OutlookJson.of(chain.network(), outlook)),
+                namesakes(proposal, chain.network()),
                 open(pair, ChainKind.DELTA)
                     .flatMap(
                         delta -> view.changes().deltaClosingHeight(proposal, delta.committees()))

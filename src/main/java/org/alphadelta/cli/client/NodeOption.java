@@ -5,7 +5,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.api.json.ValidatorApi;
+import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.KnownNames;
@@ -13,7 +13,7 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.ValidatorNames;
 import picocli.CommandLine.Option;
 
 /**
@@ -87,16 +87,13 @@ public final class NodeOption implements KnownNames.Node {
   }
 
   @Override
-  public Optional<Committee> committee() {
+  public ValidatorNames names() {
     try {
-      return node.flatMap(
-              url ->
-                  NodeHttpClient.at(url)
-                      .get("/v1/validators", ValidatorApi.ValidatorsJson.class)
-                      .alpha())
-          .map(ValidatorApi.ChainValidatorsJson::toCommittee);
-    } catch (OperatorError | IllegalArgumentException unusable) {
-      return Optional.empty();
+      return node.map(
+              url -> NodeHttpClient.at(url).get("/v1/validators/names", NamesJson.class).toNames())
+          .orElse(ValidatorNames.NONE);
+    } catch (OperatorError unusable) {
+      return ValidatorNames.NONE;
     }
   }
 

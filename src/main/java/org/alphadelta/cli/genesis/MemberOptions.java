@@ -12,6 +12,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
@@ -22,26 +23,26 @@ import picocli.CommandLine.Option;
 final class MemberOptions {
   @Option(
       names = "--governor",
-      paramLabel = "ADDRESS",
+      paramLabel = "[NAME=]ADDRESS",
       description =
           "Address of a governor (a validator whose vote decides on upgrades). With --from, "
-              + "adds the member or changes its role. Can be repeated.")
-  private List<Address> governors = new ArrayList<>();
+              + "adds the member or changes its role or name; a member's name can stand for its address. Can be repeated.")
+  private List<String> governors = new ArrayList<>();
 
   @Option(
       names = "--public",
-      paramLabel = "ADDRESS",
+      paramLabel = "[NAME=]ADDRESS",
       description =
           "Address of a public validator (a validator that takes part in consensus but, "
               + "unlike a governor, does not vouch for a genesis). With --from, adds the member "
-              + "or changes its role. Can be repeated.")
-  private List<Address> publics = new ArrayList<>();
+              + "or changes its role or name; a member's name can stand for its address. Can be repeated.")
+  private List<String> publics = new ArrayList<>();
 
   @Option(
       names = "--remove",
-      paramLabel = "ADDRESS",
+      paramLabel = "VALIDATOR",
       description = "With --from, a member that the new chains do not have. Can be repeated.")
-  private List<Address> removed = new ArrayList<>();
+  private List<String> removed = new ArrayList<>();
 
   /**
    * Returns the members of {@code source}, if there is one, as the options change them. An address
@@ -59,14 +60,11 @@ final class MemberOptions {
     Committee before = source.map(SourcePair::members).orElse(Committee.EMPTY);
     List<Member> members = new ArrayList<>();
     governors.forEach(
-        a ->
-            members.add(
-                new Member(present(key("--governor", a, networks), before), Role.GOVERNOR)));
-    publics.forEach(
-        a -> members.add(new Member(present(key("--public", a, networks), before), Role.PUBLIC)));
+        text -> members.add(member("--governor", text, Role.GOVERNOR, networks, before)));
+    publics.forEach(text -> members.add(member("--public", text, Role.PUBLIC, networks, before)));
     SortedSet<PublicKey> named = new TreeSet<>(members.stream().map(Member::key).toList());
-    for (Address address : removed) {
-      PublicKey key = present(key("--remove", address, networks), before);
+    for (String address : removed) {
+      PublicKey key = find("--remove", address, networks, before);
       if (!before.contains(key)) {
         throw OperatorError.usage("--remove: " + address + " is not a member of the chains.");
       }
@@ -74,13 +72,46 @@ final class MemberOptions {
         throw OperatorError.usage("--remove: " + address + " is named twice. Name it once.");
       }
     }
-    members.replaceAll(one -> new Member(one.key(), one.role(), before.id(one.key())));
+
     members.addAll(before.without(named).members());
     try {
       return Committee.of(members);
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage("committee: " + e.getMessage());
     }
+  }
+
+  /**
+   * Reads {@code [NAME=]VALIDATOR}. A member keeps its identity, and its name unless it gets
+   * another.
+   */
+  private static Member member(
+      String option, String text, Role role, List<NetworkId> networks, Committee before) {
+    int equals = text.indexOf('=');
+    PublicKey key = find(option, text.substring(equals + 1), networks, before);
+    try {
+      return new Member(
+          key,
+          role,
+          before.id(key),
+          equals < 0 ? before.name(key) : Optional.of(new DisplayName(text.substring(0, equals))));
+    } catch (IllegalArgumentException e) {
+      throw OperatorError.usage(option + ": " + e.getMessage() + ".");
+    }
+  }
+
+  private static PublicKey find(
+      String option, String text, List<NetworkId> networks, Committee before) {
+    return Address.ofAnyNetwork(text)
+        .map(address -> present(key(option, address, networks), before))
+        .or(() -> before.named(text).map(Member::key))
+        .orElseThrow(
+            () ->
+                OperatorError.usage(
+                    option
+                        + ": '"
+                        + text
+                        + "' is neither a valid address nor the name of a member."));
   }
 
   /** An option may name a member by its identity. That must not bring the first key back. */

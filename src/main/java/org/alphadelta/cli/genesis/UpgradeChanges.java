@@ -13,6 +13,7 @@ import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.genesis.PairSummary.Chain;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 
@@ -67,7 +68,7 @@ public record UpgradeChanges(
             ((row.differs ? "* " : "  ")
                     + column(rows, row, Row::name)
                     + column(rows, row, Row::before)
-                    + (row.remark.isEmpty() ? row.after : Strings.padEnd(row.after, 10, ' '))
+                    + (row.remark.isEmpty() ? row.after : Strings.padEnd(row.after + " ", 10, ' '))
                     + row.remark)
                 .stripTrailing());
   }
@@ -126,7 +127,30 @@ public record UpgradeChanges(
                     member.address().toString()))
         .forEach(rows::add);
     target.members().forEach(member -> newIdentity(member).ifPresent(rows::add));
+    target.members().forEach(member -> newName(member).ifPresent(rows::add));
     return rows;
+  }
+
+  /** An upgrade may give a validator's name to another key, which a voter must not overlook. */
+  private Optional<Row> newName(MemberJson member) {
+    Optional<DisplayName> before = Optional.empty();
+    String warning = "";
+    for (MemberJson old : source.members()) {
+      if (old.key().equals(member.key())) {
+        before = old.name();
+      } else if (old.name().flatMap(name -> member.name().filter(name::resembles)).isPresent()) {
+        warning = " TAKES THE NAME OF " + old.address();
+      }
+    }
+    return before.equals(member.name())
+        ? Optional.empty()
+        : Optional.of(
+            new Row(
+                "name",
+                before.map(DisplayName::text).orElse("none"),
+                member.name().map(DisplayName::text).orElse("none"),
+                true,
+                member.address() + warning));
   }
 
   /** A genesis that was not created from the running chains forgets the members' first keys. */

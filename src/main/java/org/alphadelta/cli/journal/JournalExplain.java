@@ -159,11 +159,20 @@ final class JournalExplain extends JournalVerb {
         .or(
             () ->
                 Optional.of(text).filter(hex -> hex.matches("[0-9a-f]{64}")).map(PublicKey::ofHex))
-        .or(() -> names().key(text))
+        .or(() -> named(text))
         .orElseThrow(
             () ->
                 OperatorError.usage(
-                    "Give the validator to explain: its address, its key, or its name in the home's configuration."));
+                    "Give the validator to explain: its address, its key, or its name."));
+  }
+
+  private Optional<PublicKey> named(String text) {
+    List<PublicKey> keys = names().keys(name -> name.text().equals(text));
+    if (keys.size() > 1) {
+      throw OperatorError.usage(
+          "Several validators have had the name " + text + ". Give one of their keys: " + keys);
+    }
+    return keys.stream().findFirst();
   }
 
   private Predicate<String> code() {

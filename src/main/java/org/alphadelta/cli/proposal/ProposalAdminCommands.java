@@ -11,16 +11,13 @@ import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
-import org.alphadelta.api.json.RequestApi.VoteRequestJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -30,8 +27,8 @@ import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.AccountsFile;
 import org.alphadelta.cli.genesis.GenesisAccounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
+import org.alphadelta.cli.validator.ChangeSender;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
@@ -40,8 +37,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
@@ -58,7 +53,7 @@ final class ProposalAdminCommands {
   private ProposalAdminCommands() {}
 
   static List<Object> all(CliContext context) {
-    return List.of(new Submit(context), new Vote(context), new Withdraw(context));
+    return List.of(new Submit(context), new ProposalVote(context), new Withdraw(context));
   }
 
   /** A transaction about a proposal. {@code height} is that of its block, if that is known. */
@@ -92,6 +87,23 @@ final class ProposalAdminCommands {
 
     final ProposalLookup proposals() throws IOException, ConfigException {
       return new ProposalLookup(signer.publicPort(context));
+    }
+
+    final ChangeSender changeSender() throws IOException, ConfigException {
+      return new ChangeSender(
+          admin(), proposals().changes(), progress(), inclusion.isWanted(), inclusion::start);
+    }
+
+    /**
+     * Returns the validator change with this id. An upgrade needs only the admin port, so a failure
+     * of the public port is ignored.
+     */
+    final Optional<ChangeDetailJson> change(Hash id) throws IOException {
+      try {
+        return proposals().changes().find(id);
+      } catch (OperatorError | ConfigException unread) {
+        return Optional.empty();
+      }
     }
 
     final Hash proposal(HashPrefix typed) throws IOException, ConfigException {
@@ -213,90 +225,6 @@ final class ProposalAdminCommands {
   }
 
   @Command(
-      name = "vote",
-      description = {
-        "Vote on an upgrade proposal. A Yes vote cannot be changed. Before a Yes, the command "
-            + "shows what the upgrade changes.",
-        "You can switch between No and Abstain "
-            + CastBallot.MAX_CHANGES
-            + " times, and to Yes until voting ends."
-      },
-      footer = "  adn proposal vote 5f0c93ab yes --home " + "node1 --yes")
-  static final class Vote extends AdminRequest {
-    @Parameters(index = "0", paramLabel = "ID", description = "Proposal id, or its first digits.")
-    private HashPrefix id = HashPrefix.UNSET;
-
-    @Parameters(index = "1", paramLabel = "yes|no|abstain", description = "Your vote.")
-    private Ballot ballot = Ballot.ABSTAIN;
-
-    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-    Vote(CliContext context) {
-      super(context);
-    }
-
-    @Override
-    protected int run() throws IOException, ConfigException, InterruptedException {
-      NodeHttpClient admin = admin();
-      Hash proposal = proposal(id);
-      if (ballot == Ballot.YES) {
-        showChanges(proposal);
-        confirmation.require(
-            shell(),
-            "A Yes vote cannot be changed. If proposal "
-                + proposal
-                + " is approved, this validator leaves its current chain at the activation height.");
-      } else {
-        config().flatMap(SentryAdvice::forStaying).ifPresent(shell()::say);
-      }
-      return printResult(
-          proposal, admin.submit("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
-    }
-
-    /**
-     * Returns empty if the configuration is invalid, which must not keep a running node from
-     * voting.
-     */
-    private Optional<NodeConfig> config() {
-      try {
-        return Optional.of(HomeFiles.config(HomeFiles.existing(home()), context));
-      } catch (ConfigException invalid) {
-        return Optional.empty();
-      }
-    }
-
-    /** A vote needs only the admin port, so a failure of the public port is only a warning. */
-    private void showChanges(Hash proposal) throws IOException {
-      ProposalLookup node;
-      TermsJson terms;
-      try {
-        node = proposals();
-        terms = node.get(proposal, "", ProposalJson.class).terms();
-      } catch (OperatorError | ConfigException unread) {
-        shell()
-            .say(
-                "warning: cannot tell whether this proposal drops all balances: "
-                    + Failures.told(unread).lines().getFirst());
-        return;
-      }
-      ProposalReview.warning(terms).ifPresent(shell()::say);
-      config()
-          .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context::runs))
-          .ifPresent(shell()::say);
-      progress().busy("Counting accounts");
-      ProposedFiles files = node.files(proposal, Optional.empty(), Optional.of(home()));
-      boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();
-      AccountCounts counts =
-          files.counts(
-              Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);
-      List<String> lines =
-          ProposalReview.of(terms, OptionalLong.empty(), node, files, counts).after(List.of());
-      progress().erase();
-      lines.forEach(line -> shell().say(names().in(line)));
-    }
-  }
-
-  @Command(
       name = "withdraw",
       description = "Withdraw this validator's own upgrade proposal before voting ends.",
       footer = "  adn proposal withdraw 5f0c93ab --home node1 " + "--yes")
@@ -314,6 +242,12 @@ final class ProposalAdminCommands {
     protected int run() throws IOException, ConfigException, InterruptedException {
       NodeHttpClient admin = admin();
       Hash proposal = proposal(id);
+      if (change(proposal).isPresent()) {
+        throw OperatorError.usage(
+            "Its proposer withdraws a validator change with 'adn proposal vote "
+                + proposal.brief()
+                + " no'.");
+      }
       confirmation.require(
           shell(), "Proposal " + proposal + " cannot be reopened once it is withdrawn.");
       return printResult(

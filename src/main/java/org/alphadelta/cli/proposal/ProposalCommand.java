@@ -5,10 +5,10 @@ import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn proposal}: drafts, submits, shows and votes on proposals for network upgrades. */
+/** {@code adn proposal}: drafts, submits, shows and votes on proposals. */
 @Command(
     name = "proposal",
-    description = "Propose, verify and vote on network upgrades.",
+    description = "Vote on upgrades and validator changes, and propose upgrades.",
     footer = "  adn proposal list --home node1")
 public final class ProposalCommand extends CommandGroup {
   private ProposalCommand() {}
@@ -20,7 +20,7 @@ public final class ProposalCommand extends CommandGroup {
             .addSubcommand(new ProposalFileCommands.Check(context))
             .addSubcommand(new ProposalPublish(context))
             .addSubcommand(new ProposalVerify(context))
-            .addSubcommand(new ProposalQueryCommands.ListAll(context))
+            .addSubcommand(new ProposalList(context))
             .addSubcommand(new ProposalQueryCommands.Show(context))
             .addSubcommand(new ProposalQueryCommands.Votes(context))
             .addSubcommand(new ProposalQueryCommands.TallyNow(context));

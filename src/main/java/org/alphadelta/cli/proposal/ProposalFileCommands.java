@@ -16,6 +16,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.RationaleOptions;
 import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.config.ConfigException;
@@ -25,6 +26,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -49,11 +51,11 @@ final class ProposalFileCommands {
    * roles.
    */
   private static ObjectNode json(TermsJson terms) {
-    record Member(Address address, Role role) {}
+    record Member(Address address, Role role, Optional<DisplayName> name) {}
     ObjectNode json =
         ((ObjectNode) Json.tree(terms)).remove(List.of("alpha_header", "delta_header"));
     List<Member> members =
-        Json.list(terms.successor().members(), m -> new Member(m.address(), m.role()));
+        Json.list(terms.successor().members(), m -> new Member(m.address(), m.role(), m.name()));
     return json.set("successor", Json.tree(members));
   }
 
@@ -151,6 +153,8 @@ final class ProposalFileCommands {
                 + "toward --min-governors or --min-public.")
     private boolean readinessRequired;
 
+    @Mixin private final RationaleOptions words = new RationaleOptions();
+
     @Mixin private final SourceChain source = new SourceChain();
 
     Draft(CliContext context) {
@@ -209,7 +213,8 @@ final class ProposalFileCommands {
             readinessRequired,
             next.alpha().header(),
             next.delta().header(),
-            next.committee());
+            next.committee(),
+            words.rationale());
       } catch (IllegalArgumentException e) {
         throw new OperatorError(ExitCode.USAGE, "terms: " + e.getMessage());
       }

@@ -13,9 +13,11 @@ import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.validator.ChangeLookup;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -38,7 +40,10 @@ final class ProposalLookup {
     this.node = node;
   }
 
-  /** Returns the whole id. Fails with exit code 3 if no proposal matches, or 2 if several do. */
+  /**
+   * Returns the whole id of an upgrade or a validator change. Fails with exit code 3 if no proposal
+   * matches, or 2 if several do.
+   */
   Hash id(HashPrefix typed) {
     return typed.whole().orElseGet(() -> typed.among(ids()).orElseThrow(() -> unknown(typed)));
   }
@@ -63,6 +68,10 @@ final class ProposalLookup {
   /** Returns the upgrade that a proposal has led to, once the node runs the new chains. */
   Optional<UpgradeCertificateJson> upgrade(Hash id) {
     return upgrades().stream().filter(one -> one.proposalId().equals(id)).findFirst();
+  }
+
+  ChangeLookup changes() {
+    return new ChangeLookup(node);
   }
 
   NodeHttpClient node() {
@@ -105,6 +114,12 @@ final class ProposalLookup {
   }
 
   OperatorError missing(Hash id) {
+    if (changes().find(id).isPresent()) {
+      return OperatorError.no(
+          lenientFormat(
+              "Proposal %s is a validator change, and this command is for upgrades. Use 'adn proposal show'.",
+              id.brief()));
+    }
     return upgrade(id)
         .map(
             done ->
@@ -125,6 +140,7 @@ final class ProposalLookup {
 
   private List<Hash> ids() {
     List<Hash> ids = new ArrayList<>(listed(""));
+    ids.addAll(Json.list(changes().newest(Integer.MAX_VALUE), ChangeJson::changeId));
     for (UpgradeCertificateJson upgrade : upgrades()) {
       ids.add(upgrade.proposalId());
       ids.addAll(listed("&" + sourceOf(upgrade)));
@@ -133,15 +149,20 @@ final class ProposalLookup {
   }
 
   private List<Hash> listed(String chain) {
-    List<Hash> ids = new ArrayList<>();
-    Optional<Long> skip = Optional.of(0L);
-    for (int i = 0; i < MAX_PAGES && skip.isPresent(); i++) {
+    return Json.list(listed(chain, 0, Integer.MAX_VALUE), ProposalJson::proposalId);
+  }
+
+  /** Reads a chain's upgrade proposals from an offset, until it has more than {@code wanted}. */
+  List<ProposalJson> listed(String chain, long from, int wanted) {
+    List<ProposalJson> all = new ArrayList<>();
+    Optional<Long> skip = Optional.of(from);
+    for (int i = 0; i < MAX_PAGES && skip.isPresent() && all.size() <= wanted; i++) {
       Optional<ProposalsJson> page =
           node.find(PROPOSALS + "?skip=" + skip.get() + chain, ProposalsJson.class);
-      page.ifPresent(one -> ids.addAll(Json.list(one.proposals(), ProposalJson::proposalId)));
+      page.ifPresent(one -> all.addAll(one.proposals()));
       skip = page.flatMap(ProposalsJson::nextSkip);
     }
-    return ids;
+    return all;
   }
 
   private List<UpgradeCertificateJson> upgrades() {

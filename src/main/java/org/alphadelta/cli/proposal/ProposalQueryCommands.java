@@ -2,7 +2,6 @@ package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,22 +9,19 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
-import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.cli.genesis.AccountCounts;
+import org.alphadelta.cli.validator.ValidatorText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.governance.ProposalStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,45 +61,11 @@ final class ProposalQueryCommands {
   }
 
   @Command(
-      name = "list",
-      description = "List the upgrade proposals of a chain.",
-      footer = {
-        "  adn proposal list --home node1",
-        "  adn proposal list --node http://127.0.0.1:4180 -o json"
-      })
-  static final class ListAll extends ContextCommand {
-
-    @Mixin private final NodeOption nodeOption = new NodeOption();
-
-    @Option(
-        names = "--skip",
-        paramLabel = "COUNT",
-        description = "List older closed proposals, leaving out this many recent ones.")
-    private long skip;
-
-    ListAll(CliContext context) {
-      super(context);
-    }
-
-    @Override
-    protected int run() throws IOException, ConfigException {
-      if (skip < 0 || skip > Integer.MAX_VALUE) {
-        throw OperatorError.usage("--skip must be from 0 to " + Integer.MAX_VALUE + ".");
-      }
-      String path = "/v1/proposals" + (skip == 0 ? "" : "?skip=" + skip);
-      ProposalsJson json = nodeOption.publicPort(context).get(path, ProposalsJson.class);
-      List<String> lines = new ArrayList<>(Json.list(json.proposals(), ProposalText::line));
-      json.nextSkip().ifPresent(next -> lines.add("For older proposals, use --skip " + next + "."));
-      print(lines.isEmpty() ? List.of("no proposals at height " + json.height()) : lines, json);
-      return ExitCode.DONE;
-    }
-  }
-
-  @Command(
       name = "show",
-      description =
-          "Show one upgrade proposal, and compare its members, parameters, accounts and supply "
-              + "with those of the chains that it would replace.",
+      description = {
+        "Show a proposed upgrade or validator change.",
+        "An upgrade is compared with the chains that it would replace. A validator change is shown with its votes and the committee that it would leave."
+      },
       footer = "  adn proposal show 5f0c93ab --home node1")
   static final class Show extends AboutOne {
     @Option(
@@ -118,6 +80,15 @@ final class ProposalQueryCommands {
 
     @Override
     void show(ProposalLookup proposals, Hash proposal) {
+      proposals
+          .changes()
+          .find(proposal)
+          .ifPresentOrElse(
+              change -> print(ValidatorText.detail(change), change),
+              () -> showUpgrade(proposals, proposal));
+    }
+
+    private void showUpgrade(ProposalLookup proposals, Hash proposal) {
       ProposalJson json = proposals.get(proposal, "", ProposalJson.class);
       warnFirst(json.terms());
       List<String> fields =

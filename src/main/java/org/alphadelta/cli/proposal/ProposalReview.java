@@ -15,6 +15,7 @@ import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Rationale;
 
 /**
  * Tells a voter what a proposal changes. Whether it drops the balances follows from the terms
@@ -24,7 +25,10 @@ import org.alphadelta.genesis.GenesisPair;
  * @param notes say why something is unknown
  */
 public record ProposalReview(
-    boolean dropsBalances, Optional<UpgradeChanges> changes, List<String> notes) {
+    boolean dropsBalances,
+    Optional<UpgradeChanges> changes,
+    List<String> notes,
+    Optional<Rationale> rationale) {
   private static final String WARNING =
       "warning: this proposal DROPS ALL BALANCES. The new chains have only the accounts that their"
           + " genesis lists.";
@@ -62,7 +66,8 @@ public record ProposalReview(
     return new ProposalReview(
         dropsBalances(terms),
         Optional.empty(),
-        List.of("Cannot compare the proposal with its source chains. " + reason));
+        List.of("Cannot compare the proposal with its source chains. " + reason),
+        terms.rationale());
   }
 
   /** Compares the terms with their source. Parameter files count only if they yield the terms. */
@@ -98,7 +103,8 @@ public record ProposalReview(
             ? List.of()
             : List.of(
                 "The old supply needs a running node, or more time. 'adn proposal show' waits for"
-                    + " the node's count."));
+                    + " the node's count."),
+        terms.rationale());
   }
 
   private static boolean hasSupply(PairSummary pair) {
@@ -108,14 +114,15 @@ public record ProposalReview(
   private ProposalReview noting(String note) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
-    return new ProposalReview(dropsBalances, changes, all);
+    return new ProposalReview(dropsBalances, changes, all, rationale);
   }
 
-  /** Returns a command's own lines, followed by the comparison. */
+  /** Returns a command's own lines, followed by the comparison and the proposer's words. */
   List<String> after(List<String> own) {
     List<String> lines = new ArrayList<>(own);
     changes.ifPresent(all -> lines.addAll(all.table()));
     notes.forEach(note -> lines.add("note: " + note));
+    rationale.map(Rationale::sentence).ifPresent(lines::add);
     return lines;
   }
 

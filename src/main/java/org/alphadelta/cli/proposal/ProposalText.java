@@ -36,15 +36,16 @@ final class ProposalText {
 
   static String line(ProposalJson p) {
     return format(
-        "%s  %-9s to %s g%s at height %s, voting ends %s, yes %s+%s%s",
-        p.proposalId(),
+        "%s  %-9s  upgrade to %s g%s at Alpha height %s (%s Yes%s)%s",
+        p.proposalId().brief(),
         p.status(),
         p.terms().targetNetwork(),
         p.terms().targetGeneration(),
         p.terms().activationHeight(),
-        p.votingEndsHeight(),
-        p.governorYes(),
-        p.publicYes(),
+        p.governorYes() + p.publicYes(),
+        p.status() == ProposalStatus.OPEN
+            ? ", voting ends at Alpha height " + p.votingEndsHeight()
+            : "",
         ProposalReview.dropsBalances(p.terms()) ? ", DROPS ALL BALANCES" : "");
   }
 

@@ -47,6 +47,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.DerivationPath;
 import org.alphadelta.governance.Ballot;
@@ -213,6 +214,7 @@ public final class Commands {
     root.registerConverter(
         Topic.class, text -> known(text, name -> Labeled.of(Topic.class, name), Topic.labels()));
     root.registerConverter(Address.class, Commands::address);
+    root.registerConverter(DisplayName.class, Commands::displayName);
     for (Class<Integer> type : List.of(Integer.class, int.class)) {
       root.registerConverter(type, text -> read(text, Digits::toInt, "a whole number"));
     }
@@ -239,6 +241,14 @@ public final class Commands {
                 text,
                 DerivationPath::parse,
                 "a path of hardened indexes below 2^31, such as m/44h/1h/0h/0h/0h"));
+  }
+
+  private static DisplayName displayName(String text) {
+    try {
+      return new DisplayName(text);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
   }
 
   /** Refuses text that may not be what the user gave. Every option that takes text passes here. */

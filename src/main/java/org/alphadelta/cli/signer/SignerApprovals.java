@@ -76,6 +76,7 @@ public final class SignerApprovals extends ContextCommand {
       lines.add("no request awaits approval");
     }
     report.approvals().forEach(one -> lines.addAll(List.of(one.heading(), "  " + one.text())));
+    lines.replaceAll(SignerNames.of(directory.existing())::inFull);
     print(lines, report);
     return ExitCode.DONE;
   }

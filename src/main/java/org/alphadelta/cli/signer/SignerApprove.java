@@ -13,6 +13,7 @@ import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -101,10 +102,14 @@ public final class SignerApprove extends ContextCommand {
     if (permission.chains().isPresent()) {
       ServedChains.requireStartable(home, permission.chains().get());
     }
+    ValidatorNames known = SignerNames.of(home);
     permission
         .upgrade()
-        .ifPresent(upgrade -> UpgradeReview.lines(home, upgrade).forEach(shell()::say));
-    confirmation.require(shell(), "You are approving: " + permission.sentence());
+        .ifPresent(
+            upgrade ->
+                UpgradeReview.lines(home, upgrade)
+                    .forEach(line -> shell().say(known.inFull(line))));
+    confirmation.require(shell(), "You are approving: " + known.inFull(permission.sentence()));
     String expires = SignerApprovals.time(approvals.approve(permission, validity));
     certificate.ifPresent(approvals::attach);
     print(

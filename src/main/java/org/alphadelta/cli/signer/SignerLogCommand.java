@@ -77,7 +77,12 @@ public final class SignerLogCommand extends ContextCommand {
                 .map(Line::of)
                 .toList();
     print(
-        lines.isEmpty() ? List.of("the record is empty") : lines.stream().map(Line::row).toList(),
+        lines.isEmpty()
+            ? List.of("the record is empty")
+            : lines.stream()
+                .map(Line::row)
+                .map(SignerNames.of(directory.existing())::inFull)
+                .toList(),
         new Report(lines));
     return ExitCode.DONE;
   }

@@ -81,6 +81,7 @@ final class UpgradeReview {
                     + new Address(upgrade.target().network(), member.key())
                     + " ("
                     + member.role().label()
+                    + member.name().map(name -> ", named " + name).orElse("")
                     + ")")
         .toList();
   }

@@ -14,6 +14,7 @@ import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.DisplayName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,11 +26,18 @@ import picocli.CommandLine.Option;
       "Sign an application to become a validator, which proves that this node holds its key. Send the application to a governor. It holds no secret.",
       "Keep the node running, because it must confirm on chain that it is in sync."
     },
-    footer = "  adn validator apply --home node5 --out application.json")
+    footer = "  adn validator apply --name erin --home node5 --out application.json")
 final class ValidatorApply extends ContextCommand {
   private static final int MAX_BYTES = 4096;
 
   @Mixin private final SigningNodeOption node = new SigningNodeOption();
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description =
+          "The validator's name, which everybody sees beside its address. It has up to 24 lower-case letters, digits and hyphens.")
+  private Optional<DisplayName> name = Optional.empty();
 
   @Option(
       names = "--out",
@@ -62,7 +70,7 @@ final class ValidatorApply extends ContextCommand {
     ApplicationJson application =
         node.admin()
             .post(
-                ChangeCommand.ADMIN + "/application",
+                ChangeCommand.ADMIN + "/application" + name.map(one -> "?name=" + one).orElse(""),
                 "application/json",
                 Bytes.EMPTY,
                 ApplicationJson.class);

@@ -15,12 +15,9 @@ public final class ValidatorCommand extends CommandGroup {
 
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new ValidatorCommand())
-        .addSubcommand(new ValidatorQueries.ListAll(context))
-        .addSubcommand(new ValidatorQueries.History(context))
-        .addSubcommand(new ValidatorQueries.Show(context))
+        .addSubcommand(new ValidatorList(context))
         .addSubcommand(new ValidatorApply(context))
         .addSubcommand(ValidatorPropose.tree(context))
-        .addSubcommand(new ValidatorVote(context))
         .addSubcommand(new ValidatorRequests.RotateKey(context))
         .addSubcommand(new ValidatorRequests.Leave(context));
   }

@@ -8,6 +8,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.RationaleOptions;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -16,6 +17,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ChangeStatus;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,6 +39,8 @@ final class ValidatorPropose extends CommandGroup {
 
   @Command
   private abstract static class Propose extends ChangeCommand {
+    @Mixin final RationaleOptions words = new RationaleOptions();
+
     Propose(CliContext context) {
       super(context);
     }
@@ -49,7 +53,7 @@ final class ValidatorPropose extends CommandGroup {
       if (report(id, change -> true).change().status() == ChangeStatus.OPEN) {
         shell()
             .say(
-                "Every governor, this one included, votes with: adn validator vote "
+                "Every governor, this one included, votes with: adn proposal vote "
                     + id.brief()
                     + " yes");
       }
@@ -83,7 +87,11 @@ final class ValidatorPropose extends CommandGroup {
     ChangeRequestJson request() throws IOException {
       Role chosen = role.orElseGet(this::askRole);
       return new ChangeRequestJson(
-          "add", Optional.empty(), Optional.of(ValidatorApply.read(file)), Optional.of(chosen));
+          "add",
+          Optional.empty(),
+          Optional.of(ValidatorApply.read(file)),
+          Optional.of(chosen),
+          words.rationale());
     }
 
     private Role askRole() {
@@ -101,7 +109,7 @@ final class ValidatorPropose extends CommandGroup {
   @Command(
       name = "remove",
       description = "Propose to remove a validator.",
-      footer = "  adn validator propose remove axtest1... --home node1")
+      footer = "  adn validator propose remove dave --title Retired --home node1")
   private static final class Remove extends Propose {
     @Parameters(
         index = "0",
@@ -116,7 +124,7 @@ final class ValidatorPropose extends CommandGroup {
     @Override
     ChangeRequestJson request() {
       return new ChangeRequestJson(
-          "remove", Optional.of(validator), Optional.empty(), Optional.empty());
+          "remove", Optional.of(validator), Optional.empty(), Optional.empty(), words.rationale());
     }
   }
 
@@ -124,7 +132,7 @@ final class ValidatorPropose extends CommandGroup {
       name = "replace",
       description =
           "Propose to replace a validator's lost or stolen key by the key in an application.",
-      footer = "  adn validator propose replace axtest1... application.json --home node1")
+      footer = "  adn validator propose replace dave application.json --home node1")
   private static final class Replace extends Propose {
     @Parameters(
         index = "0",
@@ -148,14 +156,15 @@ final class ValidatorPropose extends CommandGroup {
           "replace",
           Optional.of(validator),
           Optional.of(ValidatorApply.read(file)),
-          Optional.empty());
+          Optional.empty(),
+          words.rationale());
     }
   }
 
   @Command(
       name = "role",
       description = "Propose to make a validator a governor or a public validator.",
-      footer = "  adn validator propose role axtest1... governor --home node1")
+      footer = "  adn validator propose role dave governor --home node1")
   private static final class SetRole extends Propose {
     @Parameters(
         index = "0",
@@ -173,7 +182,7 @@ final class ValidatorPropose extends CommandGroup {
     @Override
     ChangeRequestJson request() {
       return new ChangeRequestJson(
-          "role", Optional.of(validator), Optional.empty(), Optional.of(role));
+          "role", Optional.of(validator), Optional.empty(), Optional.of(role), words.rationale());
     }
   }
 }

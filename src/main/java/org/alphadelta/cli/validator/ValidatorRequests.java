@@ -76,7 +76,7 @@ final class ValidatorRequests {
       if (report(id, change -> true).deltaEffectiveHeight().isEmpty()) {
         shell()
             .say(
-                "Keep the node running until 'adn validator show "
+                "Keep the node running until 'adn proposal show "
                     + id.brief()
                     + "' names a Delta height. The chains need its signature until then.");
       }

@@ -17,9 +17,10 @@ import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.Rationale;
 
 /** Formats validators and their changes as text. The command replaces addresses by names. */
-final class ValidatorText {
+public final class ValidatorText {
 
   private ValidatorText() {}
 
@@ -70,7 +71,7 @@ final class ValidatorText {
         member.lastSeen().map(height -> "last signed " + height).orElse("has not signed recently"),
         member.identity().equals(member.address())
             ? ""
-            : ", first key " + member.identity().key().brief());
+            : ", first key " + member.identity().brief());
   }
 
   private static String size(long members, long governors, String tolerates) {
@@ -89,7 +90,7 @@ final class ValidatorText {
   }
 
   /** Returns one line for a list of changes. */
-  static String line(ChangeJson change) {
+  public static String line(ChangeJson change) {
     return String.format(
         Locale.ROOT,
         "%s  %-9s  %s (%s)",
@@ -113,7 +114,8 @@ final class ValidatorText {
         .orElse("needs no votes, and waits only for other changes and proposals");
   }
 
-  static List<String> detail(ChangeDetailJson detail) {
+  /** Describes a change, its votes and its effect. */
+  public static List<String> detail(ChangeDetailJson detail) {
     ChangeJson change = detail.change();
     List<String> lines = new ArrayList<>();
     lines.add(field("change", change.changeId().hex()));
@@ -152,11 +154,17 @@ final class ValidatorText {
         .confirmedAtHeight()
         .ifPresent(height -> lines.add(field("newcomer", "was in sync at Alpha height " + height)));
     detail.outlook().ifPresent(outlook -> lines.addAll(outlook(outlook)));
+    detail
+        .namesakes()
+        .forEach(
+            other ->
+                lines.add(field("warning", "the newcomer is not the former validator " + other)));
+    change.rationale().map(Rationale::sentence).ifPresent(lines::add);
     return lines;
   }
 
   /** Describes the committee that a change would leave. */
-  static List<String> outlook(OutlookJson outlook) {
+  private static List<String> outlook(OutlookJson outlook) {
     List<String> lines = new ArrayList<>();
     lines.add(
         field("afterwards", size(outlook.members(), outlook.governors(), outlook.tolerates())));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
@@ -25,8 +26,14 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,7 +56,13 @@ final class AccountShow extends ContextCommand {
   /** A block that is older than this gets a warning. */
   private static final long OLD_SECONDS = 300;
 
-  @Parameters(paramLabel = "ADDRESS", arity = "1", description = "Address of the account.")
+  @Parameters(
+      paramLabel = "ADDRESS|NAME",
+      arity = "1",
+      description =
+          "Address of the account, or a validator's name for the account of its present key.")
+  private String account = "";
+
   private Optional<Address> address = Optional.empty();
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -105,6 +118,13 @@ final class AccountShow extends ContextCommand {
 
   @Override
   protected int run() throws IOException, ConfigException {
+    address = Address.ofAnyNetwork(account);
+    if (address.isEmpty() && DisplayName.parse(account).isEmpty()) {
+      throw OperatorError.usage(
+          "'"
+              + account
+              + "' is neither a valid address nor a validator's name. Check it for typing errors.");
+    }
     NodeHttpClient client = node.publicPort(context);
     progress().busy("Asking the node");
     Optional<RemoteProofs> trusted =
@@ -115,6 +135,7 @@ final class AccountShow extends ContextCommand {
         trusted
             .map(proofs -> PairJson.of(proofs.client().pair().id()))
             .orElseGet(() -> client.get("/network/genesis/hash", PairJson.class));
+    address = address.or(() -> Optional.of(named(client, trusted, pair.network())));
     requireNetwork(pair);
     Supplier<Report> ask =
         () ->
@@ -130,6 +151,46 @@ final class AccountShow extends ContextCommand {
     return report.alpha().isPresent() && report.delta().isPresent()
         ? ExitCode.DONE
         : ExitCode.CANNOT_TELL;
+  }
+
+  /**
+   * With pins, the name must be proven too. Otherwise a node could prove anybody's balance for it.
+   */
+  private Address named(NodeHttpClient client, Optional<RemoteProofs> trusted, NetworkId network) {
+    Committee committee =
+        trusted
+            .map(AccountShow::provenCommittee)
+            .orElseGet(
+                () ->
+                    RemoteGenesis.decoded(
+                        client
+                            .get("/network/alpha/committee/latest", CommitteeAtJson.class)
+                            .canonical(),
+                        Committee.CODEC));
+    return committee
+        .named(account)
+        .map(member -> new Address(network, member.key()))
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    "No validator has the name "
+                        + account
+                        + ". 'adn validator list' shows the names."));
+  }
+
+  /** The proof of any account comes with the validator changes up to its block. */
+  private static Committee provenCommittee(RemoteProofs proofs) {
+    GenesisPair pair = proofs.client().pair();
+    if (proofs.awaitsFirstBlock(ChainKind.ALPHA)) {
+      return pair.committee();
+    }
+    Address any = new Address(pair.id().network(), pair.committee().keys().getFirst());
+    StateKey key =
+        new StateKey(Mappings.program(ChainKind.ALPHA), Mappings.ACCOUNT, any.toString());
+    return proofs
+        .lastChange(proofs.prove(key))
+        .map(CommitteeChange::next)
+        .orElseGet(pair::committee);
   }
 
   private void requireNetwork(PairJson pair) {

@@ -59,4 +59,10 @@ final class TxSend extends ContextCommand {
     Payer payer = new Payer.Local(chains, transaction.sender(), same -> signed);
     return sending.start(chains, payer, shell()).sendOnly(transaction);
   }
+
+  /** The payee is shown in full, and not by a name that the node claims. */
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
 }

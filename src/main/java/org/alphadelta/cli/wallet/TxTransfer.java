@@ -146,4 +146,10 @@ final class TxTransfer extends ContextCommand {
         .findFirst()
         .orElse(own.getLast());
   }
+
+  /** The payee is shown in full, and not by a name that the node claims. */
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
 }

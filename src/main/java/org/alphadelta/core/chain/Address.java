@@ -60,6 +60,15 @@ public record Address(NetworkId network, PublicKey key) {
         .map(network -> new Address(network, key.orElseThrow()));
   }
 
+  /**
+   * Returns both ends of the address. Others can find a key with the same ends, so it proves
+   * nothing.
+   */
+  public String brief() {
+    String whole = toString();
+    return whole.substring(0, 12) + "..." + whole.substring(whole.length() - 4);
+  }
+
   @Override
   public String toString() {
     return Bech32m.encode(network.addressPrefix(), key.bytes());

@@ -1,10 +1,14 @@
 package org.alphadelta.core.chain;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -25,7 +29,7 @@ public record Committee(List<Member> members) implements Canonical {
   /** The maximum committee size. A genesis or an upgrade proposal with more members is rejected. */
   public static final int MAX_MEMBERS = 200;
 
-  /** The size limit in bytes for a committee, or for a value that contains up to two committees. */
+  /** The size limit in bytes for a committee, or for a value that contains one committee. */
   public static final int MAX_BYTES = 32 * 1024;
 
   public static final Codec<Committee> CODEC =
@@ -43,13 +47,26 @@ public record Committee(List<Member> members) implements Canonical {
       throw new IllegalArgumentException(
           "a committee may have at most " + MAX_MEMBERS + " members, found " + members.size());
     }
+    requireDistinctNames(members);
     members = List.copyOf(members);
+  }
+
+  private static void requireDistinctNames(List<Member> members) {
+    Map<String, DisplayName> seen = new TreeMap<>();
+    for (Member member : members) {
+      if (member.name().isPresent()) {
+        DisplayName name = member.name().get();
+        DisplayName other = seen.put(name.skeleton(), name);
+        checkArgument(other == null, "the names %s and %s look alike, so change one", other, name);
+      }
+    }
   }
 
   /**
    * Creates a committee from members in any order.
    *
-   * @throws IllegalArgumentException if a key occurs twice, or there are too many members
+   * @throws IllegalArgumentException if a key occurs twice, two names look alike, or there are too
+   *     many members
    */
   public static Committee of(Collection<Member> members) {
     return new Committee(Ascending.sorted(members, Member::key));
@@ -84,6 +101,22 @@ public record Committee(List<Member> members) implements Canonical {
   /** Returns the identity of the member with this key. Any other key would be a first key. */
   public ValidatorId id(PublicKey key) {
     return member(key).map(Member::id).orElseGet(() -> new ValidatorId(key));
+  }
+
+  public Optional<DisplayName> name(PublicKey key) {
+    return member(key).flatMap(Member::name);
+  }
+
+  /** Returns the member that has exactly this name. */
+  public Optional<Member> named(String name) {
+    return members.stream()
+        .filter(m -> m.name().map(DisplayName::text).equals(Optional.of(name)))
+        .findFirst();
+  }
+
+  /** Returns the member whose name {@linkplain DisplayName#resembles resembles} this one. */
+  public Optional<Member> resembling(DisplayName name) {
+    return members.stream().filter(m -> m.name().filter(name::resembles).isPresent()).findFirst();
   }
 
   public Optional<Role> role(PublicKey key) {

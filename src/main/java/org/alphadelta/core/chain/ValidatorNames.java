@@ -8,34 +8,39 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 
 /**
- * The names that an operator has given to validators, and which validator is the node's own. A name
- * may be given to any key of a validator, and holds for all keys that are known to be its.
+ * Shows validators to people, in the one form that all output has. It collects the names from a
+ * network's committees, and knows which validator is the node's own.
  *
- * <p>Names are local and only for display. They never go to peers or into the journal.
- *
- * @param names the name of each validator that has one; no two are equal
+ * @param names the name for each key that has or had one. A name that has left the committee may be
+ *     given again.
  * @param own the keys in the node's home, oldest first; empty for an observer
  * @param ids the identity of each known key that is not a first key
  * @param replaced the keys whose validator is known to have a newer one
  */
 public record ValidatorNames(
-    SortedMap<PublicKey, String> names,
+    SortedMap<PublicKey, DisplayName> names,
     List<PublicKey> own,
     SortedMap<PublicKey, ValidatorId> ids,
     SortedSet<PublicKey> replaced) {
   /** Shows every validator by its address. */
   public static final ValidatorNames NONE = new ValidatorNames(new TreeMap<>());
 
-  private static final String OWN = " (this node)";
-  private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,31}");
+  private static final String OWN = "this node";
+
+  /**
+   * An address, unless it is marked already, or is the value of an option or part of
+   * ADDRESS=CREDITS.
+   */
   private static final Pattern ADDRESS =
-      Pattern.compile("\\b([a-z]{1,8}1[a-z0-9]{58})\\b(?!" + Pattern.quote(OWN) + ")");
+      Pattern.compile("\\b(?<!--[a-z]{1,12}[ =])[a-z]{1,8}1[a-z0-9]{58}\\b(?!=| \\(" + OWN + ")");
 
   public ValidatorNames {
     names = Collections.unmodifiableSortedMap(new TreeMap<>(names));
@@ -44,28 +49,8 @@ public record ValidatorNames(
     replaced = Collections.unmodifiableSortedSet(new TreeSet<>(replaced));
   }
 
-  public ValidatorNames(SortedMap<PublicKey, String> names) {
+  public ValidatorNames(SortedMap<PublicKey, DisplayName> names) {
     this(names, List.of(), new TreeMap<>(), new TreeSet<>());
-  }
-
-  /**
-   * Parses entries of the form {@code name=address}. A name holds for the key on every network.
-   * Returns empty if an entry is malformed, or if a name or a key occurs twice.
-   */
-  public static Optional<ValidatorNames> parse(List<String> entries) {
-    SortedMap<PublicKey, String> names = new TreeMap<>();
-    for (String entry : entries) {
-      int equals = entry.indexOf('=');
-      String name = entry.substring(0, Math.max(0, equals)).strip();
-      Optional<Address> address = Address.ofAnyNetwork(entry.substring(equals + 1).strip());
-      if (address.isEmpty()
-          || !NAME.matcher(name).matches()
-          || names.containsValue(name)
-          || names.put(address.get().key(), name) != null) {
-        return Optional.empty();
-      }
-    }
-    return Optional.of(new ValidatorNames(names));
   }
 
   /** Returns these names for a node whose validator has the given keys. */
@@ -73,18 +58,25 @@ public record ValidatorNames(
     return new ValidatorNames(names, keys, ids, replaced);
   }
 
-  /** Returns the key to which the operator has given this name, if any. */
-  public Optional<PublicKey> key(String name) {
-    return names.keySet().stream().filter(key -> name.equals(names.get(key))).findFirst();
+  /** Returns one key of each validator that has or had a name of this kind. */
+  public List<PublicKey> keys(Predicate<DisplayName> wanted) {
+    return names.entrySet().stream()
+        .filter(named -> wanted.test(named.getValue()) && !replaced.contains(named.getKey()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Returns these names with the keys of successive committees of one chain, oldest first. */
   public ValidatorNames following(List<Committee> committees) {
     SortedMap<PublicKey, ValidatorId> known = new TreeMap<>(ids);
     SortedSet<PublicKey> old = new TreeSet<>(replaced);
+    SortedMap<PublicKey, DisplayName> named = new TreeMap<>(names);
     Map<ValidatorId, PublicKey> newest = new TreeMap<>();
     for (Committee committee : committees) {
       for (Member member : committee.members()) {
+        for (PublicKey key : List.of(member.id().firstKey(), member.key())) {
+          member.name().ifPresentOrElse(name -> named.put(key, name), () -> named.remove(key));
+        }
         PublicKey before = newest.getOrDefault(member.id(), member.id().firstKey());
         if (!before.equals(member.key())) {
           newest.put(member.id(), member.key());
@@ -93,7 +85,7 @@ public record ValidatorNames(
         }
       }
     }
-    return new ValidatorNames(names, own, known, old);
+    return new ValidatorNames(named, own, known, old);
   }
 
   /** Returns the identity of the validator that has or had a key, as far as it is known. */
@@ -102,7 +94,7 @@ public record ValidatorNames(
   }
 
   /** Returns the key in a committee of the validator that has or had {@code key}. */
-  public Optional<PublicKey> keyIn(Committee committee, PublicKey key) {
+  private Optional<PublicKey> keyIn(Committee committee, PublicKey key) {
     return committee.contains(key) ? Optional.of(key) : committee.key(id(key));
   }
 
@@ -113,32 +105,27 @@ public record ValidatorNames(
         .findFirst();
   }
 
-  /** Returns the operator's name for a validator, without any mark. */
-  public Optional<String> name(PublicKey key) {
-    return Optional.ofNullable(names.get(key))
-        .or(
-            () ->
-                names.entrySet().stream()
-                    .filter(named -> areOfOne(named.getKey(), key))
-                    .map(Map.Entry::getValue)
-                    .findFirst());
-  }
-
-  private boolean areOfOne(PublicKey one, PublicKey other) {
-    return id(one).equals(id(other));
+  /** Returns whether the key is, or was, one of this node's validator. */
+  public boolean isOwn(PublicKey key) {
+    return own.stream().anyMatch(held -> id(held).equals(id(key)));
   }
 
   /**
-   * Returns {@code alice}, {@code alice (this node)}, {@code alice (earlier key)}, or the address
-   * in place of a missing name.
+   * Returns {@code alice (axdev1y699re...5y6k)}, with {@code this node} or {@code earlier key}
+   * added where that is so. A validator without a name is shown by its whole address.
    */
   public String of(Address validator) {
-    return name(validator.key()).orElseGet(validator::toString) + mark(validator.key());
+    return shown(validator, validator.brief());
   }
 
-  /** Like {@link #of}, but shows eight digits of the key in place of a missing name. */
-  public String brief(PublicKey key) {
-    return name(key).orElseGet(key::brief) + mark(key);
+  private String shown(Address validator, String address) {
+    PublicKey key = validator.key();
+    DisplayName name = names.get(key);
+    if (name == null) {
+      return validator + (isOwn(key) ? " (" + OWN + ")" : "");
+    }
+    String mark = isOwn(key) ? ", " + OWN : "";
+    return name + " (" + address + (replaced.contains(key) ? ", earlier key" : mark) + ")";
   }
 
   /** Returns whether {@link #in} could change the text, whatever the names are. */
@@ -148,16 +135,17 @@ public record ValidatorNames(
 
   /** Returns the text with each address shown as by {@link #of}. Doing so twice changes nothing. */
   public String in(String text) {
-    return ADDRESS
-        .matcher(text)
-        .replaceAll(
-            found -> Address.ofAnyNetwork(found.group()).map(this::of).orElse(found.group()));
+    return replace(text, this::of);
   }
 
-  private String mark(PublicKey key) {
-    if (replaced.contains(key) && name(key).isPresent()) {
-      return " (earlier key)";
-    }
-    return own.stream().anyMatch(held -> areOfOne(held, key)) ? OWN : "";
+  /** Like {@link #in}, but keeps the whole addresses, for a text that somebody approves. */
+  public String inFull(String text) {
+    return replace(text, address -> shown(address, address.toString()));
+  }
+
+  private static String replace(String text, Function<Address, String> show) {
+    return ADDRESS
+        .matcher(text)
+        .replaceAll(found -> Address.ofAnyNetwork(found.group()).map(show).orElse(found.group()));
   }
 }

@@ -360,7 +360,7 @@ public abstract class Codec<T> {
   }
 
   /** Creates a codec for a type with 15 fields. */
-  public static <T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O> Codec<T> of(
+  public static <T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O, P> Codec<T> of(
       String type,
       int cap,
       Field<T, A> a,
@@ -378,15 +378,16 @@ public abstract class Codec<T> {
       Field<T, M> m,
       Field<T, N> n,
       Field<T, O> o,
-      Constructors.Of15<T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O> make) {
+      Field<T, P> p,
+      Constructors.Of16<T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O, P> make) {
     return made(
         type,
         cap,
         r ->
             make.of(
                 r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i),
-                r.of(j), r.of(k), r.of(l), r.of(m), r.of(n), r.of(o)),
-        List.of(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o));
+                r.of(j), r.of(k), r.of(l), r.of(m), r.of(n), r.of(o), r.of(p)),
+        List.of(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p));
   }
 
   private static <T> Codec<T> made(

@@ -91,9 +91,9 @@ public final class Constructors {
     T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k, L l, M m);
   }
 
-  /** A constructor with 15 arguments. */
+  /** A constructor with 16 arguments. */
   @FunctionalInterface
-  public interface Of15<T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O> {
-    T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k, L l, M m, N n, O o);
+  public interface Of16<T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O, P> {
+    T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k, L l, M m, N n, O o, P p);
   }
 }

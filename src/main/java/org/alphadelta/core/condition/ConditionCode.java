@@ -246,14 +246,14 @@ public enum ConditionCode implements Labeled {
       0,
       "stolen-key",
       "An open or scheduled change would remove this validator, replace its key or change its role.",
-      "Read it with 'adn validator show ID'. If it is a request to leave that you did not send, the key is stolen."),
+      "Read it with 'adn proposal show ID'. If it is a request to leave that you did not send, the key is stolen."),
   CHANGE_VOTE_NEEDED(
       WARNING,
       0,
       0,
       "add-a-validator",
       "A validator change is open, and this governor has not voted on it.",
-      "Read it with 'adn validator show ID', then vote with 'adn validator vote'."),
+      "Read it with 'adn proposal show ID', then vote with 'adn proposal vote'."),
   VOTE_NEEDED(
       WARNING,
       0,
@@ -274,7 +274,7 @@ public enum ConditionCode implements Labeled {
       0,
       "add-a-validator",
       "A validator change is open or scheduled, and needs nothing from this node.",
-      "Follow it with 'adn validator show ID'."),
+      "Follow it with 'adn proposal show ID'."),
   UPGRADE_SCHEDULED(
       INFO,
       0,

@@ -15,6 +15,7 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.Rationale;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.signer.SignerFrame;
 
@@ -107,11 +108,16 @@ public record Permission(
 
   static String describe(ProposalTerms terms) {
     return lenientFormat(
-        "upgrade at height %s to %s, which has %s validators and %s",
+        "upgrade at height %s to %s, which has %s validators and %s%s",
         terms.activationHeight(),
         describe(UpgradeCertificates.successor(terms)),
         terms.successor().size(),
-        terms.alphaHeader().inherits() ? "keeps the balances" : "DROPS ALL BALANCES");
+        terms.alphaHeader().inherits() ? "keeps the balances" : "DROPS ALL BALANCES",
+        describe(terms.rationale()));
+  }
+
+  static String describe(Optional<Rationale> rationale) {
+    return rationale.map(words -> " (" + words.sentence() + ")").orElse("");
   }
 
   private static String describe(GenesisPairId pair) {

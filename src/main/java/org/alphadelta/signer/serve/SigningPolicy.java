@@ -10,6 +10,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.genesis.Attestation;
@@ -109,17 +110,21 @@ record SigningPolicy(
         content.length() == 2 * PublicKey.LENGTH
             ? Optional.of(new PublicKey(content.slice(PublicKey.LENGTH, content.length())))
             : Optional.empty();
-    if (!request.message().equals(Application.signingBytes(chain, request.key(), rotates))) {
+    Optional<DisplayName> name =
+        content.length() > PublicKey.LENGTH
+            ? DisplayName.parse(content.slice(PublicKey.LENGTH, content.length()).utf8())
+            : Optional.empty();
+    if (!request.message().equals(Application.signingBytes(chain, request.key(), rotates, name))) {
       return Optional.empty();
     }
     String sentence =
         lenientFormat(
             "Apply on %s with the key %s, %s.",
             chain,
-            request.key().hex(),
+            new Address(chain.network(), request.key()),
             rotates
                 .map(old -> "as the successor of the key " + old.hex())
-                .orElse("to become a validator"));
+                .orElse("to become a validator" + name.map(one -> " named " + one).orElse("")));
     return Optional.of(new Ruling.Attended(Permission.exactly(request.message(), sentence)));
   }
 
@@ -138,7 +143,8 @@ record SigningPolicy(
               ? yes(tx.chain(), vote.proposal(), shown)
               : once(tx, "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
       case Payload.AttestReadiness ready -> readiness(tx.chain(), ready);
-      case Payload.ProposeChange propose -> once(tx, "Propose to " + describe(propose.change()));
+      case Payload.ProposeChange propose ->
+          once(tx, "Propose to " + describe(tx.chain(), propose.change()));
       case Payload.VoteOnChange vote ->
           once(
               tx,
@@ -148,7 +154,7 @@ record SigningPolicy(
                   vote.change().hex(),
                   shown
                       .flatMap(submitted -> change(tx.chain(), vote.change(), submitted))
-                      .map(SigningPolicy::describe)
+                      .map(change -> describe(tx.chain(), change))
                       .orElse("the node has not shown it; look it up on another node")));
       case Payload.ConfirmSync confirm -> ifServed(tx.chain(), new Ruling.Unattended());
     };
@@ -185,8 +191,8 @@ record SigningPolicy(
   private static Ruling once(Transaction tx, String action) {
     String sentence =
         lenientFormat(
-            "%s, on %s, as transaction %s of the key %s.",
-            action, tx.chain(), tx.sequence(), tx.sender().brief());
+            "%s, on %s, as transaction %s of %s.",
+            action, tx.chain(), tx.sequence(), new Address(tx.chain().network(), tx.sender()));
     return new Ruling.Attended(Permission.exactly(tx.signingBytes(), sentence));
   }
 
@@ -224,22 +230,8 @@ record SigningPolicy(
         : Optional.empty();
   }
 
-  private static String describe(ValidatorChange change) {
-    return switch (change) {
-      case ValidatorChange.Add add ->
-          "add the key " + add.application().key().hex() + " with the role " + add.role().label();
-      case ValidatorChange.Remove remove -> "remove the validator " + remove.validator().hex();
-      case ValidatorChange.Replace replace ->
-          "replace the key "
-              + replace.validator().hex()
-              + " by "
-              + replace.application().key().hex();
-      case ValidatorChange.SetRole role ->
-          "give the validator " + role.validator().hex() + " the role " + role.role().label();
-      case ValidatorChange.Rotate rotate ->
-          "rotate the key " + rotate.validator().hex() + " to " + rotate.application().key().hex();
-      case ValidatorChange.Leave leave ->
-          "leave the committee with the key " + leave.validator().hex();
-    };
+  private static String describe(ChainId chain, ValidatorChange change) {
+    return change.summary(key -> new Address(chain.network(), key).toString())
+        + Permission.describe(change.rationale());
   }
 }

@@ -3,7 +3,7 @@ import { html, nothing, repeat, svg } from '../lit.js';
 import { currentChain, get, keepFresh, node, route } from '../api.js';
 import * as format from '../format.js';
 import {
-  age, account, badge, card, empty, facts, failure, foreign, heading, href, id, stylesheet, table,
+  account, age, badge, card, empty, facts, failure, foreign, heading, href, id, named, stylesheet, table,
 } from '../ui.js';
 import { within } from './chain/chains.js';
 import { INTERVALS, readPace } from './chain/pace.js';
@@ -142,7 +142,7 @@ function condition({ code, severity, since, sentence, next_step: nextStep, page:
       ${badge(format.label(severity), SEVERITY_TONES[severity])} <code>${code}</code>
       <span class="muted small">began ${age(Date.parse(since))}</span>
     </div>
-    <p>${foreign(sentence.charAt(0).toUpperCase() + sentence.slice(1))}.</p>
+    <p>${named(sentence.replace(/^[a-z](?![a-z]*1)/, (first) => first.toUpperCase()))}.</p>
     <p><b>Next step:</b> ${withCommands(nextStep)}</p>
     <p class="muted small">Runbook: <code>${runbook}</code></p>
   </li>`;

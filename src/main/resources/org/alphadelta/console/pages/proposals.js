@@ -2,8 +2,10 @@
 // ?network= and ?generation= limit both to one generation, and ?skip= lists older proposals.
 import { html, nothing } from '../lit.js';
 import * as format from '../format.js';
-import { card, empty, facts, heading, href, id, notice, stylesheet, table } from '../ui.js';
-import { node } from '../api.js';
+import {
+  card, empty, facts, foreign, heading, href, id, notice, rationale, stylesheet, table,
+} from '../ui.js';
+import { get, node } from '../api.js';
 import { accountLink, blockLink, pairName, whole, within } from './chain/chains.js';
 import { distance } from './chain/pace.js';
 import { changesCard } from './proposals/changes.js';
@@ -24,10 +26,20 @@ export default function open(view) {
 }
 
 async function showAll(reader, skip) {
-  const [pages, upgrades] = await Promise.all([reader.pages(skip), reader.unstoredUpgrades()]);
+  const [pages, upgrades, changes] = await Promise.all(
+    [reader.pages(skip), reader.unstoredUpgrades(), openChanges()]);
   return html`${heading('Proposals', 'Validators vote on proposals to replace both chains.')}
+    ${changes}
     ${pages.length ? pages.map(generationCard) : empty(whyNoChain())}
     ${upgrades.length ? unstoredCard(upgrades) : nothing}`;
+}
+
+async function openChanges() {
+  const { open } = node.status.chains.length ? await get('/v1/validators') : { open: [] };
+  const count = open.filter((change) => change.voting_ends_height).length;
+  if (count === 0) return nothing;
+  return notice('info', html`The governors are voting on
+    <a href=${href(['validators'])}>${format.count(count, 'validator change')}</a>.`);
 }
 
 function whyNoChain() {
@@ -67,6 +79,7 @@ function columns(chain) {
   return [
     { title: 'Proposal', cell: link },
     { title: 'Status', cell: (row) => html`${statusBadge(row, chain)} ${balancesBadge(row)}` },
+    { title: 'Title', class: 'wide-only', cell: (row) => foreign(row.rationale?.title ?? '') },
     { title: 'Upgrade to', class: 'wide-only', cell: targetName },
     { title: 'Proposer', class: 'wide-only', cell: (row) => accountLink(chain, row.proposer) },
     { title: 'Yes votes', class: 'wide-only', cell: votes },
@@ -102,7 +115,7 @@ async function showOne(reader, proposalId) {
       <div class="row">${statusBadge(tally, tally)} ${timelineLink(proposalId)}</div>
     </div>
     ${dropsBalances(proposal) ? balancesWarning() : nothing}
-    ${outlook(review)} ${changesCard(review)}
+    ${outlook(review)} ${changesCard(review)} ${rationale(proposal.rationale)}
     <div class="columns">${tallyCard(review)} ${rulesCard(review)}</div>
     ${votersCard(review)} ${splitCard(review)} ${termsCard(review)}`;
 }

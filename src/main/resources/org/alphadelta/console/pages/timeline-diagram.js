@@ -1,7 +1,7 @@
 // Draws the steps twice: as lanes from left to right, and as a list along the same lanes.
 import { html, nothing, repeat, svg } from '../lit.js';
 import * as format from '../format.js';
-import { badge, foreign, href } from '../ui.js';
+import { badge, href, named } from '../ui.js';
 import { COLUMN, stayersSentence } from './timeline-steps.js';
 
 const MAX_LISTED_EVENTS = 100;
@@ -150,7 +150,7 @@ function description(step) {
 
 function eventList(events) {
   const item = (event) =>
-    html`<li><a href=${eventAddress(event)}>${event.id}</a> ${foreign(event.sentence)}</li>`;
+    html`<li><a href=${eventAddress(event)}>${event.id}</a> ${named(event.sentence)}</li>`;
   const shown = events.slice(-MAX_LISTED_EVENTS);
   return html`<details class="small">
     <summary>${format.count(events.length, 'journal event')}</summary>

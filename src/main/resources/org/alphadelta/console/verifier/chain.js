@@ -60,8 +60,9 @@ export function follow(claim, changes) {
     check(header.height > lastChange(longer), 'change-out-of-order',
       `The validator change in block ${header.height} is out of order.`);
     checkCertified(claim, header, commit, before);
-    const added = next.members.filter(({ key, role, firstKey }) => !before.members.some((one) =>
-      one.key === key && one.role === role && one.firstKey === firstKey));
+    const added = next.members.filter(({ key, role, firstKey, name }) =>
+      !before.members.some((one) =>
+        one.key === key && one.role === role && one.firstKey === firstKey && one.name === name));
     const removed = before.members.length + added.length - next.members.length;
     check(header.upgrade === null && header.nextCommittee === committeeHash(next)
       && Math.max(added.length, removed) === 1 && !added.some(({ key }) => longer.left.has(key)),

@@ -12,14 +12,16 @@ export const MAX_MEMO_BYTES = 896;
 export const NONCE_BYTES = 16;
 const MAX_MEMBERS = 200;
 /** As HistoryBudget.MAX_CHANGES in Java. */
-const MAX_CHANGES = 8995;
+const MAX_CHANGES = 8717;
 const [hash, key, signature] = [bytes(32), bytes(32), bytes(64)];
 const [uint32, uint64] = [between(0n, 2n ** 31n - 1n), between(0n, 2n ** 63n - 1n)];
 const [network, kind, generation] = [between(0n, 2n), between(ALPHA, DELTA), uint32];
 const anchor = optional(message({ height: uint64, hash }));
 const trees = list(hash, 16);
 
-const Member = message({ key, role: between(GOVERNOR, PUBLIC), firstKey: optional(key) });
+const Member = message({
+  key, role: between(GOVERNOR, PUBLIC), firstKey: optional(key), name: optional(bytes()),
+});
 export const Committee = message({
   members: list(Member, MAX_MEMBERS, (one) => one.key),
 });
@@ -74,6 +76,7 @@ const Terms = message({
   deltaMinAlphaBlocks: uint64, minGovernors: uint32, minPublics: uint32,
   readinessRequired: between(0n, 1n),
   alphaHeader: GenesisHeader, deltaHeader: GenesisHeader, successor: Committee,
+  rationale: optional(message({ title: bytes(), reason: bytes() })),
 });
 const Transfer = message({
   recipient: key, amount: uint64, memo: bytes(), nonce: optional(bytes(NONCE_BYTES)),

@@ -1,7 +1,7 @@
 // Asks a node for its genesis, certificates, newest blocks and an account, and believes only what
 // follows from the pin file. Nothing that the node merely states reaches the findings.
 import { follow, verifyAccount, verifyBlock, verifyReceipt } from './chain.js';
-import { Refusal, check, toHex } from './encoding.js';
+import { Refusal, check, toHex, utf8 } from './encoding.js';
 import {
   ALPHA, CertifiedBlock, Committee, CommitteeChange, DELTA, GOVERNOR, GenesisHeader, NETWORKS,
   PUBLIC, PairId, SignedAttestation, SplitProof, StateProof, UpgradeCertificate, chainOf,
@@ -67,8 +67,9 @@ function genesisHeaderOf({ header }, kind) {
 /** Returns the genesis that the node claims: its `pair` id, `founders`, and both `claims`. */
 export function claimedGenesis(json) {
   const [alpha, delta] = [genesisHeaderOf(json.alpha, ALPHA), genesisHeaderOf(json.delta, DELTA)];
-  const member = ({ key, role, first_key: firstKey }) => ({
+  const member = ({ key, role, first_key: firstKey, name }) => ({
     key, role: role === 'governor' ? GOVERNOR : PUBLIC, firstKey: firstKey === key ? null : firstKey,
+    name: name ? utf8(name) : null,
   });
   const founders = checked(Committee, { members: json.alpha.committee.members.map(member) });
   check([alpha, delta].every((header) => header.committee === committeeHash(founders)),

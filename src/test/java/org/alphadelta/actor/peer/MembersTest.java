@@ -4,9 +4,9 @@ import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** Validator 4 rotates to key 9, in real blocks. */
 class MembersTest {
-  private final TestChains chains = new TestChains(Actors.committee(4, 0), 0);
+  private final TestChains chains =
+      new TestChains(Actors.named(Actors.committee(4, 0), 4, "dora"), 0);
 
   @Test
   void aKeyIsAMemberFromItsSchedulingUntilItHasLeftBothChains() {
@@ -41,10 +42,10 @@ class MembersTest {
     assertThat(members().keys()).containsExactlyInAnyOrder(v(1), v(2), v(3), v(9));
     assertThat(members().retired()).containsExactly(v(4));
     ValidatorNames names =
-        new ValidatorNames(new TreeMap<>(Map.of(v(4), "dora")))
-            .withOwn(List.of(v(4)))
-            .following(chains.alpha.committees().from(0));
-    assertThat(names.brief(v(9))).isEqualTo("dora (this node)");
+        ValidatorNames.NONE.withOwn(List.of(v(4))).following(chains.alpha.committees().from(0));
+    assertThat(names.of(new Address(NetworkId.TESTNET, v(9))))
+        .startsWith("dora (")
+        .endsWith(", this node)");
   }
 
   private Members members() {

@@ -49,7 +49,8 @@ public final class SampleMetrics {
 
   public static Scrape scrape() {
     FakeNode node = node();
-    return new Scrape(Metrics.text(status(node), node.metrics().scrape()).body().utf8());
+    return new Scrape(
+        Metrics.text(status(node), node.names(), node.metrics().scrape()).body().utf8());
   }
 
   private static NodeStatus status(FakeNode node) {

@@ -19,6 +19,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -77,6 +78,18 @@ class GenesisFromTest {
     assertThat(made.json().at("/changes/differences")).isEmpty();
     assertThat(made.err()).contains("3 governors");
     assertThat(FewGovernors.note(4)).isEmpty();
+  }
+
+  @Test
+  void keepsNamesAndShowsOneThatPassesToAnotherKey() throws IOException {
+    membersAre(Actors.named(Actors.named(SOURCE.committee(), 1, "alice"), 2, "bob"));
+    create("--governor a1ice=V9").exitsWith(2);
+
+    Cli.Outcome made = create("--remove alice --governor a1ice=V9 --public bob").exitsWith(0);
+
+    assertThat(created().committee().name(Actors.v(2))).contains(new DisplayName("bob"));
+    assertThat(made.out() + made.err())
+        .contains("TAKES THE NAME OF " + new Address(NetworkId.TESTNET, Actors.v(1)));
   }
 
   @AfterEach

@@ -13,6 +13,9 @@ import java.util.TreeMap;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
@@ -24,6 +27,7 @@ import org.alphadelta.cli.FakeNode;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
@@ -107,6 +111,26 @@ class AccountShowTest {
   }
 
   @Test
+  void aNameThatTheNodeMadeUpIsRefusedWithPins() {
+    Committee claimed = Actors.named(Actors.committee(List.of(9), List.of()), 9, "alice");
+    node.on(
+        "GET /network/alpha/committee/latest",
+        new CommitteeAtJson(
+            ChainIdJson.of(chains.alpha.chain()),
+            2,
+            CommitteeJson.of(NetworkId.TESTNET, claimed),
+            claimed.canonical()));
+    Address founder = new Address(NetworkId.TESTNET, PAIR.committee().keys().getFirst());
+    node.on(
+        "GET /network" + Balance.path(ChainKind.ALPHA, founder) + "?proof=true",
+        entry(chains.alpha, chains.alpha.state(), founder));
+
+    assertThat(cli.run("account", "show", "alice", "--node", node.url()).exitsWith(0).out())
+        .contains(OWNER.toString());
+    cli.run("account", "show", "alice", "--node", node.url(), "--pins", pins).isRefused(3, "alice");
+  }
+
+  @Test
   void aTrueProofOfAnotherAccountIsRefused() {
     serve(chains.alpha, chains.alpha.state(), new Address(NetworkId.TESTNET, Actors.v(1)));
 
@@ -153,12 +177,14 @@ class AccountShowTest {
 
   /** Answers the request for {@link #OWNER} with the proof of {@code address} in this state. */
   private void serve(ChainHead head, ChainState state, Address address) {
+    node.on(request(head.chain().kind()), entry(head, state, address));
+  }
+
+  private static Record entry(ChainHead head, ChainState state, Address address) {
     ChainKind kind = head.chain().kind();
     StateKey key = new StateKey(Mappings.program(kind), Mappings.ACCOUNT, address.toString());
-    node.on(
-        request(kind),
-        new StateApi.Version(
-                head.chain(), head.height(), head.hash(), state.root(), Optional.empty(), 0)
-            .entry(state.prove(key).orElseThrow(), true));
+    return new StateApi.Version(
+            head.chain(), head.height(), head.hash(), state.root(), Optional.empty(), 0)
+        .entry(state.prove(key).orElseThrow(), true);
   }
 }

@@ -1,64 +1,88 @@
 package org.alphadelta.core.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ValidatorNamesTest {
   private static final Address ONE = address(1);
   private static final Address TWO = address(2);
   private static final Address THREE = address(3);
 
+  private final Member alice = member(ONE, "alice");
   private final ValidatorNames names =
-      ValidatorNames.parse(List.of("alice=" + ONE, "bob = " + TWO)).orElseThrow();
+      ValidatorNames.NONE.following(List.of(Committee.of(List.of(alice))));
 
   @Test
-  void aNameForAnyKeyHoldsForTheValidator() {
-    Member second = new Member(THREE.key(), Role.PUBLIC).with(ONE.key());
-    Address newest = address(4);
-    Committee now = Committee.of(List.of(second.with(newest.key())));
+  void aNameFollowsARotation() {
+    Committee now = Committee.of(List.of(alice.with(TWO.key())));
+    ValidatorNames later = names.withOwn(List.of(ONE.key())).following(List.of(now));
 
-    ValidatorNames later =
-        names.withOwn(List.of(THREE.key())).following(List.of(Committee.of(List.of(second)), now));
-
-    assertThat(later.in(THREE + ", " + ONE + ", " + newest))
-        .isEqualTo("alice (earlier key), alice (earlier key), alice (this node)");
-    assertThat(later.ownKey(now)).contains(newest.key());
-  }
-
-  @Test
-  void showsNamesAndMarksTheOwnValidator() {
-    String text = ONE + ", " + TWO + " and " + THREE + ".";
-
-    assertThat(names.withOwn(List.of(TWO.key())).in(text))
-        .isEqualTo("alice, bob (this node) and " + THREE + ".");
+    assertThat(later.in(ONE + ", " + TWO + ", " + THREE))
+        .isEqualTo(
+            "alice (%s, earlier key), alice (%s, this node), %s", ONE.brief(), TWO.brief(), THREE);
+    assertThat(later.ownKey(now)).contains(TWO.key());
+    assertThat(later.keys(new DisplayName("a1ice")::resembles)).containsExactly(TWO.key());
   }
 
   @Test
   void marksAnUnnamedOwnValidatorOnce() {
     ValidatorNames mine = names.withOwn(List.of(THREE.key()));
-
     assertThat(mine.in(mine.in(THREE.toString()))).isEqualTo(THREE + " (this node)");
   }
 
   @Test
-  void aNameHoldsAfterAnUpgradeToAnotherNetwork() {
-    assertThat(names.of(new Address(NetworkId.MAINNET, ONE.key()))).isEqualTo("alice");
+  void keepsAddressesThatAreToBeCopiedOrApproved() {
+    String command = "--to " + ONE + " " + ONE + "=5";
+    assertThat(names.in(command)).isEqualTo(command);
+    assertThat(names.inFull(ONE.toString())).isEqualTo("alice (" + ONE + ")");
   }
 
   @Test
-  void refusesEntriesThatCouldMislead() {
+  void refusesNamesThatCouldMislead() {
     assertThat(
             List.of(
-                List.of("alice=" + ONE, "alice=" + TWO),
-                List.of("alice=" + ONE, "bob=" + ONE),
-                List.of("alice (this node)=" + ONE),
-                List.of(TWO + "=" + ONE),
-                List.of("alice=" + ONE + "q"),
-                List.of(ONE.toString())))
-        .allSatisfy(entries -> assertThat(ValidatorNames.parse(entries)).isEmpty());
+                "",
+                "Alice",
+                "\u0430lice",
+                "a b",
+                "a\n",
+                "-a",
+                "a-",
+                "a--b",
+                "7",
+                "x".repeat(25),
+                "axtest1qq",
+                "axtestlqq",
+                "ax1qq",
+                "deadbeef",
+                "n0ne",
+                "thisnode"))
+        .allSatisfy(text -> assertThat(DisplayName.parse(text)).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "bob, bob",
+    "bob, b0b",
+    "alice, a1lce",
+    "modern, r-nodem",
+    "dave, clave",
+    "walt, vvalt"
+  })
+  void aCommitteeHasNoNamesThatLookAlike(String one, String other) {
+    List<Member> members = List.of(member(ONE, one), member(TWO, other));
+    assertThatThrownBy(() -> Committee.of(members)).isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private static Member member(Address address, String name) {
+    return new Member(address.key(), Role.PUBLIC).named(Optional.of(new DisplayName(name)));
   }
 
   private static Address address(int number) {

@@ -27,13 +27,16 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.Rationale;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Receipt;
@@ -80,6 +83,16 @@ class SigningPolicyTest {
             "an application",
             sign(Application.signingBytes(ALPHA, own, Optional.of(other))),
             "Attended"),
+        arguments(
+            "an application with a name",
+            sign(Application.signingBytes(ALPHA, own, Optional.empty(), DisplayName.parse("erin"))),
+            "Attended"),
+        arguments(
+            "an application with an invalid name",
+            sign(
+                Purpose.APPLICATION.signingBytes(
+                    ALPHA, Bytes.join(List.of(own.bytes(), Bytes.utf8("Erin"))))),
+            "signer-malformed"),
         arguments(
             "an attestation",
             attestation(new GenesisPairId(NetworkId.TESTNET, 0, hash("a"), hash("d")), KEY, "f"),
@@ -195,7 +208,9 @@ class SigningPolicyTest {
 
   @Test
   void showsAValidatorChangeOnlyIfItHasTheIdOfTheVote() {
-    ValidatorChange change = new ValidatorChange.Remove(NEXT.publicKey());
+    ValidatorChange change =
+        new ValidatorChange.Remove(NEXT.publicKey(), Optional.of(new Rationale("Retired", "")));
+    String removed = new Address(ALPHA.network(), NEXT.publicKey()).toString();
     Bytes context =
         new Transaction(ALPHA, KEY.publicKey(), 3, new Payload.ProposeChange(change)).canonical();
     Function<Hash, String> shown =
@@ -205,8 +220,9 @@ class SigningPolicyTest {
               policy.judge(new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context)));
           return ((Ruling.Attended) ruling).permission().sentence();
         };
-    assertThat(shown.apply(change.id(ALPHA, KEY.publicKey(), 3))).contains(NEXT.publicKey().hex());
-    assertThat(shown.apply(hash("another"))).doesNotContain(NEXT.publicKey().hex());
+    assertThat(shown.apply(change.id(ALPHA, KEY.publicKey(), 3)))
+        .containsSubsequence(removed, "Retired");
+    assertThat(shown.apply(hash("another"))).doesNotContain(removed);
   }
 
   private Hash permission(long sequence, Payload payload) {

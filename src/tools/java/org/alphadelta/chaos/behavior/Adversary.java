@@ -26,6 +26,7 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.wire.PeerMessage;
@@ -325,13 +326,21 @@ public final class Adversary implements Interceptor {
         chain.pair() == PairName.SOURCE ? laterCommittees(pair.committee()) : List.of());
   }
 
-  /** A key that comes in for another continues its identity. */
-  private static Committee withIdentities(Committee next, Committee before) {
+  /**
+   * A key that comes in for another continues its identity. Where members have names, a newcomer
+   * has its node's.
+   */
+  private Committee withIdentities(Committee next, Committee before) {
+    boolean hasNames = before.members().stream().anyMatch(one -> one.name().isPresent());
     Optional<PublicKey> gone = before.without(Set.copyOf(next.keys())).keys().stream().findFirst();
     List<Member> members = new ArrayList<>();
     for (Member one : next.members()) {
       PublicKey earlier = before.contains(one.key()) ? one.key() : gone.orElse(one.key());
-      members.add(new Member(one.key(), one.role(), before.id(earlier)));
+      Optional<DisplayName> name =
+          before.contains(earlier) || !hasNames
+              ? before.name(earlier)
+              : DisplayName.parse(host.roster().nameOf(earlier));
+      members.add(new Member(one.key(), one.role(), before.id(earlier), name));
     }
     return new Committee(members);
   }

@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
@@ -265,13 +264,18 @@ final class CommitteeRules extends NamedProperty {
       case ValidatorChange.Leave leave -> {}
     }
     List<Member> members = new ArrayList<>();
-    roles.forEach((key, role) -> members.add(new Member(key, role, idAfter(key, member))));
+    roles.forEach((key, role) -> members.add(memberAfter(key, role, member, change)));
     return Optional.of(Committee.of(members)).filter(any -> roles.containsValue(Role.GOVERNOR));
   }
 
-  /** A key that comes in for another continues its identity. */
-  private ValidatorId idAfter(PublicKey key, Optional<PublicKey> replaced) {
-    return current().id(current().contains(key) ? key : replaced.orElse(key));
+  /** A key that comes in for another continues its identity and its name. */
+  private Member memberAfter(
+      PublicKey key, Role role, Optional<PublicKey> replaced, ValidatorChange change) {
+    return current()
+        .member(key)
+        .or(() -> replaced.flatMap(current()::member))
+        .map(old -> new Member(key, role, old.id(), old.name()))
+        .orElseGet(() -> new Member(key, role).named(change.newName()));
   }
 
   private PublicKey newest(PublicKey key) {

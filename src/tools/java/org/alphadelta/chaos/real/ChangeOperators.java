@@ -2,6 +2,7 @@ package org.alphadelta.chaos.real;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.ChainOrigin;
@@ -110,7 +112,7 @@ final class ChangeOperators {
               () -> {
                 busy.remove(step.node());
                 accepted.add(step);
-                run.say(step.node() + " runs adn validator " + command.getFirst());
+                run.say(step.node() + " runs adn " + command.getFirst() + " " + command.get(1));
               });
     } catch (MissionFailed refused) {
       run.loop().execute(() -> refused(step.node(), String.valueOf(refused.getMessage())));
@@ -128,28 +130,41 @@ final class ChangeOperators {
 
   private List<Object> command(Payload payload) {
     if (payload instanceof Payload.VoteOnChange(Hash id, Ballot ballot)) {
-      return List.of("vote", id.hex(), ballot.label(), "--force", "--yes");
+      return List.of("proposal", "vote", id.hex(), ballot.label(), "--force", "--yes");
     }
     return switch (((Payload.ProposeChange) payload).change()) {
       case ValidatorChange.Add add ->
-          List.of("propose", "add", apply(add.application()), "--role", add.role().label());
+          List.of(
+              "validator",
+              "propose",
+              "add",
+              apply(add.application(), true),
+              "--role",
+              add.role().label());
       case ValidatorChange.Remove remove ->
-          List.of("propose", "remove", address(remove.validator()));
+          List.of("validator", "propose", "remove", address(remove.validator()));
       case ValidatorChange.Replace replace ->
-          List.of("propose", "replace", address(replace.validator()), apply(replace.application()));
+          List.of(
+              "validator",
+              "propose",
+              "replace",
+              address(replace.validator()),
+              apply(replace.application(), false));
       case ValidatorChange.SetRole set ->
-          List.of("propose", "role", address(set.validator()), set.role().label());
-      case ValidatorChange.Rotate rotate -> List.of("rotate-key", "--yes");
-      case ValidatorChange.Leave leave -> List.of("leave", "--force", "--yes");
+          List.of("validator", "propose", "role", address(set.validator()), set.role().label());
+      case ValidatorChange.Rotate rotate -> List.of("validator", "rotate-key", "--yes");
+      case ValidatorChange.Leave leave -> List.of("validator", "leave", "--force", "--yes");
     };
   }
 
   /** Has the newcomer's own node sign an application, and returns its file. */
-  private Path apply(Application planned) {
+  private Path apply(Application planned, boolean isNamed) {
     String name = run.homes().roster().nameOf(planned.key());
     Path file = run.homes().directory().resolve(name + ".application.json");
     if (!Files.exists(file)) {
-      adn(name, List.of("apply", "--out", file));
+      List<Object> command = new ArrayList<>(List.of("validator", "apply", "--out", file));
+      command.addAll(isNamed ? HomeSetup.nameOptions(name) : List.of());
+      adn(name, command);
     }
     return file;
   }
@@ -159,6 +174,6 @@ final class ChangeOperators {
   }
 
   private void adn(String node, List<Object> command) {
-    run.terminal().adn("validator %s --home %s", command, run.homes().node(node).path());
+    run.terminal().adn("%s --home %s", command, run.homes().node(node).path());
   }
 }

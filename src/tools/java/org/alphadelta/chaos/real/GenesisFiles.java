@@ -26,6 +26,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Terminal;
 
 /** Creates the genesis that a scenario describes, and the genesis of its upgrade. */
@@ -140,7 +141,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
       if (next.members().contains(node.name())) {
         keys.add(node.node().key());
         options.add(next.governors().contains(node.name()) ? "--governor" : "--public");
-        options.add(new Address(network, node.node().key()).toString());
+        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
       }
     }
     options.addAll(upgrade.inherits() ? List.of("--inherit-accounts") : accounts(network, keys));
@@ -172,7 +173,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
     for (NodeHome node : nodes) {
       if (committee.contains(node.name())) {
         options.add(!governed || governors.contains(node.name()) ? "--governor" : "--public");
-        options.add(new Address(network, node.node().key()).toString());
+        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
       }
     }
     return options;

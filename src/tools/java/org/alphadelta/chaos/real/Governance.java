@@ -26,6 +26,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.ledger.Payload;
@@ -71,10 +72,20 @@ final class Governance {
     String node = change.node();
     Address address = run.homes().addressOf(node, crew.stage().network());
     switch (change.kind()) {
-      case ADD -> elect(change, List.of("add", application(node), "--role", change.role().label()));
+      case ADD ->
+          elect(
+              change,
+              List.of(
+                  "add",
+                  application(node, HomeSetup.nameOptions(node)),
+                  "--role",
+                  change.role().label()));
       case REMOVE -> elect(change, List.of("remove", address));
       case REPLACE ->
-          elect(change, List.of("replace", address, application(change.successor().orElseThrow())));
+          elect(
+              change,
+              List.of(
+                  "replace", address, application(change.successor().orElseThrow(), List.of())));
       case ROLE -> elect(change, List.of("role", address, change.role().label()));
       case LEAVE ->
           crew.send(
@@ -88,10 +99,11 @@ final class Governance {
                 () -> crew.chains().lastChange(chain) > height));
   }
 
-  private Path application(String node) {
+  private Path application(String node, List<String> options) {
     Path file = run.homes().node(node).beside("application.json");
     crew.insist(
-        "the application of " + node, () -> crew.type(node, "validator apply --out %s", file));
+        "the application of " + node,
+        () -> crew.type(node, "validator apply --out %s %s", file, options));
     return file;
   }
 
@@ -132,7 +144,7 @@ final class Governance {
                 crew.send(
                     node,
                     Payload.VoteOnChange.class,
-                    () -> crew.type(node, "validator vote %s yes --yes", id.hex())));
+                    () -> crew.type(node, "proposal vote %s yes --yes", id.hex())));
     clients.pauseAlpha(false);
   }
 
@@ -230,7 +242,10 @@ final class Governance {
     each.accept(
         "--governor",
         upgrade.arguments().list("promoted").stream().filter(members::contains).toList());
-    each.accept("--public", upgrade.newcomers());
+    for (String node : upgrade.newcomers()) {
+      options.addAll(
+          List.of("--public", HomeSetup.named(node, run.homes().addressOf(node, network))));
+    }
     options.addAll(
         upgrade.inherits()
             ? List.of("--inherit-accounts")

@@ -15,17 +15,16 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -123,18 +122,20 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
 
   /**
    * Names the committee. This validator is the scenario's Byzantine node. Another member keeps the
-   * name that the operator has given it if the scenario uses that name too. The rest get the
-   * scenario's remaining names in the order of the committee, and then the start of their key.
+   * name that it has in the genesis if the scenario uses that name too. The rest get the scenario's
+   * remaining names in the order of the committee, and then the start of their key.
    */
   public Roster roster(Scenario scenario) {
     String self = scenario.byzantine().getFirst();
     Deque<String> free = new ArrayDeque<>(scenario.network().members());
     free.remove(self);
-    ValidatorNames given = config.settings().get(ConfigKeys.VALIDATOR_NAMES);
+
     Map<PublicKey, String> names = new HashMap<>(Map.of(key, self));
     for (PublicKey member : genesis.committee().keys()) {
-      given
+      genesis
+          .committee()
           .name(member)
+          .map(DisplayName::text)
           .filter(name -> !member.equals(key) && free.remove(name))
           .ifPresent(name -> names.put(member, name));
     }

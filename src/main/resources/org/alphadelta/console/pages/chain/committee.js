@@ -2,7 +2,9 @@
 import { html, nothing } from '../../lit.js';
 import { get, route } from '../../api.js';
 import * as format from '../../format.js';
-import { account, badge, bar, card, empty, id, notice, table } from '../../ui.js';
+import {
+  account, badge, bar, card, empty, foreign, id, notice, rationale, table,
+} from '../../ui.js';
 
 const TONES = { open: 'info', scheduled: 'warning', effective: 'good', rejected: 'bad' };
 
@@ -39,9 +41,10 @@ function members({ validators }) {
   ], validators, ({ key }) => key);
 }
 
-function what({ kind, validator, new_key: newKey, role }) {
+function what({ kind, validator, new_key: newKey, role, name }) {
+  const called = name ? html` named ${foreign(name)}` : nothing;
   switch (kind) {
-    case 'add': return html`Add ${account(newKey)} as a ${roleName(role)}`;
+    case 'add': return html`Add ${account(newKey)} as a ${roleName(role)}${called}`;
     case 'remove': return html`Remove ${account(validator)}`;
     case 'replace': return html`Replace the key ${account(validator)} by ${account(newKey)}`;
     case 'role': return html`Make ${account(validator)} a ${roleName(role)}`;
@@ -58,13 +61,16 @@ function status(change) {
   return badge(format.label(change.status), TONES[change.status]);
 }
 
-function pendingChange({ change, tally, outlook }) {
+function pendingChange({ change, tally, outlook, namesakes }) {
   return html`<h3>${status(change)} ${what(change)}</h3>
     ${tally ? votes(tally) : nothing}
     <p>Change ${id(change.change_id)} ${progress(change, tally)}
       ${change.awaits_confirmation ? 'The new key has yet to confirm that it is in sync.' : nothing}
       ${outlook ? afterwards(outlook) : nothing}</p>
-    ${outlook && !outlook.quorum ? noQuorum(outlook) : nothing}`;
+    ${outlook && !outlook.quorum ? noQuorum(outlook) : nothing}
+    ${namesakes.map((other) =>
+      notice('warning', html`The newcomer is not the former validator ${account(other)}.`))}
+    ${rationale(change.rationale)}`;
 }
 
 function votes({ governors, needed, yes, no }) {
@@ -102,6 +108,6 @@ function pastChanges(changes, hasOlder) {
       { title: 'Status', cell: status },
       { title: 'Alpha height', cell: height, class: 'numeric' },
     ], changes, (change) => change.change_id)}
-    ${hasOlder ? html`<p class="muted small"><code>adn validator history</code> lists the older
+    ${hasOlder ? html`<p class="muted small"><code>adn proposal list</code> lists the older
       changes.</p>` : nothing}`;
 }

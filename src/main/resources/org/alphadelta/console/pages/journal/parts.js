@@ -2,7 +2,7 @@
 import { html, nothing, repeat } from '../../lit.js';
 import { node } from '../../api.js';
 import * as format from '../../format.js';
-import { badge, foreign, heading, href, notice } from '../../ui.js';
+import { badge, foreign, heading, href, named, notice } from '../../ui.js';
 
 const MAX_PROBLEMS = 3;
 const SECTIONS = { Events: [], Explain: ['explain'], Integrity: ['verify'] };
@@ -47,11 +47,6 @@ export function eventLink(id) {
   return html`<a class="badge journal-id ${tone}" href=${eventAddress(id)}>${foreign(id)}</a>`;
 }
 
-/** A sentence from the journal, with its addresses shortened. */
-export function sentence(text) {
-  return foreign(text.replace(/\b[a-z]{2,12}1[02-9ac-hj-np-z]{58}\b/g, format.short));
-}
-
 /** A warning label for an entry that could not be decoded. */
 export function readingBadge({ reading }) {
   if (reading === 'known') return nothing;
@@ -63,7 +58,7 @@ export function entryList(entries, currentId) {
   const row = (entry) => html`<li aria-current=${entry.id === currentId ? 'true' : nothing}>
     <span class="muted small">${entry.time_millis ? format.time(entry.time_millis) : ''}</span>
     <span>${eventLink(entry.id)}</span>
-    <span class="journal-sentence">${readingBadge(entry)} ${sentence(entry.sentence)}</span>
+    <span class="journal-sentence">${readingBadge(entry)} ${named(entry.sentence)}</span>
   </li>`;
   return html`<ol class="journal-entries">${repeat(entries, (entry) => entry.id, row)}</ol>`;
 }

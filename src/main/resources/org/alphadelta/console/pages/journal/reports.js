@@ -4,9 +4,9 @@ import { html, nothing } from '../../lit.js';
 import { get, node, route } from '../../api.js';
 import * as format from '../../format.js';
 import {
-  badge, card, empty, failure, foreign, href, id as shortId, loading, notice,
+  as, badge, card, empty, failure, foreign, href, id, loading, named, notice, shortId,
 } from '../../ui.js';
-import { eventLink, frame, problems, resetForm, sentence, submitTo } from './parts.js';
+import { eventLink, frame, problems, resetForm, submitTo } from './parts.js';
 
 /** For each topic: its question, what its id means, and what to say if there are no sentences. */
 const TOPICS = new Map(Object.entries({
@@ -84,7 +84,7 @@ function story(topic, { state, sentences, omitted }) {
   if (sentences.length === 0) {
     return state === 'running' ? loading('the whole journal') : empty(TOPICS.get(topic)[2]);
   }
-  const line = ({ text, events }) => html`<li>${sentence(text)} ${citations(events)}</li>`;
+  const line = ({ text, events }) => html`<li>${named(text)} ${citations(events)}</li>`;
   return html`${omitted > 0
       ? html`<p class="muted"><code>adn journal explain</code> also prints
           ${format.count(omitted, 'older sentence')}.</p>`

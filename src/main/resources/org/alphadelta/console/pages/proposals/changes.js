@@ -2,7 +2,7 @@
 // (UpgradeChanges and Quantities). A row is {name, before, after, differs}.
 import { html, nothing } from '../../lit.js';
 import * as format from '../../format.js';
-import { card, notice, table } from '../../ui.js';
+import { card, id, notice, table } from '../../ui.js';
 import { KINDS, whole } from '../chain/chains.js';
 
 const UNKNOWN = 'unknown';
@@ -93,15 +93,24 @@ function totals({ changes, supply }, kind) {
 
 function members(old, proposed) {
   const role = (committee, { key }) => committee.find((member) => member.key === key)?.role;
-  const change = (member) => row(html`Member ${whole(member.address)}`,
+  const who = ({ name, address }) =>
+    (name ? html`${format.visible(name)} (${whole(address)})` : whole(address));
+  const change = (member) => row(html`Member ${who(member)}`,
     role(old, member) ?? 'none', role(proposed, member) ?? 'removed');
   const everybody = [...proposed, ...old.filter((member) => !role(proposed, member))];
-  const identity = (member) => row(html`Identity of ${whole(member.address)}`,
+  const identity = (member) => row(html`Identity of ${who(member)}`,
     (old.find(({ key }) => key === member.key) ?? member).first_key.slice(0, 8),
     member.first_key.slice(0, 8));
+  const naming = ({ key, name, address }) => {
+    const owner = name && old.find((other) => other.name === name && other.key !== key);
+    const taken = owner ? html`, <strong>taken from ${id(owner.address)}</strong>` : '';
+    return row(html`Name of ${whole(address)}${taken}`,
+      old.find((other) => other.key === key)?.name ?? 'none', name ?? 'none');
+  };
   return [
     row('Members', sizes(old), sizes(proposed)),
-    ...[...everybody.map(change), ...proposed.map(identity)].filter((one) => one.differs),
+    ...[...everybody.map(change), ...proposed.map(identity), ...proposed.map(naming)]
+      .filter((one) => one.differs),
   ];
 }
 

@@ -1,0 +1,169 @@
+package org.alphadelta.cli.proposal;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.validator.ValidatorText;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.Rationale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code adn proposal list}: one list of the upgrades and the validator changes. */
+@Command(
+    name = "list",
+    description = {
+      "List the proposed upgrades and validator changes, open ones first.",
+      "With --home, it marks those that await this validator's vote."
+    },
+    footer = {
+      "  adn proposal list --home node1",
+      "  adn proposal list --node http://127.0.0.1:4180 -o json"
+    })
+final class ProposalList extends ContextCommand {
+  @Mixin private final NodeOption node = new NodeOption();
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Show at most this many closed proposals (default: ${DEFAULT-VALUE}).")
+  private int limit = 20;
+
+  /**
+   * The result. {@code proposals} are the upgrades, and {@code more} says that {@code --limit} left
+   * some out.
+   */
+  record Report(
+      long height,
+      List<ProposalJson> proposals,
+      List<ChangeJson> changes,
+      List<Hash> awaitingVote,
+      boolean more) {}
+
+  private record Row(
+      Hash id, boolean closed, long height, String line, Optional<Rationale> rationale) {
+    static Row of(ProposalJson one) {
+      return new Row(
+          one.proposalId(),
+          one.status() != ProposalStatus.OPEN,
+          one.createdAtHeight(),
+          ProposalText.line(one),
+          one.terms().rationale());
+    }
+
+    static Row of(ChangeJson one) {
+      return new Row(
+          one.changeId(),
+          !one.status().isPending(),
+          one.createdAtHeight(),
+          ValidatorText.line(one),
+          one.rationale());
+    }
+  }
+
+  ProposalList(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    if (limit < 0) {
+      throw OperatorError.usage("--limit must not be negative.");
+    }
+    ProposalLookup lookup = new ProposalLookup(node.publicPort(context));
+    ProposalsJson first = lookup.node().get("/v1/proposals", ProposalsJson.class);
+    List<ProposalJson> upgrades = new ArrayList<>(first.proposals());
+    first
+        .nextSkip()
+        .filter(skip -> skip <= limit)
+        .ifPresent(skip -> upgrades.addAll(lookup.listed("", skip, limit)));
+    List<ChangeJson> changes = lookup.changes().newest(limit);
+    List<Row> all =
+        Stream.concat(upgrades.stream().map(Row::of), changes.stream().map(Row::of))
+            .sorted(Comparator.comparing(Row::closed).thenComparingLong(row -> -row.height()))
+            .toList();
+    List<Row> rows =
+        all.stream().limit(all.stream().filter(row -> !row.closed()).count() + limit).toList();
+    Set<Hash> shown = Set.copyOf(Json.list(rows, Row::id));
+    Report report =
+        new Report(
+            first.height(),
+            upgrades.stream().filter(one -> shown.contains(one.proposalId())).toList(),
+            changes.stream().filter(one -> shown.contains(one.changeId())).toList(),
+            own(lookup).map(own -> awaiting(own, lookup, first, changes)).orElse(List.of()),
+            rows.size() < all.size());
+    print(lines(rows, report), report);
+    if (report.more()) {
+      shell().say("There are older proposals. Raise --limit to see them.");
+    }
+    return ExitCode.DONE;
+  }
+
+  private Optional<CommitteeMemberJson> own(ProposalLookup lookup) {
+    return node.home().flatMap(home -> lookup.changes().validators().alpha()).stream()
+        .flatMap(alpha -> alpha.validators().stream())
+        .filter(member -> names().isOwn(member.key()))
+        .findFirst();
+  }
+
+  /** Every member votes on upgrades, but only governors vote on changes. */
+  private static List<Hash> awaiting(
+      CommitteeMemberJson own,
+      ProposalLookup lookup,
+      ProposalsJson upgrades,
+      List<ChangeJson> changes) {
+    List<Hash> ids = new ArrayList<>();
+    for (ProposalJson one : upgrades.proposals()) {
+      if (one.status() == ProposalStatus.OPEN
+          && upgrades.height() < one.votingEndsHeight()
+          && lookup.get(one.proposalId(), "/votes", VotesJson.class).votes().stream()
+              .noneMatch(vote -> vote.cast().voter().equals(own.address()))) {
+        ids.add(one.proposalId());
+      }
+    }
+    for (ChangeJson one : changes) {
+      if (one.status() == ChangeStatus.OPEN
+          && one.votingEndsHeight().isPresent()
+          && own.role() == Role.GOVERNOR
+          && one.votes().stream().noneMatch(vote -> vote.voter().equals(own.address()))) {
+        ids.add(one.changeId());
+      }
+    }
+    return ids;
+  }
+
+  private static List<String> lines(List<Row> rows, Report report) {
+    String indent = " ".repeat(21);
+    List<String> lines = new ArrayList<>();
+    for (Row row : rows) {
+      lines.add(row.line());
+      row.rationale().ifPresent(words -> lines.add(indent + words.quotedTitle()));
+      if (report.awaitingVote().contains(row.id())) {
+        lines.add(indent + "awaits your vote: adn proposal vote " + row.id().brief() + " yes|no");
+      }
+    }
+    return lines.isEmpty()
+        ? List.of((report.more() ? "no open" : "no") + " proposals at height " + report.height())
+        : lines;
+  }
+}

@@ -1,0 +1,161 @@
+package org.alphadelta.cli.proposal;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.RequestApi.VoteRequestJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.Failures;
+import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.JsonShape;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.genesis.AccountCounts;
+import org.alphadelta.cli.validator.ChangeSender;
+import org.alphadelta.cli.validator.ValidatorText;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.CastBallot;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn proposal vote}: votes on an upgrade or a validator change. */
+@Command(
+    name = "vote",
+    description = {
+      "Vote on an upgrade or a validator change. A Yes cannot be changed, so the command first shows what it agrees to.",
+      "On a validator change, only governors vote, a No is final too, and the proposer's No withdraws it. --wait then waits until the change is effective on both chains.",
+      "On an upgrade, you can switch between No and Abstain "
+          + CastBallot.MAX_CHANGES
+          + " times, and to Yes until voting ends."
+    },
+    footer = "  adn proposal vote 5f0c93ab yes --home " + "node1 --yes")
+final class ProposalVote extends ProposalAdminCommands.AdminRequest {
+  @Parameters(index = "0", paramLabel = "ID", description = "Proposal id, or its first digits.")
+  private HashPrefix id = HashPrefix.UNSET;
+
+  @Parameters(index = "1", paramLabel = "yes|no|abstain", description = "Your vote.")
+  private Ballot ballot = Ballot.ABSTAIN;
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  @Option(
+      names = "--force",
+      description =
+          "Agree to a validator change even if the validators that this node has seen lately would not form a quorum. A chain without a quorum stalls.")
+  private boolean force;
+
+  ProposalVote(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    NodeHttpClient admin = admin();
+    Hash proposal = proposal(id);
+    Optional<ChangeDetailJson> change = change(proposal);
+    return change.isPresent() ? voteOnChange(change.get()) : voteOnUpgrade(admin, proposal);
+  }
+
+  private int voteOnChange(ChangeDetailJson before)
+      throws IOException, ConfigException, InterruptedException {
+    Hash change = before.change().changeId();
+    if (ballot == Ballot.ABSTAIN) {
+      throw OperatorError.usage("A validator change takes only yes or no.");
+    }
+    if (ballot == Ballot.YES && before.change().status().isApproved()) {
+      shell().say("The change is approved already, and needs no more votes.");
+      print(
+          ValidatorText.line(changeSender().await(change, now -> true).change()),
+          JsonShape.of(ProposalAdminCommands.Report.class, Map.of("proposal_id", change)));
+      return ExitCode.DONE;
+    }
+    if (ballot == Ballot.YES && before.tally().isPresent()) {
+      ValidatorText.detail(before).forEach(line -> shell().say(names().in(line)));
+      confirmation.require(
+          shell(),
+          "A Yes cannot be taken back. It agrees to "
+              + names().inFull(before.change().summary())
+              + ".");
+    }
+    ChangeSender.Voted voted = changeSender().vote(change, ballot, force);
+    ChangeJson after = voted.detail().change();
+    print(
+        ValidatorText.line(after),
+        new ProposalAdminCommands.Report(Optional.of(change), voted.transaction(), voted.height()));
+    if (voted.late()) {
+      shell()
+          .say("The vote came too late and was not counted. The change is " + after.status() + ".");
+    }
+    return voted.late() ? ExitCode.NO : ExitCode.DONE;
+  }
+
+  private int voteOnUpgrade(NodeHttpClient admin, Hash proposal)
+      throws IOException, ConfigException, InterruptedException {
+    if (ballot == Ballot.YES) {
+      showChanges(proposal);
+      confirmation.require(
+          shell(),
+          "A Yes vote cannot be changed. If proposal "
+              + proposal
+              + " is approved, this validator leaves its current chain at the activation height.");
+    } else {
+      config().flatMap(SentryAdvice::forStaying).ifPresent(shell()::say);
+    }
+    return printResult(
+        proposal, admin.submit("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
+  }
+
+  /**
+   * Returns empty if the configuration is invalid, which must not keep a running node from voting.
+   */
+  private Optional<NodeConfig> config() {
+    try {
+      return Optional.of(HomeFiles.config(HomeFiles.existing(home()), context));
+    } catch (ConfigException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  /** A vote needs only the admin port, so a failure of the public port is only a warning. */
+  private void showChanges(Hash proposal) throws IOException {
+    ProposalLookup node;
+    TermsJson terms;
+    try {
+      node = proposals();
+      terms = node.get(proposal, "", ProposalJson.class).terms();
+    } catch (OperatorError | ConfigException unread) {
+      shell()
+          .say(
+              "warning: cannot tell whether this proposal drops all balances: "
+                  + Failures.told(unread).lines().getFirst());
+      return;
+    }
+    ProposalReview.warning(terms).ifPresent(shell()::say);
+    config()
+        .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context::runs))
+        .ifPresent(shell()::say);
+    progress().busy("Counting accounts");
+    ProposedFiles files = node.files(proposal, Optional.empty(), Optional.of(home()));
+    boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();
+    AccountCounts counts =
+        files.counts(Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);
+    List<String> lines =
+        ProposalReview.of(terms, OptionalLong.empty(), node, files, counts).after(List.of());
+    progress().erase();
+    lines.forEach(line -> shell().say(names().in(line)));
+  }
+}

@@ -1,0 +1,34 @@
+package org.alphadelta.cli.validator;
+
+import java.io.IOException;
+import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code adn validator list}: prints the committee. */
+@Command(
+    name = "list",
+    description = "List the validators, and the changes that are open or scheduled.",
+    footer = {
+      "  adn validator list --home node1",
+      "  adn validator list --node http://10.0.0.1:4180"
+    })
+final class ValidatorList extends ContextCommand {
+  @Mixin private final NodeOption node = new NodeOption();
+
+  ValidatorList(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    ValidatorsJson all = new ChangeLookup(node.publicPort(context)).validators();
+    print(ValidatorText.validators(all, names()), all);
+    return ExitCode.DONE;
+  }
+}
