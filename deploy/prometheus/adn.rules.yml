@@ -240,6 +240,22 @@ groups:
           next_step: "Check that the other validators are running, and that firewalls allow the peer port."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/firewall.md"
 
+      - alert: AdnLeftBehind
+        expr: adn_condition{code="left-behind"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has stayed behind, but is in the new committee."
+          next_step: "To follow, run 'adn genesis pin' against a node of the new chains, and restart with that pin file as the runbook says. To stay, set adn.genesis.follow to chain."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/left-behind.md"
+
+      - alert: AdnMarginLost
+        expr: adn_condition{code="margin-lost"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} sees a committee that tolerates no further fault."
+          next_step: "Contact the operators of the validators that do not sign. Until they are back, restart no other validator."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/lost-margin.md"
+
       - alert: AdnGenesisMissing
         expr: adn_condition{code="genesis-missing"} == 1
         for: 15s

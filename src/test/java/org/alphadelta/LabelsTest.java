@@ -43,7 +43,7 @@ class LabelsTest {
     assertThat(labels(Activity.values()))
         .containsExactly(
             "waiting",
-            "agreeing",
+            "validating",
             "below-watermark",
             "following",
             "syncing",
@@ -80,6 +80,8 @@ class LabelsTest {
             "history-contested",
             "inheritance-awaited",
             "node-behind",
+            "left-behind",
+            "margin-lost",
             "database-asynchronous",
             "preflight-failed",
             "genesis-differs",

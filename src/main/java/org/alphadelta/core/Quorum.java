@@ -37,4 +37,12 @@ public final class Quorum {
   public static long governanceNeeded(long total) {
     return (67 * total + 99) / 100;
   }
+
+  /**
+   * Returns how many of the {@code present} members may fail before consensus stops; 0 if it has no
+   * quorum.
+   */
+  public static int margin(int present, int total) {
+    return (int) Math.max(0, present - agreementNeeded(total));
+  }
 }

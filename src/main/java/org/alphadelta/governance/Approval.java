@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.Bytes;
@@ -27,6 +28,14 @@ import org.alphadelta.core.codec.FieldType;
  *     have reported that they are ready
  */
 public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<PublicKey> committed) {
+  private static final Map<String, String> RULES =
+      Map.of(
+          "governors_yes", "governors that voted yes",
+          "committed_governors", "committed governors",
+          "committed_public", "committed public validators",
+          "committed_of_new_committee", "committed members of the new committee",
+          "committed_governors_of_new_committee", "committed governors of the new committee");
+
   public Approval {
     rules = List.copyOf(rules);
     yes = Collections.unmodifiableSortedSet(new TreeSet<>(yes));
@@ -67,6 +76,11 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     public Bytes canonical() {
       return CODEC.encode(this);
     }
+  }
+
+  /** Says what the rule with this name counts. An unknown name is returned unchanged. */
+  public static String describe(String rule) {
+    return RULES.getOrDefault(rule, rule);
   }
 
   public boolean approved() {

@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
@@ -58,10 +59,14 @@ public record Tally(
     }
   }
 
-  /** The size of a committee, the Byzantine members that it tolerates, and its governors' bound. */
+  /**
+   * The size of a committee, how many of the members that will run it may fail, and its governors'
+   * bound.
+   */
   public record Tolerance(int members, int faults, GovernorBound governors) {
-    static Tolerance of(Committee committee) {
-      return new Tolerance(committee.size(), committee.tolerates(), committee.governorBound());
+    static Tolerance of(Committee committee, int running) {
+      return new Tolerance(
+          committee.size(), Quorum.margin(running, committee.size()), committee.governorBound());
     }
   }
 
@@ -98,8 +103,8 @@ public record Tally(
         Approval.divergent(proposal, state),
         stayers,
         seen,
-        Tolerance.of(proposal.terms().successor()),
-        Tolerance.of(stayers));
+        Tolerance.of(proposal.terms().successor(), now.committed().size()),
+        Tolerance.of(stayers, seen.size()));
   }
 
   /**

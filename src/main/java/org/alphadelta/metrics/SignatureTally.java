@@ -66,6 +66,7 @@ public final class SignatureTally {
   /** The members from which this node has received a vote directly. */
   private final Set<PublicKey> everVoted = new HashSet<>();
 
+  private final Set<PublicKey> newVoters = new HashSet<>();
   private Committee committee = Committee.EMPTY;
   private long height;
   private long finished;
@@ -132,6 +133,13 @@ public final class SignatureTally {
     return ownHeight;
   }
 
+  /** Returns the members that have been counted as signing since the previous call. */
+  public Set<PublicKey> takeVoters() {
+    Set<PublicKey> taken = Set.copyOf(newVoters);
+    newVoters.clear();
+    return taken;
+  }
+
   private void voted(PublicKey validator, long at) {
     Awaited late = awaited.get(at);
     if (late != null && late.members().remove(validator)) {
@@ -196,6 +204,9 @@ public final class SignatureTally {
   private void count(PublicKey member, long at, boolean voted) {
     ChainMetrics.Signatures counts = Objects.requireNonNull(counters.get(member));
     (voted ? counts.made() : counts.missed()).inc();
+    if (voted) {
+      newVoters.add(member);
+    }
     metrics.recentVotes().record(chain, at, member, voted);
   }
 }

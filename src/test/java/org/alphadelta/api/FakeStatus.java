@@ -49,7 +49,7 @@ final class FakeStatus {
                 List.of(world.pair.id().directory()),
                 1_790_000_000_000L,
                 false)),
-        Optional.of(new NodeStatus.ScheduledUpgrade(40, false)),
+        Optional.of(new NodeStatus.ScheduledUpgrade(40, false, false)),
         List.of(
             new NodeStatus.UpgradeProgress(
                 world.proposal.id(),
@@ -107,14 +107,14 @@ final class FakeStatus {
         head,
         world.pair.of(kind).hash(),
         Optional.of(Role.GOVERNOR),
-        Activity.AGREEING,
+        Activity.VALIDATING,
         0,
         height,
         world.committee.size(),
         world.committee.tolerates(),
         world.committee.governorBound(),
         false,
-        new Liveness(400, false, world.committee.size(), List.of(), List.of()),
+        new Liveness(400, false, world.committee.size(), List.of(), List.of(), List.of()),
         Freshness.of(Freshness.State.CURRENT));
   }
 }

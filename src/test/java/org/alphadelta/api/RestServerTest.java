@@ -289,7 +289,7 @@ class RestServerTest {
     assertThat(tally.path("needed").asInt()).isEqualTo(3);
     assertThat(tally.path("missing").asInt()).isEqualTo(1);
     assertThat(tally.path("tolerates").path("staying").asText()).isEqualTo("none");
-    assertThat(tally.path("tolerates").path("new").asText()).isEqualTo("1");
+    assertThat(tally.path("tolerates").path("new").asText()).isEqualTo("none");
     assertThat(tally.path("rules").size()).isEqualTo(5);
     assertThat(tally.path("stayers").path(0).path("last_seen").asText()).isEqualTo("3");
   }

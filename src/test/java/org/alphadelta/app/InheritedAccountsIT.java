@@ -169,7 +169,7 @@ class InheritedAccountsIT {
                 .filter(
                     status ->
                         status.conditions().stream()
-                            .allMatch(one -> one.code().equals("links-missing")))
+                            .allMatch(one -> one.code().matches("links-missing|margin-lost")))
                 .isPresent());
     network.stop(List.of(late));
     Adn.Outcome verified = Adn.run("journal", "verify", "--home", late.home().toString());

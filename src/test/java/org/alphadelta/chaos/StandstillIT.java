@@ -179,7 +179,7 @@ class StandstillIT {
         .status()
         .flatMap(status -> LiveMember.chain(status, ChainKind.ALPHA))
         .map(ChainStatusJson::liveness)
-        .filter(now -> now.inSight() == 4 && !now.stalled())
+        .filter(now -> now.online() == 4 && !now.stalled())
         .isPresent();
   }
 

@@ -22,7 +22,10 @@ final class ConditionsPage {
       | the journal | an event at the start and at the end; `adn journal explain stall` and `adn journal explain conditions` explain them |
 
       Act on a `critical` condition now, and on a `warning` before it does harm. An `info` is not a fault. Permanent facts, such as a
-      committee that tolerates no fault, are not conditions; the status shows them in its other lines.
+      committee that is too small to tolerate a fault, are not conditions; the status shows them in its other lines.
+
+      A cause is reported once: with `signer-away`, there is no `not-signing`. A stall, or an effect that is more urgent than its cause,
+      stays a condition with its own alert. Its field `cause` then names the other code, and the status and the console show it below that.
 
       A condition has a subject: a chain, a folder on a volume, a proposal id, or the whole node. It starts when its cause has lasted
       for the time in the column "starts", and ends when the cause has been gone for the time in the column "ends". A restart ends all

@@ -446,10 +446,10 @@ class NodeCommandsTest {
     assertThat(tally.out())
         .contains(
             "needed 3, missing 1, can still pass",
-            "no   governors_yes: have 2, need 3",
+            "no   governors that voted yes: have 2, need 3",
             "divergent " + Responses.address(3),
-            "target chain tolerates 1 (5 members), the source chain tolerates none (1 "
-                + "members)",
+            "target chain tolerates 1: 0 of its 5",
+            "source chain tolerates none",
             "stays " + Responses.address(1) + " governor, last signed height 7",
             "stays " + Responses.address(2) + " public, has not signed");
     assertThat(cli.type("proposal tally %s --node %s -o json", ID, node.url()).out())

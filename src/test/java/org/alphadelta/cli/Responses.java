@@ -38,7 +38,7 @@ public final class Responses {
 
   /** Returns the status of validator 1 at height 17, with {@code text} in every free-text field. */
   public static StatusJson status(String text) {
-    LivenessJson liveness = new LivenessJson(false, 0, 4, List.of());
+    LivenessJson liveness = new LivenessJson(false, 0, 4, List.of(), List.of());
     ChainStatusJson alpha =
         new ChainStatusJson(
             NetworkId.TESTNET,
@@ -75,7 +75,17 @@ public final class Responses {
         1,
         List.of(address(2)),
         List.of(
-            new ConditionJson(text, text, "warning", text, text, text, text, List.of(), List.of())),
+            new ConditionJson(
+                text,
+                text,
+                "warning",
+                text,
+                text,
+                text,
+                text,
+                List.of(),
+                List.of(),
+                Optional.empty())),
         Optional.of(
             new SeatJson(text, Optional.of(text), true, 1, 2, text, List.of(), Optional.empty())));
   }

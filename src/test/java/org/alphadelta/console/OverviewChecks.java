@@ -15,7 +15,7 @@ final class OverviewChecks implements PageChecks {
       """
       async (changes) => {
         const { nextEvent } = await import(new URL('console/pages/overview/next-event.js', location));
-        const { activity = 'agreeing', ...rest } = JSON.parse(changes);
+        const { activity = 'validating', ...rest } = JSON.parse(changes);
         const chains = [{ chain: 'alpha', genesis_hash: 'a', height: '100', activity }];
         const status = { phase: 'running', pair: { alpha: 'a' }, chains, conditions: [], ...rest };
         return nextEvent(status, null, 2000).sentence;

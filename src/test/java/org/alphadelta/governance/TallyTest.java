@@ -70,7 +70,7 @@ class TallyTest {
   @ParameterizedTest
   @CsvSource({"0,0", "1,0", "2,0", "3,0", "4,1", "6,1", "7,2", "10,3"})
   void countsTheFaultsThatAChainTolerates(int members, int faults) {
-    assertThat(Tally.Tolerance.of(committee(members, 0)).faults()).isEqualTo(faults);
+    assertThat(Tally.Tolerance.of(committee(members, 0), members).faults()).isEqualTo(faults);
   }
 
   /**
@@ -123,5 +123,15 @@ class TallyTest {
         Polls.PARAMETERS.freeze(),
         height,
         new TreeSet<>(List.of(v(1), v(4))));
+  }
+
+  @Test
+  void aMemberThatStaysBehindGivesTheNewChainNoMargin() {
+    Hash id = polls.submit(v(1), 0, TermsBuilder.from(Polls.CHAIN, polls.committee).build());
+    assertThat(tally(polls, id, 20).oldChain().faults()).as("two of five sign").isZero();
+    polls.yes(id, 1, 2, 3, 5);
+    assertThat(tally(polls, id, 20).newChain().faults()).isZero();
+    polls.yes(id, 4);
+    assertThat(tally(polls, id, 20).newChain().faults()).isOne();
   }
 }

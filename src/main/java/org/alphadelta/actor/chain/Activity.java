@@ -10,7 +10,7 @@ public enum Activity implements Labeled {
   /** Delta may not make its first block before Alpha has made its first few. */
   WAITING,
   /** The validator takes part in consensus on the next height. */
-  AGREEING,
+  VALIDATING,
   /**
    * The validator is in the next committee, but signs nothing until the chain has passed the
    * watermark that its operator has raised.
@@ -37,7 +37,7 @@ public enum Activity implements Labeled {
 
   /** Returns {@code STALLED} or {@code SYNCING} if a running chain is so, and otherwise this. */
   public Activity given(boolean stalled, boolean behind) {
-    if (this != AGREEING && this != FOLLOWING && this != CLOSING) {
+    if (this != VALIDATING && this != FOLLOWING && this != CLOSING) {
       return this;
     }
     if (stalled) {

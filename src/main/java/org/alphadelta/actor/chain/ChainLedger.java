@@ -108,13 +108,15 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    * @param included the transactions of the block
    * @param own this validator's votes in the block's commit certificate. Before consensus signs
    *     again, it checks that its own record of signed messages is not behind these votes.
+   * @param signers the members that have made the block
    */
   record Advanced(
       ChainKind kind,
       View view,
       BlockContext next,
       List<SignedTransaction> included,
-      List<SignedVote> own)
+      List<SignedVote> own,
+      List<PublicKey> signers)
       implements Notification {}
 
   /**
@@ -209,7 +211,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
     tell(
         List.of(),
-        store.block(signedHeight).map(newest -> own.in(newest.certificate())).orElse(List.of()));
+        store.block(signedHeight).map(newest -> own.in(newest.certificate())).orElse(List.of()),
+        List.of());
   }
 
   @Override
@@ -339,6 +342,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     if (isAgainstPin(pin.flatMap(pinned -> pinned.checkBlock(header)))) {
       return;
     }
+    List<PublicKey> signers = Attendance.signers(applied.block().certificate(), head.committee());
     shared.share(head.chain(), applied.block());
     store(applied);
     if (header.endsEpoch() || header.height() == 1) {
@@ -348,7 +352,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     if (!own.in(applied.block().certificate()).isEmpty()) {
       signedHeight = head.height();
     }
-    tell(applied.block().block().transactions(), shown);
+    tell(applied.block().block().transactions(), shown, signers);
   }
 
   /** Lets this chain rule out rival histories, of itself and of the upgrades that led to it. */
@@ -383,10 +387,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  private void tell(List<SignedTransaction> included, List<SignedVote> shown) {
+  private void tell(
+      List<SignedTransaction> included, List<SignedVote> shown, List<PublicKey> signers) {
     Optional<AlphaBlock> anchor =
         kind() == ChainKind.DELTA ? Optional.of(alpha.newest()) : Optional.empty();
-    pair.tell(new Advanced(kind(), view(), head.next(anchor), included, shown));
+    pair.tell(new Advanced(kind(), view(), head.next(anchor), included, shown, signers));
   }
 
   private View view() {

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.chain;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class ChainMonitor {
    * @param committee the committee of the next height; empty if no block is expected
    * @param heard the validators that have sent a message since the previous sample
    * @param unvoted the validators whose votes the round is waiting for
+   * @param votedHeight the newest height at which this node has voted, or 0
    */
   record Sample(
       long millis,
@@ -38,12 +40,14 @@ final class ChainMonitor {
       Committee committee,
       int round,
       Set<PublicKey> heard,
-      List<PublicKey> unvoted) {}
+      List<PublicKey> unvoted,
+      long votedHeight) {}
 
   private static final int ABSENT_AFTER = 2;
   private static final int LATE_AFTER = 3;
 
   private final Timeouts timeouts;
+  private final Attendance attendance = new Attendance();
 
   /** The time since which each committee member has been in the committee, as far as watched. */
   private final Map<PublicKey, Long> joined = new LinkedHashMap<>();
@@ -63,6 +67,11 @@ final class ChainMonitor {
 
   ChainMonitor(Timeouts timeouts) {
     this.timeouts = timeouts;
+  }
+
+  /** Notes that these members have voted or proposed. */
+  void signed(Collection<PublicKey> members, long at, long millis) {
+    attendance.signed(members, at, millis);
   }
 
   Liveness take(Sample sample) {
@@ -101,7 +110,12 @@ final class ChainMonitor {
     long idle = sample.millis() - advanced;
     boolean stalled = idle > overdueMillis();
     return new Liveness(
-        idle, stalled, sample.committee().size(), missing, stalled ? notVoting(sample) : List.of());
+        idle,
+        stalled,
+        sample.committee().size(),
+        missing,
+        stalled ? notVoting(sample) : List.of(),
+        attendance.notSigning(sample, missing));
   }
 
   /** Returns the members that have let the round wait for two periods while they were online. */

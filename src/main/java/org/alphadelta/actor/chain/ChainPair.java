@@ -356,7 +356,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       to(ChainKind.DELTA).ifPresent(OpenChain::alphaAdvanced);
       driveConsensus(ChainKind.DELTA);
     }
-    monitor.advanced(advanced.kind());
+    monitor.advanced(advanced);
     reports.included(advanced.kind(), advanced.included().size());
     if (advanced.kind() == ChainKind.ALPHA
         && views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {

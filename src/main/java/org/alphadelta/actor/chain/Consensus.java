@@ -93,9 +93,15 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    *     AskProgress}
    * @param unvoted the validators whose votes the current round is waiting for
    * @param votedHeight the newest height at which this process has sent a vote, or 0
+   * @param voters the members whose votes have come in time, since the previous request
    */
-  record Progress(int round, Set<PublicKey> heard, List<PublicKey> unvoted, long votedHeight) {
-    static final Progress UNKNOWN = new Progress(0, Set.of(), List.of(), 0);
+  record Progress(
+      int round,
+      Set<PublicKey> heard,
+      List<PublicKey> unvoted,
+      long votedHeight,
+      Set<PublicKey> voters) {
+    static final Progress UNKNOWN = new Progress(0, Set.of(), List.of(), 0, Set.of());
   }
 
   private record SignerDue() implements Command {}
@@ -222,7 +228,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     Set<PublicKey> validators = peers.takeSenders();
     signatures.tick();
     int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
-    return new Progress(round, validators, engine.awaitedVoters(), signatures.ownHeight());
+    return new Progress(
+        round, validators, engine.awaitedVoters(), signatures.ownHeight(), signatures.takeVoters());
   }
 
   private void start(Start start) {

@@ -21,11 +21,11 @@ import org.alphadelta.ledger.ChainHead;
  * {@link Activity} on each chain changes as follows:
  *
  * <pre>
- * Delta: WAITING  -> AGREEING  Alpha has its first blocks (FOLLOWING outside the committee)
- * both:  FOLLOWING -> AGREEING a validator change puts one of the node's keys in the committee
- * both:  AGREEING -> FOLLOWING a validator change removes it; on Delta, at the closing block
- * Alpha: AGREEING -> STOPPED   the validator leaves at the activation height of an upgrade
- * Delta: AGREEING -> CLOSING   the validator has left Alpha
+ * Delta: WAITING  -> VALIDATING  Alpha has its first blocks (FOLLOWING outside the committee)
+ * both:  FOLLOWING -> VALIDATING a validator change puts one of the node's keys in the committee
+ * both:  VALIDATING -> FOLLOWING a validator change removes it; on Delta, at the closing block
+ * Alpha: VALIDATING -> STOPPED   the validator leaves at the activation height of an upgrade
+ * Delta: VALIDATING -> CLOSING   the validator has left Alpha
  * Delta: CLOSING  -> STOPPED   the last Delta block of the pre-upgrade committee is final
  * both:  STOPPED  -> ARCHIVED  the validator has left both chains and can never sign on them
  * both:  FOLLOWING -> STOPPED  the chain ends (only nodes outside the committee are FOLLOWING)
@@ -184,7 +184,7 @@ record PairLifecycle(
     if (head.filter(open -> !gateOpen(kind, open)).isPresent()) {
       return Activity.WAITING;
     }
-    return head.filter(this::isMember).isPresent() ? Activity.AGREEING : Activity.FOLLOWING;
+    return head.filter(this::isMember).isPresent() ? Activity.VALIDATING : Activity.FOLLOWING;
   }
 
   private boolean isMember(ChainHead head) {

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -94,12 +95,14 @@ final class PairMonitor {
     now.why().ifPresentOrElse(why -> held.put(now.kind(), why), () -> held.remove(now.kind()));
   }
 
-  /**
-   * Resets the consensus round that is shown for a chain to 0. Called when the chain moves to a new
-   * height.
-   */
-  void advanced(ChainKind kind) {
-    rounds.put(kind, 0);
+  /** Notes the signers of a new block, and resets the round that is shown to 0. */
+  void advanced(ChainLedger.Advanced block) {
+    rounds.put(block.kind(), 0);
+    signed(block.view(), block.signers());
+  }
+
+  private void signed(ChainLedger.View view, Collection<PublicKey> members) {
+    monitor(view).signed(members, view.height(), environment.monotonic().millis());
   }
 
   /**
@@ -118,6 +121,7 @@ final class PairMonitor {
     rounds.put(kind, progress.round());
     votedHeights.merge(kind, progress.votedHeight(), Math::max);
     check(view).sample(view.height());
+    signed(view, progress.voters());
     Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
     environment.selfIn(awaited).ifPresent(heard::add);
     Liveness now =
@@ -129,7 +133,8 @@ final class PairMonitor {
                     awaited,
                     Math.max(0, progress.round()),
                     heard,
-                    progress.unvoted()));
+                    progress.unvoted(),
+                    progress.votedHeight()));
     liveness.put(kind, now);
   }
 

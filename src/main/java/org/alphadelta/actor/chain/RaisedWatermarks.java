@@ -53,7 +53,7 @@ public record RaisedWatermarks(Supplier<List<SignRecord>> records) {
 
   /** Corrects the activity of a validator that would sign the next height but for its watermark. */
   Activity activity(Activity otherwise, ChainHead head) {
-    boolean signs = otherwise == Activity.AGREEING || otherwise == Activity.WAITING;
+    boolean signs = otherwise == Activity.VALIDATING || otherwise == Activity.WAITING;
     return signs && head.nextHeight() <= withheldHeight(head.chain())
         ? Activity.BELOW_WATERMARK
         : otherwise;

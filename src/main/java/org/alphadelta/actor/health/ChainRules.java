@@ -31,7 +31,43 @@ final class ChainRules {
         facts.chains().stream()
             .flatMap(c -> Stream.of(stalled(facts, c), behind(facts, c), notSigning(facts, c)))
             .flatMap(Optional::stream),
-        evidence(facts).stream());
+        Stream.concat(marginLost(facts).stream(), evidence(facts).stream()));
+  }
+
+  /**
+   * Both chains have the same validators, so they share one condition. Old blocks say nothing about
+   * the present.
+   */
+  private static Optional<Condition> marginLost(Facts facts) {
+    return facts.chains().stream()
+        .filter(
+            chain ->
+                chain.current() && !chain.liveness().stalled() && behind(facts, chain).isEmpty())
+        .flatMap(chain -> marginLost(facts, chain).stream())
+        .findFirst();
+  }
+
+  private static Optional<Condition> marginLost(Facts facts, Chain chain) {
+    List<PublicKey> absent = chain.liveness().notSigning();
+    int size = chain.committee().size();
+    int signing = size - absent.size();
+    if (chain.committee().tolerates() == 0 || Quorum.margin(signing, size) > 0) {
+      return Optional.empty();
+    }
+    String sentence =
+        lenientFormat(
+            "one more failure stalls %s: %s of %s validators sign, and a block needs %s; not signing: %s",
+            chain.name(),
+            signing,
+            size,
+            Quorum.agreementNeeded(size),
+            ConditionRules.addresses(facts, absent));
+    return Optional.of(
+        Condition.of(ConditionCode.MARGIN_LOST, Condition.NODE, facts.nowMillis(), sentence)
+            .with("signing", signing)
+            .with("needed", Quorum.agreementNeeded(size))
+            .with("committee", size)
+            .naming(absent));
   }
 
   private static Optional<Condition> stalled(Facts facts, Chain chain) {
@@ -57,7 +93,7 @@ final class ChainRules {
         Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
             .with("height", chain.height())
             .with("idle_seconds", now.idleMillis() / 1000)
-            .with("online", now.inSight())
+            .with("online", now.online())
             .with("not_voting", now.notVoting().size())
             .with("needed", Quorum.agreementNeeded(now.committee()))
             .with("committee", now.committee())
@@ -88,14 +124,14 @@ final class ChainRules {
 
   private static String cause(Facts facts, Chain chain) {
     Liveness now = chain.liveness();
-    if (now.inSight() == 0 && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
+    if (now.online() == 0 && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
       return "this node has not heard from any validator directly, so it may be cut off";
     }
     StringBuilder text =
         new StringBuilder(
             lenientFormat(
                 "%s of %s validators online, %s needed",
-                now.inSight(), now.committee(), Quorum.agreementNeeded(now.committee())));
+                now.online(), now.committee(), Quorum.agreementNeeded(now.committee())));
     if (!now.missing().isEmpty()) {
       text.append("; missing: ")
           .append(ConditionRules.few(now.missing(), ", ", one -> lastSeen(facts, one)));
@@ -103,7 +139,7 @@ final class ChainRules {
     if (!now.notVoting().isEmpty()) {
       text.append("; online but not voting: ")
           .append(ConditionRules.addresses(facts, now.notVoting()));
-    } else if (chain.round() > 0 && Quorum.agreement(now.inSight(), now.committee())) {
+    } else if (chain.round() > 0 && Quorum.agreement(now.online(), now.committee())) {
       text.append("; they have not agreed on a block in ").append(chain.round() + 1);
       text.append(" rounds");
     }
@@ -213,7 +249,7 @@ final class ChainRules {
     long connected =
         chain.committee().keys().stream().filter(facts.peers().validators()::contains).count();
     return Quorum.agreement((int) connected + 1, chain.committee().size())
-        ? "it is connected to enough validators, so the blocks are probably final before it can vote"
+        ? "it is connected to enough validators"
         : "it is connected to too few validators, and only downloads the final blocks";
   }
 

@@ -32,15 +32,20 @@ public final class ConditionRules {
    *     measured against a stricter limit, so that a value near the limit does not switch it.
    */
   public static List<Condition> evaluate(Facts facts, BiPredicate<ConditionCode, String> active) {
-    return Stream.of(
-            ChainRules.evaluate(facts),
-            PeerRules.evaluate(facts),
-            UpgradeRules.evaluate(facts),
-            CommitteeRules.evaluate(facts),
-            MachineRules.evaluate(facts, active))
-        .flatMap(Function.identity())
-        .sorted(ORDER)
-        .toList();
+    List<Condition> found =
+        Stream.of(
+                ChainRules.evaluate(facts),
+                PeerRules.evaluate(facts),
+                UpgradeRules.evaluate(facts),
+                CommitteeRules.evaluate(facts),
+                MachineRules.evaluate(facts, active))
+            .flatMap(Function.identity())
+            .sorted(ORDER)
+            .toList();
+    return Consequences.fold(
+        facts,
+        found,
+        one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject()));
   }
 
   static String addresses(Facts facts, Collection<PublicKey> validators) {

@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.sync.BlockSync;
 
 /**
@@ -145,6 +146,7 @@ public record Facts(
    * @param blocked why an upgrade that this validator voted for cannot continue
    * @param unattested present while too few founders' attestations are stored for a certificate
    * @param pending the next step of an approved upgrade that is not complete on this node
+   * @param missed the activated upgrade whose committee waits for this validator, which has stayed
    */
   public record Upgrades(
       long height,
@@ -154,7 +156,8 @@ public record Facts(
       List<String> obstacles,
       Optional<String> blocked,
       Optional<Unattested> unattested,
-      Optional<Pending> pending) {}
+      Optional<Pending> pending,
+      Optional<ProposalTerms> missed) {}
 
   /** An upgrade certificate needs the attestations of {@code needed} more of these founders. */
   public record Unattested(long needed, List<PublicKey> founders) {}

@@ -19,6 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.ProposalTerms;
 
 /** The conditions of open proposals and of upgrades. */
 final class UpgradeRules {
@@ -53,6 +54,7 @@ final class UpgradeRules {
         .ifPresent(found::add);
     now.blocked()
         .ifPresent(why -> found.add(ofNode(facts, SWAP_BLOCKED, "the upgrade is blocked: " + why)));
+    now.missed().ifPresent(terms -> found.add(leftBehind(facts, terms)));
     facts.awaited().ifPresent(chain -> found.add(awaited(facts, chain)));
     return found.stream();
   }
@@ -115,6 +117,18 @@ final class UpgradeRules {
     return lenientFormat(
         "the genesis attestations of %s more of the founders %s, which its certificate needs",
         few.needed(), ConditionRules.addresses(facts, few.founders()));
+  }
+
+  private static Condition leftBehind(Facts facts, ProposalTerms terms) {
+    String sentence =
+        lenientFormat(
+            "the network moved to %s g%s at height %s; this validator did not vote Yes and has stayed on the source chains, but the new committee of %s includes it and lacks its votes",
+            terms.targetNetwork(),
+            terms.targetGeneration(),
+            terms.activationHeight(),
+            terms.successor().size());
+    return ofNode(facts, ConditionCode.LEFT_BEHIND, sentence)
+        .with("activation_height", terms.activationHeight());
   }
 
   private static Condition awaited(Facts facts, AwaitedAccounts chain) {

@@ -13,6 +13,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -111,7 +112,14 @@ public record NodeStatus(
       GovernorBound governorBound,
       boolean concluded,
       Liveness liveness,
-      Freshness freshness) {}
+      Freshness freshness) {
+    /** Returns how many more validators may fail, counting only those that sign. */
+    public int margin() {
+      return liveness.stalled()
+          ? 0
+          : Quorum.margin(committeeSize - liveness.notSigning().size(), committeeSize);
+    }
+  }
 
   /**
    * A connected node. If it has several connections, {@code address} and {@code inbound} describe
@@ -165,8 +173,9 @@ public record NodeStatus(
    * @param activation the Alpha height of the activation
    * @param stale true if other validators announce the upgrade but the local chain state does not
    *     show it yet
+   * @param activated true once this node's Alpha has reached that height
    */
-  public record ScheduledUpgrade(long activation, boolean stale) {}
+  public record ScheduledUpgrade(long activation, boolean stale, boolean activated) {}
 
   /**
    * The progress of an upgrade. {@code blocked} gives the reason if it is waiting for the operator.

@@ -41,6 +41,7 @@ import org.alphadelta.core.condition.Condition;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.ChainHead;
 
@@ -238,7 +239,10 @@ final class StatusBoard {
             ? Optional.of(new Facts.Search(pins, genesis.have(), genesis.sentence(), unpinned))
             : Optional.empty(),
         joining(current),
-        chains.values().stream().map(chain -> facts.chain(chain, current)).toList(),
+        chains.values().stream()
+            .filter(chain -> !isGivenUp(chain, current))
+            .map(chain -> facts.chain(chain, current))
+            .toList(),
         facts.peers(connections, current),
         upgrades(connections.upgrade(), current),
         current.map(pair -> chains.get(pair + " " + ChainKind.ALPHA)).map(facts::changes),
@@ -280,7 +284,26 @@ final class StatusBoard {
         obstacles,
         shown().flatMap(UpgradeProgress::blocked),
         current.map(served::get).flatMap(UpgradeFacts::unattested),
-        shown().flatMap(UpgradeFacts::begun).or(() -> approved(current)));
+        shown().flatMap(UpgradeFacts::begun).or(() -> approved(current)),
+        missed(alpha(current)));
+  }
+
+  /** An operator who follows no upgrade has chosen to stay. */
+  private Optional<ProposalTerms> missed(Optional<ChainHead> alpha) {
+    return facts
+        .self(alpha)
+        .filter(self -> setup.follow().follows())
+        .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.missed(head, self)));
+  }
+
+  /**
+   * A validator that has followed late still serves the chains on which it had stayed, but they may
+   * stall.
+   */
+  private boolean isGivenUp(ChainPair.Advanced chain, Optional<GenesisPairId> current) {
+    return chain.view().head().split().isPresent()
+        && setup.environment().pins().retires(chain.pair())
+        && !current.equals(Optional.of(chain.pair()));
   }
 
   private Optional<Facts.Pending> approved(Optional<GenesisPairId> current) {
@@ -298,6 +321,7 @@ final class StatusBoard {
 
   NodeStatus status(Optional<GenesisPairId> current, List<Condition> conditions) {
     Optional<PublicKey> self = setup.environment().validator().map(Signer::publicKey);
+    boolean hasSplit = alpha(current).filter(head -> head.split().isPresent()).isPresent();
     return new NodeStatus(
         current.map(GenesisPairId::network).orElse(setup.environment().pins().network()),
         current.map(GenesisPairId::generation).orElse(setup.environment().pins().generation()),
@@ -313,7 +337,10 @@ final class StatusBoard {
         ConnectedPeer.of(connections),
         connections
             .upgrade()
-            .flatMap(u -> u.activation().map(height -> new ScheduledUpgrade(height, u.isStale()))),
+            .flatMap(
+                u ->
+                    u.activation()
+                        .map(height -> new ScheduledUpgrade(height, u.isStale(), hasSplit))),
         upgrades,
         alpha(current).map(NodeStatus.ChangeCounts::of).orElse(NodeStatus.ChangeCounts.NONE),
         offences().size(),

@@ -3,7 +3,11 @@ package org.alphadelta.actor.node;
 import java.util.Optional;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.health.Facts;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.governance.Progression;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.ChainHead;
 
 /** Finds out what an upgrade of the current chains lacks, for the node's conditions. */
 final class UpgradeFacts {
@@ -42,5 +46,18 @@ final class UpgradeFacts {
       case ALPHA_STARTED -> Optional.of(handover ? Facts.Pending.HANDOVER : Facts.Pending.ALPHA);
       case ALPHA_STABLE, DELTA_GENESIS_VERIFIED, DELTA_STARTED -> Optional.of(Facts.Pending.DELTA);
     };
+  }
+
+  /**
+   * Returns the activated upgrade that has a validator in both committees: the one that stays, and
+   * the new one.
+   */
+  static Optional<ProposalTerms> missed(ChainHead alpha, PublicKey self) {
+    return alpha
+        .state()
+        .governance()
+        .approved()
+        .map(Proposal::terms)
+        .filter(terms -> alpha.committee().contains(self) && terms.successor().contains(self));
   }
 }

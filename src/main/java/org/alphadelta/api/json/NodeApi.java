@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
 
 /**
  * The JSON records for a node's identity, status, peers, upgrades and health. A field named {@code
@@ -94,6 +95,7 @@ public interface NodeApi {
    *     validator, or "observer" for a node that only follows the chain
    * @param signedHeight the height of the latest block whose commit certificate contains this
    *     node's signature
+   * @param tolerates how many more validators may fail, counting only those that sign, or "none"
    * @param concluded whether the chain has produced its last block
    */
   record ChainStatusJson(
@@ -115,10 +117,15 @@ public interface NodeApi {
 
   /**
    * Whether a chain is making progress. {@code missing} lists the validators from which this node
-   * has received nothing recently, and {@code inSight} counts the other validators.
+   * has received nothing recently, and {@code online} counts the other validators. {@code
+   * notSigning} lists those that have neither voted for nor proposed a recent block.
    */
   record LivenessJson(
-      boolean stalled, @Numeric long idleSeconds, int inSight, List<MissingJson> missing) {}
+      boolean stalled,
+      @Numeric long idleSeconds,
+      int online,
+      List<MissingJson> missing,
+      List<Address> notSigning) {}
 
   /**
    * A validator from which this node has received nothing recently. {@code silentSeconds} is the
@@ -128,9 +135,10 @@ public interface NodeApi {
 
   /**
    * An approved upgrade and its activation height. {@code stale} is true if peers announce the
-   * upgrade but this node's own copy of the chain does not contain it yet.
+   * upgrade but this node's own copy of the chain does not contain it yet. {@code activated} is
+   * true if that height has passed, and the node is still on the source chains.
    */
-  record ScheduledJson(long activationHeight, boolean stale) {}
+  record ScheduledJson(long activationHeight, boolean stale, boolean activated) {}
 
   /**
    * Says which machine signs for a validator that runs on several machines. Only one machine at a
@@ -216,6 +224,7 @@ public interface NodeApi {
    * @param since when the cause began, in RFC 3339 and UTC
    * @param page the path of the runbook among adn's documents
    * @param validators all validators that the condition is about, such as the missing ones
+   * @param cause the code of another active condition, if this one is its effect
    */
   record ConditionJson(
       String code,
@@ -226,7 +235,8 @@ public interface NodeApi {
       String nextStep,
       String page,
       List<NumberJson> numbers,
-      List<Address> validators) {
+      List<Address> validators,
+      Optional<String> cause) {
     public static ConditionJson of(NetworkId network, Condition condition) {
       return new ConditionJson(
           condition.code().label(),
@@ -237,7 +247,8 @@ public interface NodeApi {
           condition.nextStep(),
           condition.code().page(),
           Json.list(condition.numbers(), one -> new NumberJson(one.name(), one.value())),
-          Json.list(condition.validators(), key -> new Address(network, key)));
+          Json.list(condition.validators(), key -> new Address(network, key)),
+          condition.cause().map(ConditionCode::label));
     }
   }
 

@@ -17,6 +17,7 @@ import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -58,7 +59,7 @@ public interface ValidatorApi {
    * The validators that sign the next block of one chain.
    *
    * @param height the height of that block
-   * @param tolerates the number of faulty validators that they withstand, or "none"
+   * @param tolerates how many of those that sign may fail, or "none"
    */
   record ChainValidatorsJson(
       ChainIdJson chain,
@@ -230,7 +231,7 @@ public interface ValidatorApi {
   /**
    * This node's quorum check of the committee that a change would leave.
    *
-   * @param tolerates the number of faulty validators that it would withstand, or "none"
+   * @param tolerates how many of the members that this node has seen could fail, or "none"
    * @param needed the number of its members that a block needs
    * @param seen the number of its members that this node has seen lately
    * @param quorum whether {@code seen} reaches {@code needed}
@@ -252,7 +253,7 @@ public interface ValidatorApi {
       return new OutlookJson(
           outlook.next().size(),
           outlook.next().keys(Role.GOVERNOR).size(),
-          ChainApi.tolerance(outlook.next().tolerates()),
+          ChainApi.tolerance(Quorum.margin(outlook.seen(), outlook.next().size())),
           outlook.next().governorBound(),
           outlook.needed(),
           outlook.seen(),

@@ -1,9 +1,11 @@
 package org.alphadelta.api.routes;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.node.NodeStatus;
@@ -26,7 +28,7 @@ import org.alphadelta.governance.ValidatorChanges;
  * Alpha's committee and changes at one height, with the validators that this node has seen lately.
  * The factories wait for the node, so they must run on a request's thread.
  */
-record CommitteeView(LedgerView alpha, Set<PublicKey> seen) {
+record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.ChainProgress> chains) {
   /** Whoever signed one of this many newest blocks is running, even if its messages are not. */
   private static final int NEWEST_BLOCKS = 3;
 
@@ -48,12 +50,25 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen) {
     status.peers().forEach(peer -> peer.validator().ifPresent(seen::add));
     status.chains().stream()
         .filter(chain -> chain.genesis().equals(alpha.chain().genesis()))
-        .flatMap(chain -> chain.liveness().missing().stream())
-        .map(Liveness.Missing::validator)
+        .map(NodeStatus.ChainProgress::liveness)
+        .flatMap(
+            now ->
+                Stream.concat(
+                    now.missing().stream().map(Liveness.Missing::validator),
+                    now.notSigning().stream()))
         .filter(key -> signed.getOrDefault(key, Long.MIN_VALUE) <= alpha.height() - NEWEST_BLOCKS)
         .forEach(seen::remove);
     status.validator().ifPresent(seen::add);
-    return new CommitteeView(alpha, seen);
+    return new CommitteeView(alpha, seen, status.chains());
+  }
+
+  /** Returns the margin that the status shows for a chain. */
+  int margin(LedgerView chain) {
+    return chains.stream()
+        .filter(one -> one.genesis().equals(chain.chain().genesis()))
+        .mapToInt(NodeStatus.ChainProgress::margin)
+        .findFirst()
+        .orElse(chain.nextCommittee().tolerates());
   }
 
   NetworkId network() {

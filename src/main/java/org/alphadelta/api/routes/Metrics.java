@@ -88,7 +88,11 @@ final class Metrics {
           new PerNode(
               "adn_upgrade_activation_height",
               "Alpha height at which a scheduled upgrade takes effect, or 0",
-              s -> s.scheduled().map(NodeStatus.ScheduledUpgrade::activation).orElse(0L)),
+              s ->
+                  s.scheduled()
+                      .filter(one -> !one.activated())
+                      .map(NodeStatus.ScheduledUpgrade::activation)
+                      .orElse(0L)),
           new PerNode(
               "adn_upgrade_blocked",
               "1 if an upgrade is blocked and needs the operator",
@@ -114,6 +118,10 @@ final class Metrics {
               "adn_tolerates",
               "Number of Byzantine validators that consensus tolerates",
               ChainProgress::tolerates),
+          new PerChain(
+              "adn_margin",
+              "Number of further validators that may fail, counting only those that sign",
+              ChainProgress::margin),
           new PerChain(
               "adn_governors_to_take_over",
               "Number of governors that can approve any validator change or upgrade",

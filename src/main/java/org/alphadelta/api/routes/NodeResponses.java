@@ -89,7 +89,10 @@ final class NodeResponses {
         Json.list(s.chains(), NodeResponses::chain),
         s.peers().size(),
         s.peers().stream().filter(peer -> peer.stale()).map(peerName).toList(),
-        s.scheduled().map(upgrade -> new ScheduledJson(upgrade.activation(), upgrade.stale())),
+        s.scheduled()
+            .map(
+                upgrade ->
+                    new ScheduledJson(upgrade.activation(), upgrade.stale(), upgrade.activated())),
         s.upgrade().map(NodeResponses::upgrade),
         s.evidence(),
         Json.list(s.offenders(), key -> new Address(s.network(), key)),
@@ -128,7 +131,7 @@ final class NodeResponses {
         c.round(),
         c.signedHeight(),
         c.committeeSize(),
-        ChainApi.tolerance(c.tolerates()),
+        ChainApi.tolerance(c.margin()),
         c.governorBound(),
         c.concluded(),
         liveness(c.pair().network(), c.liveness()));
@@ -142,7 +145,12 @@ final class NodeResponses {
                 new MissingJson(
                     new Address(network, m.validator()),
                     m.silentMillis().map(millis -> millis / 1000)));
-    return new LivenessJson(l.stalled(), l.idleMillis() / 1000, l.inSight(), missing);
+    return new LivenessJson(
+        l.stalled(),
+        l.idleMillis() / 1000,
+        l.online(),
+        missing,
+        Json.list(l.notSigning(), key -> new Address(network, key)));
   }
 
   static PeersJson peers(NodeStatus s) {

@@ -101,7 +101,7 @@ public record ValidatorRoutes(NodeClient client) {
     return new ChainValidatorsJson(
         ChainIdJson.of(chain.chain()),
         chain.height() + 1,
-        ChainApi.tolerance(chain.nextCommittee().tolerates()),
+        ChainApi.tolerance(view.margin(chain)),
         chain.nextCommittee().governorBound(),
         Json.list(
             chain.nextCommittee().members(),

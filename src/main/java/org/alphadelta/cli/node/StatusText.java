@@ -3,6 +3,7 @@ package org.alphadelta.cli.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
@@ -31,7 +32,11 @@ final class StatusText {
     line(text, "node key", status.nodeKey().hex());
     status.seat().ifPresent(seat -> line(text, "seat", seat.sentence()));
     line(text, "peers", status.peers() + listed(", STALE: ", status.stalePeers()));
-    status.scheduled().ifPresent(scheduled -> line(text, "scheduled", scheduled(scheduled)));
+    status
+        .scheduled()
+        .ifPresent(
+            scheduled ->
+                line(text, scheduled.activated() ? "split" : "scheduled", scheduled(scheduled)));
     status.chains().forEach(chain -> line(text, chain.chain().label(), chain(chain)));
     status.chains().stream()
         .filter(
@@ -49,14 +54,24 @@ final class StatusText {
 
   /**
    * Formats the conditions, followed by an empty line. Neighbours with the same next step, such as
-   * the stalls of both chains, share it.
+   * the stalls of both chains, share it. An effect stands below its cause, which takes on its
+   * urgency.
    */
   static List<String> conditions(List<ConditionJson> all) {
     List<String> text = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      ConditionJson one = all.get(i);
-      line(text, one.severity().toUpperCase(Locale.ROOT), one.code() + ": " + one.sentence());
-      if (i + 1 == all.size() || !all.get(i + 1).nextStep().equals(one.nextStep())) {
+    List<ConditionJson> causes = all.stream().map(one -> cause(one, all)).distinct().toList();
+    for (int i = 0; i < causes.size(); i++) {
+      ConditionJson one = causes.get(i);
+      List<ConditionJson> group =
+          all.stream().filter(other -> cause(other, all).equals(one)).toList();
+      line(
+          text,
+          group.getFirst().severity().toUpperCase(Locale.ROOT),
+          one.code() + ": " + one.sentence());
+      group.stream()
+          .filter(other -> !other.equals(one))
+          .forEach(effect -> line(text, "  effect", effect.code() + ": " + effect.sentence()));
+      if (i + 1 == causes.size() || !causes.get(i + 1).nextStep().equals(one.nextStep())) {
         line(text, "  since", one.since());
         line(text, "  next", one.nextStep());
         line(text, "  see", one.page());
@@ -66,7 +81,19 @@ final class StatusText {
     return text;
   }
 
+  private static ConditionJson cause(ConditionJson of, List<ConditionJson> all) {
+    return all.stream()
+        .filter(one -> of.cause().equals(Optional.of(one.code())) && one.cause().isEmpty())
+        .findFirst()
+        .orElse(of);
+  }
+
   private static String scheduled(ScheduledJson upgrade) {
+    if (upgrade.activated()) {
+      return "an upgrade took effect at height "
+          + upgrade.activationHeight()
+          + "; this node is still on the source chains";
+    }
     String stale =
         upgrade.stale() ? ", but this node's Alpha chain has no such upgrade: STALE" : "";
     return "upgrade at height " + upgrade.activationHeight() + stale;
@@ -80,17 +107,19 @@ final class StatusText {
   }
 
   private static String chain(ChainStatusJson chain) {
+    int absent = chain.liveness().notSigning().size();
     return String.format(
         Locale.ROOT,
-        "%s g%s height %s, %s as %s, committee of %s tolerates %s%s, genesis %s",
+        "%s g%s height %s, %s as %s, committee of %s%s tolerates %s%s, genesis %s",
         chain.network(),
         chain.generation(),
         chain.height(),
         chain.activity(),
         chain.role(),
         chain.committeeSize(),
+        absent == 0 ? "" : " (" + absent + " not signing)",
         chain.tolerates(),
-        chain.concluded() ? ", concluded" : "",
+        chain.concluded() ? ", ended" : "",
         chain.genesisHash().brief());
   }
 

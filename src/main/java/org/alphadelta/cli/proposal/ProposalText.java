@@ -21,10 +21,12 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.ProposalStatus;
 
 /** Formats proposals, votes and tallies as text. */
@@ -122,12 +124,15 @@ final class ProposalText {
     lines.add(format("needed %s, missing %s, %s", t.needed(), t.missing(), outlook(t)));
     for (RuleJson rule : t.rules()) {
       String ok = rule.ok() ? "ok" : "no";
-      lines.add(format("  %-4s %s: have %s, need %s", ok, rule.name(), rule.have(), rule.need()));
+      lines.add(
+          format(
+              "  %-4s %s: have %s, need %s",
+              ok, Approval.describe(rule.name()), rule.have(), rule.need()));
     }
     for (Address voter : t.divergent()) {
       lines.add("  divergent " + voter + " computed different genesis hashes and is not counted");
     }
-    lines.add(split(t.tolerates()));
+    lines.addAll(split(t));
     GovernorBound bound = t.tolerates().newGovernorBound();
     lines.add("governors of the target chain: " + bound.summary());
     bound.warning(t.tolerates().newMembers()).ifPresent(why -> lines.add("warning: " + why));
@@ -152,11 +157,25 @@ final class ProposalText {
     return format("  stays %s %s, %s", v.address(), v.role(), seen);
   }
 
-  private static String split(ToleranceJson t) {
-    return format(
-        "faults after the split: the target chain tolerates %s (%s members), the source "
-            + "chain tolerates %s (%s members)",
-        t.target(), t.newMembers(), t.staying(), t.stayingMembers());
+  private static List<String> split(TallyJson tally) {
+    ToleranceJson t = tally.tolerates();
+    long signing = tally.stayers().stream().filter(one -> one.lastSeen().isPresent()).count();
+    return List.of(
+        "faults after the split:",
+        format(
+            "  the target chain tolerates %s: %s of its %s members are committed, and a block needs %s",
+            t.target(),
+            tally.committed().size(),
+            t.newMembers(),
+            Quorum.agreementNeeded(t.newMembers())),
+        t.stayingMembers() == 0
+            ? "  the source chain ends, because nobody stays"
+            : format(
+                "  the source chain tolerates %s: %s of %s remaining members sign, and a block needs %s",
+                t.staying(),
+                signing,
+                t.stayingMembers(),
+                Quorum.agreementNeeded(t.stayingMembers())));
   }
 
   private static String electorate(String name, ElectorateJson e) {

@@ -16,6 +16,7 @@ import org.alphadelta.core.PublicKey;
  * @param sentence one line for the operator, without a full stop; its wording may change
  * @param numbers the measurements behind the sentence
  * @param validators all validators that the condition is about, such as the missing ones
+ * @param cause the code of another active condition, if this one is its effect
  */
 public record Condition(
     ConditionCode code,
@@ -23,7 +24,8 @@ public record Condition(
     long sinceMillis,
     String sentence,
     List<Figure> numbers,
-    List<PublicKey> validators) {
+    List<PublicKey> validators,
+    Optional<ConditionCode> cause) {
   /** The subject of a condition that concerns the node as a whole. */
   public static final String NODE = "node";
 
@@ -42,14 +44,15 @@ public record Condition(
   /** Returns a condition without numbers and validators. */
   public static Condition of(
       ConditionCode code, String subject, long sinceMillis, String sentence) {
-    return new Condition(code, subject, sinceMillis, sentence, List.of(), List.of());
+    return new Condition(
+        code, subject, sinceMillis, sentence, List.of(), List.of(), Optional.empty());
   }
 
   /** Returns this condition with one more number. */
   public Condition with(String name, long value) {
     List<Figure> more = new ArrayList<>(numbers);
     more.add(new Figure(name, value));
-    return new Condition(code, subject, sinceMillis, sentence, more, validators);
+    return new Condition(code, subject, sinceMillis, sentence, more, validators, cause);
   }
 
   /** Returns this condition with one more number, if that is known. */
@@ -59,12 +62,18 @@ public record Condition(
 
   /** Returns this condition with these validators. */
   public Condition naming(Collection<PublicKey> keys) {
-    return new Condition(code, subject, sinceMillis, sentence, numbers, List.copyOf(keys));
+    return new Condition(code, subject, sinceMillis, sentence, numbers, List.copyOf(keys), cause);
   }
 
   /** Returns this condition with another beginning. */
   public Condition since(long millis) {
-    return new Condition(code, subject, millis, sentence, numbers, validators);
+    return new Condition(code, subject, millis, sentence, numbers, validators, cause);
+  }
+
+  /** Returns this condition as the effect of another. */
+  public Condition causedBy(ConditionCode other) {
+    return new Condition(
+        code, subject, sinceMillis, sentence, numbers, validators, Optional.of(other));
   }
 
   public Optional<Long> number(String name) {

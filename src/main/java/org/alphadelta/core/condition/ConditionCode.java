@@ -204,6 +204,20 @@ public enum ConditionCode implements Labeled {
       "The node lacks the newest blocks of a chain that is not stalled.",
       "Wait while the height in 'adn status' rises. If it does not, check this node's peers and"
           + " clock."),
+  LEFT_BEHIND(
+      WARNING,
+      0,
+      0,
+      "left-behind",
+      "An upgrade has taken effect without this validator's Yes, and the new committee includes it.",
+      "To follow, run 'adn genesis pin' against a node of the new chains, and restart with that pin file as the runbook says. To stay, set adn.genesis.follow to chain."),
+  MARGIN_LOST(
+      WARNING,
+      5,
+      3,
+      "lost-margin",
+      "So many validators do not sign that one more failure would stall a chain. A committee of up to three has no margin to lose.",
+      "Contact the operators of the validators that do not sign. Until they are back, restart no other validator."),
   DATABASE_ASYNCHRONOUS(
       WARNING,
       3,

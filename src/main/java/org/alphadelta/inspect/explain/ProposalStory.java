@@ -32,14 +32,6 @@ import org.alphadelta.journal.Streams;
  * that this node took, and any downtime.
  */
 public final class ProposalStory {
-  /** Readable names for the rules of {@link Approval}. */
-  private static final Map<String, String> RULES =
-      Map.of(
-          "governors_yes", "governors that voted yes",
-          "committed_governors", "committed governors",
-          "committed_public", "committed public validators",
-          "committed_of_new_committee", "committed members of the new committee",
-          "committed_governors_of_new_committee", "committed governors of the new committee");
 
   private final Hash id;
   private final EventCodecs codecs;
@@ -252,7 +244,7 @@ public final class ProposalStory {
 
   private static String describe(Approval.Rule rule) {
     return (rule.ok() ? "Enough " : "Not enough ")
-        + RULES.getOrDefault(rule.name(), rule.name())
+        + Approval.describe(rule.name())
         + ": needed "
         + rule.need()
         + ", had "

@@ -13,7 +13,7 @@ const KINDS = ['alpha', 'delta'];
 const SEVERITY_TONES = { critical: 'bad', warning: 'warning', info: 'info' };
 const ROLES = { governor: 'Governor', public: 'Public validator', observer: 'Observer' };
 const ACTIVITIES = {
-  agreeing: ['Validating', 'good'],
+  validating: ['Validating', 'good'],
   following: ['Following', 'good'],
   waiting: ['Waiting for Alpha', 'info'],
   closing: ['Closing', 'info'],
@@ -122,27 +122,36 @@ function intervalChart(history) {
 
 function committee({ committee_size: size, tolerates, liveness }) {
   const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
-  const silent = liveness.missing.length;
+  const absent = liveness.not_signing.length;
   return html`<a href=${href(['validators'])}>${format.count(size, 'validator')}</a>,
-    tolerates ${faults} ${silent ? badge(`${silent} silent`, 'warning') : nothing}`;
+    tolerates ${faults} ${absent ? badge(`${absent} not signing`, 'warning') : nothing}`;
 }
 
 function conditionsCard(conditions) {
   if (conditions.length === 0) {
     return card('Conditions', empty('Nothing needs your attention.'), badge('Healthy', 'good'));
   }
+  const causeOf = (one) =>
+    conditions.find(({ code, cause }) => code === one.cause && !cause) ?? one;
+  const withEffects = (cause) => {
+    const group = conditions.filter((one) => causeOf(one) === cause);
+    return condition(cause, group[0].severity, group.filter((one) => one !== cause));
+  };
+  const causes = new Set(conditions.map(causeOf));
   return card('Conditions', html`<ul class="overview-conditions">
-    ${repeat(conditions, ({ code, subject }) => `${code} ${subject}`, condition)}
+    ${repeat(causes, ({ code, subject }) => `${code} ${subject}`, withEffects)}
   </ul>`);
 }
 
-function condition({ code, severity, since, sentence, next_step: nextStep, page: runbook }) {
+function condition(cause, severity, effects) {
+  const { code, since, sentence, next_step: nextStep, page: runbook } = cause;
   return html`<li>
     <div class="row">
       ${badge(format.label(severity), SEVERITY_TONES[severity])} <code>${code}</code>
       <span class="muted small">began ${age(Date.parse(since))}</span>
     </div>
     <p>${named(sentence.replace(/^[a-z](?![a-z]*1)/, (first) => first.toUpperCase()))}.</p>
+    ${effects.map((effect) => html`<p><b>Effect:</b> ${named(effect.sentence)}.</p>`)}
     <p><b>Next step:</b> ${withCommands(nextStep)}</p>
     <p class="muted small">Runbook: <code>${runbook}</code></p>
   </li>`;

@@ -55,11 +55,14 @@ async function signatures(chain) {
     ${found.blocks.length ? signingGrid(found) : empty('There are no blocks yet.')}`;
 }
 
-function committee({ activity, concluded, committee_size: size, tolerates, governor_bound: bound }) {
+function committee(chain) {
+  const { activity, concluded, committee_size: size, tolerates, governor_bound: bound } = chain;
   if (concluded) return 'This chain has ended.';
   if (activity === 'archived') return 'This node has left the chain and no longer follows it.';
   const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
+  const absent = chain.liveness.not_signing.length;
   return `The committee has ${format.count(size, 'validator')} and tolerates ${faults}. `
+    + (absent ? `That allows for ${absent} not signing. ` : '')
     + format.governors(bound, size);
 }
 

@@ -22,6 +22,7 @@ class ChainMonitorTest {
 
   private final ChainMonitor watch = new ChainMonitor(TIMEOUTS);
   private List<PublicKey> unvoted = List.of();
+  private boolean votes = true;
 
   @ParameterizedTest(name = "{0} of 4 heard, no block for {1} ms: stalled {2}")
   @CsvSource({
@@ -40,7 +41,7 @@ class ChainMonitorTest {
     Liveness liveness = sample(1_000 + idle, 7, FOUR, 0, heard);
     assertThat(liveness.stalled()).isEqualTo(stalled);
     assertThat(liveness.missing()).hasSize(missing);
-    assertThat(liveness.inSight()).isEqualTo(4 - missing);
+    assertThat(liveness.online()).isEqualTo(4 - missing);
     assertThat(liveness.idleMillis()).isEqualTo(idle);
   }
 
@@ -122,9 +123,9 @@ class ChainMonitorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "AGREEING, true, false, STALLED",
+    "VALIDATING, true, false, STALLED",
     "FOLLOWING, true, true, STALLED",
-    "AGREEING, false, true, SYNCING",
+    "VALIDATING, false, true, SYNCING",
     "FOLLOWING, false, true, SYNCING",
     "FOLLOWING, false, false, FOLLOWING",
     "BELOW_WATERMARK, true, false, BELOW_WATERMARK"
@@ -134,12 +135,35 @@ class ChainMonitorTest {
     assertThat(role.given(stalled, behind)).isEqualTo(shown);
   }
 
+  @ParameterizedTest(name = "this node votes: {0}, {1} heard, {2} blocks in {3} ms")
+  @CsvSource({
+    "true, 4, 9, 9000, 0",
+    "true, 4, 10, 9000, 1",
+    "true, 4, 40, 4000, 0",
+    "true, 3, 3, 9000, 1",
+    "false, 0, 17, 9000, 0",
+    "false, 0, 18, 9000, 1"
+  })
+  void onlySignaturesShowThatAMemberSigns(
+      boolean voting, int heard, long blocks, long millis, int absent) {
+    votes = voting;
+    sample(0, 1, FOUR, 0, heard);
+    watch.signed(FOUR.keys().subList(0, 3), 1 + blocks, millis);
+    assertThat(sample(millis, 1 + blocks, FOUR, 0, heard).notSigning())
+        .isEqualTo(FOUR.keys().subList(4 - absent, 4));
+
+    watch.signed(FOUR.keys(), 2 + blocks, millis);
+    assertThat(sample(millis, 2 + blocks, FOUR, 0, heard).notSigning()).isEmpty();
+  }
+
   private Liveness sample(long millis, long height, Committee committee, int round, int heard) {
     List<PublicKey> keys = FOUR.keys();
     Set<PublicKey> speaking = new LinkedHashSet<>(keys.subList(0, heard));
     if (committee.equals(TWO)) {
       speaking = new LinkedHashSet<>(TWO.keys().subList(0, heard));
     }
-    return watch.take(new ChainMonitor.Sample(millis, height, committee, round, speaking, unvoted));
+    return watch.take(
+        new ChainMonitor.Sample(
+            millis, height, committee, round, speaking, unvoted, votes ? height : 0));
   }
 }

@@ -11,13 +11,13 @@ class ChainSummaryTest {
   @Test
   void eachMinuteIsSummedUpOnceEvenWithoutBlocks() {
     summary.included(3);
-    assertThat(summary.update(EVERY_MILLIS - 1, 150, 2, Activity.AGREEING)).isEmpty();
+    assertThat(summary.update(EVERY_MILLIS - 1, 150, 2, Activity.VALIDATING)).isEmpty();
     summary.included(4);
 
-    assertThat(summary.update(EVERY_MILLIS, 151, 0, Activity.AGREEING))
+    assertThat(summary.update(EVERY_MILLIS, 151, 0, Activity.VALIDATING))
         .contains(new ChainSummary.Minute(151, 51, 7, 2));
-    assertThat(summary.update(EVERY_MILLIS + 1, 151, 0, Activity.AGREEING)).isEmpty();
-    assertThat(summary.update(2 * EVERY_MILLIS, 151, 0, Activity.AGREEING))
+    assertThat(summary.update(EVERY_MILLIS + 1, 151, 0, Activity.VALIDATING)).isEmpty();
+    assertThat(summary.update(2 * EVERY_MILLIS, 151, 0, Activity.VALIDATING))
         .contains(new ChainSummary.Minute(151, 0, 0, 0));
   }
 

@@ -58,7 +58,7 @@ class PairLifecycleTest {
     chains.alphaTo(4);
     assertThat(of(v(1)).next(ChainKind.ALPHA))
         .contains(new Consensus.Start(5, chains.alpha.committee()));
-    assertThat(of(v(1)).activity(ChainKind.ALPHA)).isEqualTo(Activity.AGREEING);
+    assertThat(of(v(1)).activity(ChainKind.ALPHA)).isEqualTo(Activity.VALIDATING);
   }
 
   @Test
@@ -99,7 +99,7 @@ class PairLifecycleTest {
     chains.alphaTo(2);
     assertThat(of(v(1)).next(ChainKind.DELTA))
         .contains(new Consensus.Start(1, chains.delta.committee()));
-    assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.AGREEING);
+    assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.VALIDATING);
   }
 
   @Test
@@ -140,7 +140,7 @@ class PairLifecycleTest {
     split();
     assertThat(of(v(4)).next(ChainKind.ALPHA))
         .contains(new Consensus.Start(31, committee(List.of(4), List.of())));
-    assertThat(of(v(4)).activity(ChainKind.DELTA)).isEqualTo(Activity.AGREEING);
+    assertThat(of(v(4)).activity(ChainKind.DELTA)).isEqualTo(Activity.VALIDATING);
     assertThat(of(v(4)).over()).isFalse();
   }
 

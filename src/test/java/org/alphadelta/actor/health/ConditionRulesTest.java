@@ -218,4 +218,13 @@ class ConditionRulesTest {
     assertThat(codes(chain("signing", Optional.of(own))))
         .containsExactly(ConditionCode.NOT_SIGNING);
   }
+
+  @Test
+  void onlyACommitteeThatHadAMarginCanLoseIt() {
+    assertThat(codes(SampleFacts.notSigning(3))).isEmpty();
+    assertThat(codes(SampleFacts.notSigning(7, v(4)))).isEmpty();
+    assertThat(codes(SampleFacts.notSigning(5, v(4)))).containsExactly(ConditionCode.MARGIN_LOST);
+    assertThat(found(SampleFacts.notSigning(7, v(4), v(5))).getFirst().validators())
+        .containsExactly(v(4), v(5));
+  }
 }

@@ -26,9 +26,11 @@ import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.sync.BlockSync;
+import org.alphadelta.wire.Samples;
 
 /** The facts of validator 1 of four: healthy, or with the cause of one condition. */
 public final class SampleFacts {
@@ -41,7 +43,7 @@ public final class SampleFacts {
           100,
           0,
           Actors.committee(4, 0),
-          new Liveness(400, false, 4, List.of(), List.of()),
+          new Liveness(400, false, 4, List.of(), List.of(), List.of()),
           Freshness.of(Freshness.State.CURRENT),
           Optional.of(new Facts.Signing(100, 0, 0, Optional.empty())),
           0,
@@ -63,6 +65,7 @@ public final class SampleFacts {
               Optional.empty(),
               false,
               List.of(),
+              Optional.empty(),
               Optional.empty(),
               Optional.empty(),
               Optional.empty()),
@@ -163,6 +166,8 @@ public final class SampleFacts {
                       new BlockSync.Gap(3, 3))));
       case CHAIN_STALLED -> stalled(List.of(v(3), v(4)), List.of());
       case EVIDENCE_FOUND -> with(HEALTHY, "offenders", List.of(v(2)));
+      case MARGIN_LOST -> notSigning(4, v(4));
+      case LEFT_BEHIND -> upgrades("missed", Optional.of(new Samples(1).of(ProposalTerms.class)));
       case DISK_LOW -> disk(999);
       case HEAP_LOW -> machine("heap", new Usage(91, 100));
       case FILE_DESCRIPTORS_LOW -> machine("descriptors", new Usage(91, 100));
@@ -200,7 +205,16 @@ public final class SampleFacts {
   static Facts stalled(List<PublicKey> missing, List<PublicKey> notVoting) {
     List<Liveness.Missing> silent =
         missing.stream().map(key -> new Liveness.Missing(key, Optional.of(7_000L))).toList();
-    return chain("liveness", new Liveness(9_000, true, 4, silent, notVoting));
+    return chain("liveness", new Liveness(9_000, true, 4, silent, notVoting, List.of()));
+  }
+
+  static Facts notSigning(int members, PublicKey... absent) {
+    Liveness now = new Liveness(400, false, members, List.of(), List.of(), List.of(absent));
+    Committee committee = Actors.committee(members, 0);
+    Facts linked =
+        with(HEALTHY, "peers", with(HEALTHY.peers(), "validators", Set.copyOf(committee.keys())));
+    return with(
+        linked, "chains", List.of(with(with(ALPHA, "committee", committee), "liveness", now)));
   }
 
   static Facts seat(boolean held, Optional<String> trouble) {

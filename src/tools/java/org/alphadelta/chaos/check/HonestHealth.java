@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -30,6 +31,10 @@ final class HonestHealth extends NamedProperty {
   private static final int LEAST_REPORTS = 20;
 
   private static final int UNSIGNED_BLOCKS = 20;
+
+  /** A working node has these conditions too. */
+  private static final Set<ConditionCode> NO_EXCUSES =
+      Set.of(ConditionCode.EVIDENCE_FOUND, ConditionCode.MARGIN_LOST, ConditionCode.LEFT_BEHIND);
 
   /** A report of good health, with the node's heights and the chains' heights at that time. */
   private record Report(
@@ -64,7 +69,7 @@ final class HonestHealth extends NamedProperty {
 
   private static boolean isNoFault(String code) {
     return Labeled.of(ConditionCode.class, code)
-        .filter(one -> one.severity() == Severity.INFO || one == ConditionCode.EVIDENCE_FOUND)
+        .filter(one -> one.severity() == Severity.INFO || NO_EXCUSES.contains(one))
         .isPresent();
   }
 

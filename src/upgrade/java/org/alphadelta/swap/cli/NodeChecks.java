@@ -176,11 +176,12 @@ final class NodeChecks {
         String.format(
             Locale.ROOT,
             "%s; with the current votes, the source chain keeps %s validators (faults "
-                + "tolerated: %s) and the target chain has %s (faults tolerated: %s)",
+                + "tolerated: %s) and the target chain has %s (faults tolerated: %s), of which %s are committed",
             open ? "can pass" : "can no longer pass",
             sides.stayingMembers(),
             sides.staying(),
             sides.newMembers(),
-            sides.target()));
+            sides.target(),
+            tally.committed().size()));
   }
 }

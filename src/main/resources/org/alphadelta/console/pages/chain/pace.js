@@ -25,7 +25,7 @@ export async function readPace(chain, known) {
 
 /** Like readPace, but returns null for a chain whose pace says nothing about its next blocks. */
 export async function readSteadyPace(chain, known) {
-  return ['agreeing', 'following'].includes(chain?.activity) ? readPace(chain, known) : null;
+  return ['validating', 'following'].includes(chain?.activity) ? readPace(chain, known) : null;
 }
 
 /** Returns, for example, '214 blocks, about 7 minutes'. Without a pace, it omits the time. */

@@ -1,0 +1,122 @@
+package org.alphadelta.actor.health;
+
+import static org.alphadelta.core.condition.ConditionCode.BLOCKS_PRUNED;
+import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
+import static org.alphadelta.core.condition.ConditionCode.DATABASE_TROUBLE;
+import static org.alphadelta.core.condition.ConditionCode.HISTORIES_DIFFER;
+import static org.alphadelta.core.condition.ConditionCode.INHERITANCE_AWAITED;
+import static org.alphadelta.core.condition.ConditionCode.LINKS_MISSING;
+import static org.alphadelta.core.condition.ConditionCode.MARGIN_LOST;
+import static org.alphadelta.core.condition.ConditionCode.NODE_BEHIND;
+import static org.alphadelta.core.condition.ConditionCode.NOT_SIGNING;
+import static org.alphadelta.core.condition.ConditionCode.NO_COMMITTEE_PEERS;
+import static org.alphadelta.core.condition.ConditionCode.OTHER_NETWORK;
+import static org.alphadelta.core.condition.ConditionCode.SENTRY_DOWN;
+import static org.alphadelta.core.condition.ConditionCode.SIGNER_AWAY;
+import static org.alphadelta.core.condition.ConditionCode.SIGNER_REFUSES;
+import static org.alphadelta.core.condition.ConditionCode.TOO_FEW_PEERS;
+import static org.alphadelta.core.condition.ConditionCode.UPGRADE_STALLED;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+
+/**
+ * Reports a cause once. A condition that only follows from another is left out. It stays, marked
+ * with its cause, if it is a stall or more urgent than the cause, so that alerts and the journal
+ * lose neither.
+ */
+final class Consequences {
+  private record Rule(ConditionCode cause, Set<ConditionCode> effects) {}
+
+  /** The deepest causes come first. An effect explains nothing further. */
+  private static final List<Rule> RULES =
+      List.of(
+          rule(DATABASE_TROUBLE, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST, NO_COMMITTEE_PEERS),
+          rule(SIGNER_AWAY, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST, NO_COMMITTEE_PEERS),
+          rule(SIGNER_REFUSES, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST),
+          rule(HISTORIES_DIFFER, NODE_BEHIND),
+          rule(BLOCKS_PRUNED, NODE_BEHIND),
+          rule(OTHER_NETWORK, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
+          rule(SENTRY_DOWN, TOO_FEW_PEERS, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
+          rule(TOO_FEW_PEERS, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
+          rule(NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST),
+          rule(CHAIN_STALLED, NO_COMMITTEE_PEERS, MARGIN_LOST, LINKS_MISSING),
+          rule(NO_COMMITTEE_PEERS, NOT_SIGNING),
+          rule(INHERITANCE_AWAITED, UPGRADE_STALLED),
+          rule(MARGIN_LOST, LINKS_MISSING));
+
+  private Consequences() {}
+
+  private static Rule rule(ConditionCode cause, ConditionCode... effects) {
+    return new Rule(cause, Set.of(effects));
+  }
+
+  /**
+   * Only a cause that has {@code started} counts. One that comes and goes would hide its effects
+   * and never show itself.
+   */
+  static List<Condition> fold(Facts facts, List<Condition> found, Predicate<Condition> started) {
+    List<Condition> all = found;
+    for (Rule rule : RULES) {
+      List<Condition> causes =
+          all.stream()
+              .filter(one -> one.code() == rule.cause() && one.cause().isEmpty())
+              .filter(started)
+              .toList();
+      Predicate<Condition> follows =
+          one ->
+              one.cause().isEmpty()
+                  && rule.effects().contains(one.code())
+                  && causes.stream().anyMatch(cause -> explains(facts, cause, one));
+      all =
+          all.stream()
+              .flatMap(one -> follows.test(one) ? asEffect(one, rule.cause()) : Stream.of(one))
+              .toList();
+    }
+    return all;
+  }
+
+  private static Stream<Condition> asEffect(Condition effect, ConditionCode cause) {
+    boolean stays =
+        effect.code() == CHAIN_STALLED || effect.severity().compareTo(cause.severity()) < 0;
+    return stays ? Stream.of(effect.causedBy(cause)) : Stream.empty();
+  }
+
+  private static boolean explains(Facts facts, Condition cause, Condition effect) {
+    return switch (cause.code()) {
+      case DATABASE_TROUBLE, SIGNER_AWAY, SIGNER_REFUSES, NOT_SIGNING ->
+          endsWithOwnVote(facts, effect);
+      case CHAIN_STALLED, MARGIN_LOST -> cause.validators().containsAll(effect.validators());
+      case SENTRY_DOWN -> facts.peers().connected() == 0;
+      case NO_COMMITTEE_PEERS ->
+          facts.chains().stream()
+              .anyMatch(chain -> chain.name().equals(effect.subject()) && maySign(chain));
+      case INHERITANCE_AWAITED -> cause.subject().startsWith(effect.subject());
+      default -> true;
+    };
+  }
+
+  private static boolean maySign(Facts.Chain chain) {
+    return chain
+        .signing()
+        .filter(own -> own.missingKey().isEmpty() && own.withheldHeight() <= chain.height())
+        .isPresent();
+  }
+
+  /** If too many other validators are absent as well, they are a problem of their own. */
+  private static boolean endsWithOwnVote(Facts facts, Condition effect) {
+    long others =
+        effect.validators().stream().filter(key -> !facts.self().equals(Optional.of(key))).count();
+    long spare = effect.number("committee").orElse(0L) - effect.number("needed").orElse(0L);
+    return switch (effect.code()) {
+      case CHAIN_STALLED -> others <= spare;
+      case MARGIN_LOST -> others < spare;
+      default -> true;
+    };
+  }
+}
