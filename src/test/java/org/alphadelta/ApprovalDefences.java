@@ -10,6 +10,14 @@ final class ApprovalDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "ROTATION_APPROVAL_NAMES_THE_KEY",
+              "signer.serve.SigningServiceTest#oneApprovalCoversOneRotationToAKeyOfTheSigner",
+              edit("signer.serve.Permission", ", to.bytes()", "")),
+          row(
+              "ROTATION_ONLY_TO_A_HELD_KEY",
+              "signer.serve.SigningServiceTest#oneApprovalCoversOneRotationToAKeyOfTheSigner",
+              edit("signer.serve.SigningService", "!signers.containsKey(rotation.to())", "false")),
+          row(
               "APPROVAL_LATER_CHAINS_NEED_CERTIFICATE",
               "signer.serve.ChainAdmissionTest#aYesOnAWithdrawnProposalGetsNothingAttestedAndTheRealUpgradeCompletes",
               edit("signer.serve.ChainAdmission", "served.beginsBefore(pair)", "false")),

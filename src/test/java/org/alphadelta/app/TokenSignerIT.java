@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.alphadelta.TestVolumes;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.Typed;
@@ -173,7 +174,16 @@ class TokenSignerIT {
   private void rotateTo(String uri) throws Exception {
     run("add-key", "--key", uri).exitsWith(0);
     await().atMost(SoleValidator.PATIENCE).until(() -> keys().size() == 3);
-    approved("validator rotate-key --yes --wait --home " + sole.home()).exitsWith(0);
+    var rotation =
+        CompletableFuture.supplyAsync(
+            () -> new Cli().type("validator rotate-key --yes --wait --home " + sole.home()),
+            task -> new Thread(task).start());
+    JsonNode requests =
+        await()
+            .atMost(SoleValidator.PATIENCE)
+            .until(() -> setup.run("approvals").path("requests"), all -> !all.isEmpty());
+    setup.run("approve", requests.path(0).path("id").asText(), "--yes");
+    rotation.join().exitsWith(0);
   }
 
   private static void kill(Process process) {

@@ -51,7 +51,15 @@ abstract class ChangeCommand extends ContextCommand {
         new ChangeLookup(node.publicPort(context)),
         progress(),
         wait,
-        () -> new Deadline(timeout));
+this::deadline); }
+
+  /** Returns whether a person is watching, or a script has asked to wait. */
+  final boolean isPatient() {
+    return wait || shell().terminal().isPresent();
+  }
+
+  final Deadline deadline() {
+    return new Deadline(timeout);
   }
 
   final SubmittedChangeJson send(String path, Bytes body)

@@ -1,15 +1,23 @@
 package org.alphadelta.cli.validator;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.DepartureRequestJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.SignerRefused;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,6 +36,8 @@ final class ValidatorRequests {
       },
       footer = "  adn validator rotate-key --home node1 --wait")
   static final class RotateKey extends ChangeCommand {
+    private static final Pattern APPROVE = Pattern.compile("adn signer approve [0-9a-f]+");
+
     @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
     RotateKey(CliContext context) {
@@ -39,12 +49,43 @@ final class ValidatorRequests {
       confirmation.require(
           shell(),
           "The current key can never be a validator of this chain again. Its credits stay in its account.");
-      report(send("/rotation", Bytes.EMPTY).changeId(), change -> true);
+      report(sendWhenApproved(), change -> true);
       shell()
           .say(
               "Back up the new key now, with validator.pub or a remote signer's signer.conf. The old key alone can no longer run this validator.");
       shell().say("Keep the old key until 'adn keys list' says that it is safe to destroy.");
       return ExitCode.DONE;
+    }
+
+    /**
+     * Waits for a remote signer's operator. The node journals nothing until the signer has agreed.
+     */
+    private Hash sendWhenApproved() throws IOException, ConfigException, InterruptedException {
+      Set<String> shown = new HashSet<>();
+      Deadline deadline = deadline();
+      do {
+        try {
+          return send("/rotation", Bytes.EMPTY).changeId();
+        } catch (OperatorError refused) {
+          if (!isPatient() || !NodeHttpClient.isRefusal(refused, SignerRefused.NEEDS_APPROVAL)) {
+            throw refused;
+          }
+          APPROVE
+              .matcher(refused.lines().getFirst())
+              .results()
+              .map(MatchResult::group)
+              .filter(shown::add)
+              .forEach(
+                  command ->
+                      shell()
+                          .say(
+                              "Waiting for approval. On the signer's host, run '"
+                                  + command
+                                  + "'."));
+        }
+      } while (deadline.pause());
+      throw deadline.exceeded(
+          "the signer's approval", "Approve the request, and run this command again.");
     }
   }
 

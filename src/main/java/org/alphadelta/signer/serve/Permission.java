@@ -5,7 +5,9 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
@@ -73,6 +75,20 @@ public record Permission(
     return new Permission(
         Sha256.tagged("adn/permission/exactly", message),
         sentence,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /**
+   * Allows both signatures of one rotation: the new key's application, and the old key's
+   * transaction with any sequence number. A chain retires a key only once.
+   */
+  static Permission rotation(ChainId chain, PublicKey from, PublicKey to) {
+    return new Permission(
+        Sha256.tagged("adn/permission/rotation", chain.canonical(), from.bytes(), to.bytes()),
+        lenientFormat(
+            "Rotate the validator %s to this signer's key %s, on %s.",
+            new Address(chain.network(), from), to.hex(), chain),
         Optional.empty(),
         Optional.empty());
   }

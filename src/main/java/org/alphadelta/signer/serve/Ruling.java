@@ -1,6 +1,8 @@
 package org.alphadelta.signer.serve;
 
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.genesis.Attestation;
 
 /** What the {@link SigningPolicy} requires before a request is signed. */
@@ -19,4 +21,10 @@ sealed interface Ruling {
 
   /** A genesis attestation, which the {@link Attester} judges. */
   record Attest(Attestation attestation) implements Ruling {}
+
+  /**
+   * One of the two signatures of a rotation. It needs an approval, and the signer must hold the new
+   * key.
+   */
+  record Rotation(ChainId chain, PublicKey from, PublicKey to) implements Ruling {}
 }

@@ -117,14 +117,15 @@ record SigningPolicy(
     if (!request.message().equals(Application.signingBytes(chain, request.key(), rotates, name))) {
       return Optional.empty();
     }
+    if (rotates.isPresent()) {
+      return Optional.of(new Ruling.Rotation(chain, rotates.get(), request.key()));
+    }
     String sentence =
         lenientFormat(
-            "Apply on %s with the key %s, %s.",
+            "Apply on %s with the key %s, to become a validator%s.",
             chain,
             new Address(chain.network(), request.key()),
-            rotates
-                .map(old -> "as the successor of the key " + old.hex())
-                .orElse("to become a validator" + name.map(one -> " named " + one).orElse("")));
+name.map(one -> " named " + one).orElse(""));
     return Optional.of(new Ruling.Attended(Permission.exactly(request.message(), sentence)));
   }
 
@@ -142,6 +143,10 @@ record SigningPolicy(
           vote.ballot() == Ballot.YES
               ? yes(tx.chain(), vote.proposal(), shown)
               : once(tx, "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
+      case Payload.ProposeChange(ValidatorChange.Rotate rotate) ->
+          rotate.validator().equals(tx.sender())
+              ? new Ruling.Rotation(tx.chain(), tx.sender(), rotate.application().key())
+              : MALFORMED;
       case Payload.AttestReadiness ready -> readiness(tx.chain(), ready);
       case Payload.ProposeChange propose ->
           once(tx, "Propose to " + describe(tx.chain(), propose.change()));

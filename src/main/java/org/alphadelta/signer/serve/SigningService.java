@@ -102,8 +102,24 @@ public final class SigningService implements AutoCloseable {
       case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
 
       case Ruling.Attended(Permission permission) -> signIfApproved(permission, request, key);
+      case Ruling.Rotation rotation -> rotate(rotation, request, key);
       case Ruling.Attest(Attestation attestation) -> attester.attest(attestation, key, keys);
     };
+  }
+
+  /**
+   * The application alone changes nothing, so the approval can be withdrawn until the transaction
+   * is signed.
+   */
+  private SignerMessage rotate(Ruling.Rotation rotation, SignerMessage.Sign request, Signer key) {
+    if (!signers.containsKey(rotation.to())) {
+      return SignerMessage.Refused.of(SignerRejections.unknownKey(rotation.to()));
+    }
+    Permission permission = Permission.rotation(rotation.chain(), rotation.from(), rotation.to());
+    boolean isApplication = !request.key().equals(rotation.from());
+    return isApplication && isRecovered && approvals.approved(permission.id()).isPresent()
+        ? new SignerMessage.Signed(key.sign(request.message()))
+        : signIfApproved(permission, request, key);
   }
 
   /** The key signs first, so that an absent token leaves the approval unused. */

@@ -81,7 +81,7 @@ class SigningPolicyTest {
         arguments("a handshake with earlier pins", handshake(NetworkId.DEVNET, 2), "Introduction"),
         arguments(
             "an application",
-            sign(Application.signingBytes(ALPHA, own, Optional.of(other))),
+            sign(Application.signingBytes(ALPHA, own, Optional.empty())),
             "Attended"),
         arguments(
             "an application with a name",

@@ -31,6 +31,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -73,6 +74,26 @@ class SigningServiceTest {
   @AfterEach
   void close() {
     signer.close();
+  }
+
+  private static Sign rotation(PublicKey to) {
+    Application next = Application.sign(SignerStage.ALPHA, Actors.pair(to), Optional.of(FIRST));
+    return transaction(3, new Payload.ProposeChange(new ValidatorChange.Rotate(FIRST, next)));
+  }
+
+  @Test
+  void oneApprovalCoversOneRotationToAKeyOfTheSigner() throws IOException {
+    Sign application =
+        request(SECOND, Application.signingBytes(SignerStage.ALPHA, SECOND, Optional.of(FIRST)));
+    Hash id = signer.approve(application);
+
+    assertThat(signer.answer(application)).isEqualTo(DONE);
+    assertThat(signer.approvals.approved(id).orElseThrow().isUsed()).isFalse();
+    assertThat(signer.answer(rotation(SECOND))).isEqualTo(DONE);
+    assertThat(signer.approvals.approved(id).orElseThrow().isUsed()).isTrue();
+    assertThat(signer.answer(rotation(Actors.v(7)))).isEqualTo(SignerRefused.UNKNOWN_KEY);
+    signer.service.hold(Actors.pair(7));
+    assertThat(signer.answer(rotation(Actors.v(7)))).isEqualTo(ASKS);
   }
 
   static Stream<List<Payload>> aPayloadAndASimilarOne() {
