@@ -739,7 +739,7 @@ genesis.cache-quarantined.1 pair:GenesisPairId reason:text
 evidence.found.1 chain:ChainId? evidence:Evidence
 
 node.journal-began.1 before:StreamPosition*
-node.started.1 build:text version:text configuration:hash last_end:text recovered:text*
+node.started.1 build:text version:text configuration:hash last_end:text recovered:text* changed_settings:text*
 node.stopped.1 exit_code:u32 reason:text
 node.sign-state-created.1 chain:ChainId key:key
 node.sign-state-raised.1 chain:ChainId key:key height:u64

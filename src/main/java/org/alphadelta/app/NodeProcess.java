@@ -436,7 +436,12 @@ final class NodeProcess {
         upgrades.apply(journaling),
         context.build().kind().label(),
         context.build().version(),
-        new NodeStart(settings.digest(), recovered, anchor.before(), storage.others().seat()),
+        new NodeStart(
+            settings.digest(),
+            settings::changedKeys,
+            recovered,
+            anchor.before(),
+            storage.others().seat()),
         freeSpace,
         names,
         running -> network = running,

@@ -92,6 +92,12 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
                 .collect(Collectors.joining())));
   }
 
+  /** Returns the keys whose values have changed since the last call for this home. */
+  List<String> changedKeys() {
+    return new SettingsMemory(config.home().root().resolve("run/settings"))
+        .replace(config.settings().entries());
+  }
+
   ActorSystemSetup akka(NodeStorage storage) {
     Map<String, Object> values = new LinkedHashMap<>(storage.akka());
     values.put(

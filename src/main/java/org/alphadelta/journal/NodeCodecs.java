@@ -46,7 +46,10 @@ final class NodeCodecs {
                       "Started version %s (%s) with configuration %s. Previous run: %s%s.",
                       e.version(),
                       e.build(),
-                      e.configuration().brief(),
+                      e.configuration().brief()
+                          + (e.changedSettings().isEmpty()
+                              ? ""
+                              : " (changed: " + String.join(", ", e.changedSettings()) + ")"),
                       e.lastEnd(),
                       String.join("", e.recovered().stream().map(line -> "; " + line).toList()))),
           new EventCodec<>(

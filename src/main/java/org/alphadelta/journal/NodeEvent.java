@@ -66,9 +66,17 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** A node process started in this home. */
+  /**
+   * A node process started in this home. {@code changedSettings} has the keys, never the values,
+   * that differ from this machine's previous start.
+   */
   record NodeStarted(
-      String build, String version, Hash configuration, String lastEnd, List<String> recovered)
+      String build,
+      String version,
+      Hash configuration,
+      String lastEnd,
+      List<String> recovered,
+      List<String> changedSettings)
       implements NodeEvent {
     public static final Codec<NodeStarted> CODEC =
         Codec.of(
@@ -79,11 +87,14 @@ public sealed interface NodeEvent extends Canonical {
             Field.of(3, "configuration", FieldType.HASH, NodeStarted::configuration),
             Field.of(4, "last_end", FieldType.TEXT, NodeStarted::lastEnd),
             Field.list(5, "recovered", MAX_LINES, FieldType.TEXT, NodeStarted::recovered),
+            Field.list(
+                6, "changed_settings", MAX_LINES, FieldType.TEXT, NodeStarted::changedSettings),
             NodeStarted::new);
 
     public NodeStarted {
       lastEnd = cut(lastEnd);
       recovered = recovered.stream().limit(MAX_LINES).map(NodeEvent::cut).toList();
+      changedSettings = changedSettings.stream().limit(MAX_LINES).toList();
     }
   }
 

@@ -64,7 +64,12 @@ class LargeJournalIT {
     }
     return i % 2 == 1
         ? new NodeEvent.NodeStarted(
-            "dev", "0.1.0", Hash.of(new byte[Hash.LENGTH]), "exit code 0, told to stop", List.of())
+            "dev",
+            "0.1.0",
+            Hash.of(new byte[Hash.LENGTH]),
+            "exit code 0, told to stop",
+            List.of(),
+            List.of())
         : new NodeEvent.NodeStopped(0, "told to stop");
   }
 

@@ -128,7 +128,8 @@ final class JournalChecks implements PageChecks {
   /** The third event holds hostile text. */
   private static Path writeLongJournal(Path home) throws IOException {
     List<NodeEvent> events = new ArrayList<>();
-    NodeEvent start = new NodeEvent.NodeStarted("dev", "1", Histories.CHAIN, "", List.of());
+    NodeEvent start =
+        new NodeEvent.NodeStarted("dev", "1", Histories.CHAIN, "", List.of(), List.of());
     events.add(new NodeEvent.JournalBegan(List.of()));
     events.add(start);
     events.add(new NodeEvent.NodeStopped(1, Scene.HOSTILE_MEMO));

@@ -204,7 +204,12 @@ final class JournalBook {
     at(
         time,
         new NodeEvent.NodeStarted(
-            "network-upgrades", "1.0.0", SwapWorld.hash("configuration"), lastEnd, List.of()));
+            "network-upgrades",
+            "1.0.0",
+            SwapWorld.hash("configuration"),
+            lastEnd,
+            List.of(),
+            List.of()));
   }
 
   private void rejection() {

@@ -127,7 +127,8 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
               setup.version(),
               setup.start().configuration(),
               history.lastEnd(),
-              setup.start().recovered()));
+              setup.start().recovered(),
+              setup.start().changedSettings().get()));
       setup.start().seat().change().ifPresent(events::add);
       events.addAll(history.interruptions());
     }

@@ -153,7 +153,11 @@ final class SteeredNode implements AutoCloseable {
         "test",
         "0",
         new NodeStart(
-            Hash.of(new byte[Hash.LENGTH]), List.of(), List.of(), SeatReport.ONLY_MACHINE),
+            Hash.of(new byte[Hash.LENGTH]),
+            List::of,
+            List.of(),
+            List.of(),
+            SeatReport.ONLY_MACHINE),
         new FreeSpaceCheck(directory, 1),
         new AtomicReference<>(ValidatorNames.NONE),
         runs,

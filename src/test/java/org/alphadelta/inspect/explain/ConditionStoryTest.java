@@ -44,7 +44,7 @@ class ConditionStoryTest {
   }
 
   private void starts(long minute) {
-    at(minute, new NodeEvent.NodeStarted("b", "1", Histories.CHAIN, "", List.of()));
+    at(minute, new NodeEvent.NodeStarted("b", "1", Histories.CHAIN, "", List.of(), List.of()));
   }
 
   private List<String> told() {

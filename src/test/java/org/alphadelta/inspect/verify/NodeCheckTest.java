@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeCheckTest {
   private static final NodeEvent RUN =
-      new NodeEvent.NodeStarted("b", "1", Histories.CHAIN, "", List.of());
+      new NodeEvent.NodeStarted("b", "1", Histories.CHAIN, "", List.of(), List.of());
   private static final NodeEvent START =
       new NodeEvent.ConditionStarted("c", "s", 1, "", List.of(), Optional.empty(), 0);
   private static final NodeEvent CHANGE = new NodeEvent.ConditionChanged("c", "s", "", List.of());
