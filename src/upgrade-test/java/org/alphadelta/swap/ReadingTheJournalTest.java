@@ -35,7 +35,7 @@ class ReadingTheJournalTest {
       Pattern.compile("```console\\n\\$ adn ([^\\n]*)\\n(.*?)```", Pattern.DOTALL);
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
-  private static final int QUESTIONS = 19;
+  private static final int QUESTIONS = 21;
 
   @TempDir private Path directory;
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
@@ -35,7 +36,8 @@ import org.alphadelta.journal.Streams;
 
 /** The results of {@code adn journal explain} and {@code verify}, shared by all clients. */
 final class Analyses {
-  static final String TOPICS = "upgrade, proposal, join, height, stop, stall or conditions";
+  static final String TOPICS =
+      "upgrade, proposal, join, height, stop, stall, evidence or conditions";
   private static final int MAX_SENTENCES = 500;
   private static final int MAX_EXPLANATIONS = 32;
 
@@ -107,12 +109,13 @@ final class Analyses {
         newest.omitted());
   }
 
+  /** Keeps the verdict and the newest sentences. */
   private static Explanation explain(Story story) {
     List<Story.Sentence> all = story.sentences();
     int omitted = Math.max(0, all.size() - MAX_SENTENCES);
     return new Explanation(
         Json.list(
-            all.subList(omitted, all.size()),
+            Stream.concat(all.stream().limit(1), all.stream().skip(1L + omitted)).toList(),
             one -> new CitedSentenceJson(one.text(), Json.list(one.events(), EventId::toString))),
         omitted);
   }
@@ -139,6 +142,7 @@ final class Analyses {
       }
       case "stall" ->
           source -> ConditionStory.of(ConditionCode.CHAIN_STALLED.label()::equals, source, codecs);
+      case "evidence" -> source -> NodeStories.evidence(source, codecs);
       case "conditions" -> {
         Optional<String> code = id.map(Analyses::condition);
         yield source -> ConditionStory.of(one -> code.orElse(one).equals(one), source, codecs);

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description =
         "Explain in words what happened, and why. Ask what happened in an upgrade, to an upgrade proposal, in a validator change, to a validator, at "
-            + "a block height, when the node joined the network, or when it stopped. 'stall' explains when and why chains stalled. 'conditions' explains every condition. Each "
+            + "a block height, when the node joined the network, or when it stopped. 'stall' explains when and why chains stalled. 'conditions' explains every condition. 'evidence' names the validators that signed twice. The verdict comes first. Each "
             + "sentence of the output cites the events that it is based on.",
     footer = {
       "  adn journal explain upgrade --home node1",
@@ -69,13 +69,15 @@ final class JournalExplain extends JournalVerb {
     STOP,
     /** Explains every stall of a chain. */
     STALL,
+    /** Explains the evidence against validators. */
+    EVIDENCE,
     /** Explains every condition, or those with one code. */
     CONDITIONS
   }
 
   @Parameters(
       index = "0",
-      paramLabel = "upgrade|proposal|change|validator|join|height|stop|stall|conditions",
+      paramLabel = "upgrade|proposal|change|validator|join|height|stop|stall|evidence|conditions",
       description = "Topic to explain.")
   private Subject subject = Subject.UPGRADE;
 
@@ -124,6 +126,7 @@ final class JournalExplain extends JournalVerb {
       case HEIGHT -> NodeStories.height(height(), source, codecs());
       case STALL ->
           ConditionStory.of(ConditionCode.CHAIN_STALLED.label()::equals, source, codecs());
+      case EVIDENCE -> NodeStories.evidence(source, codecs());
       case CONDITIONS -> ConditionStory.of(code(), source, codecs());
       case STOP ->
           NodeStories.stop(

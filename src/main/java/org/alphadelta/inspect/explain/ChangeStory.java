@@ -118,6 +118,28 @@ public final class ChangeStory {
   private Story story(Predicate<Told> belongs) {
     Story.Draft draft = new Story.Draft(codecs);
     told.stream().filter(belongs).forEach(one -> draft.say(one.record()));
+    told.reversed().stream()
+        .filter(belongs)
+        .filter(one -> verdict(one.event()).isPresent())
+        .findFirst()
+        .ifPresent(last -> draft.lead(verdict(last.event()).orElseThrow(), last.record().id()));
     return draft.story();
+  }
+
+  /** Returns the state in which an event leaves its change, if it alters that state. */
+  private static Optional<String> verdict(ChangeEvent event) {
+    return switch (event) {
+      case ChangeProposed e -> verdict(e.id(), "was proposed at height " + e.height());
+      case ChangeEvent.ChangeScheduled e ->
+          verdict(e.id(), "is approved for height " + e.effectiveHeight());
+      case ChangeEvent.ChangeClosed e -> verdict(e.id(), "ended as " + e.status());
+      case ChangeEffective e -> verdict(e.id(), "is in effect on Alpha, and not yet on Delta");
+      case ChangeEvent.DeltaFollowed e -> verdict(e.id(), "is in effect on both chains");
+      case ChangeEvent other -> Optional.empty();
+    };
+  }
+
+  private static Optional<String> verdict(Hash id, String state) {
+    return Optional.of("Change " + id.brief() + " " + state + ".");
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.inspect.read.RecordSource;
@@ -60,11 +61,31 @@ public final class ConditionStory {
     ConditionStory story = new ConditionStory(codecs);
     NodeStories.read(source, List.of(Streams.NODE), codecs, story::take);
     story.open.values().forEach(story::unfinished);
+    List<Episode> told =
+        story.episodes.stream().filter(episode -> code.test(episode.start.code())).toList();
     return new Story(
-        story.episodes.stream()
-            .filter(episode -> code.test(episode.start.code()))
-            .flatMap(episode -> episode.sentences.stream())
-            .toList());
+        told.isEmpty()
+            ? List.of()
+            : Stream.concat(
+                    Stream.of(story.verdict(told)),
+                    told.stream().flatMap(episode -> episode.sentences.stream()))
+                .toList());
+  }
+
+  private Story.Sentence verdict(List<Episode> told) {
+    List<String> lasting =
+        told.stream().filter(open::containsValue).map(one -> one.start.key()).toList();
+    Episode newest = told.getLast();
+    return new Story.Sentence(
+        lenientFormat(
+            "%s. Of %s recorded, the newest is %s, from %s.",
+            lasting.isEmpty()
+                ? "None is active at the end of the journal"
+                : "Active at the end of the journal: " + String.join(", ", lasting),
+            told.size(),
+            newest.start.key(),
+            Timeline.time(newest.sinceMillis)),
+        List.of(newest.first.id()));
   }
 
   private void take(JournalRecord record, Object event) {

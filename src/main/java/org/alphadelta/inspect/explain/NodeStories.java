@@ -1,10 +1,18 @@
 package org.alphadelta.inspect.explain;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.inspect.read.EventJson;
 import org.alphadelta.inspect.read.RecordSource;
@@ -113,12 +121,58 @@ public final class NodeStories {
                         + ": "
                         + codecs.sentence(last),
                     last.id()));
-        draft.say(record);
+        if (stopped) {
+          draft.lead(codecs.sentence(record), record.id());
+        } else {
+          draft.lead("The node was killed, or its machine stopped.", record.id());
+          draft.say(record);
+        }
         story = draft.story();
       }
       running = started || (running && !stopped);
       before = Optional.of(record);
     }
+  }
+
+  /** Explains the evidence against validators, on both chains and in genesis attestations. */
+  public static Story evidence(RecordSource source, EventCodecs codecs) {
+    Story.Draft draft = new Story.Draft(codecs);
+    Map<PublicKey, String> offenders = new LinkedHashMap<>();
+    List<EventId> proofs = new ArrayList<>();
+    read(
+        source,
+        List.of(
+            Streams.GENESIS, Streams.evidence(ChainKind.ALPHA), Streams.evidence(ChainKind.DELTA)),
+        codecs,
+        (record, event) -> {
+          if (event instanceof Offence offence) {
+            offenders.computeIfAbsent(
+                offence.evidence().offender(),
+                key ->
+                    offence
+                        .chain()
+                        .map(chain -> codecs.name(chain.genesis(), key))
+                        .orElseGet(key::brief));
+          } else if (event instanceof GenesisEvent.AttestedTwice twice) {
+            offenders.computeIfAbsent(
+                twice.evidence().first().attestation().governor(),
+                key -> codecs.name(twice.pair().alpha(), key));
+          } else {
+            return;
+          }
+          proofs.add(record.id());
+          draft.say(
+              "At " + Timeline.time(record.timeMillis()) + ": " + codecs.sentence(record),
+              record.id());
+        });
+    if (!proofs.isEmpty()) {
+      draft.lead(
+          lenientFormat(
+              "The journal holds evidence against %s. 'adn journal verify' checks its signatures; see %s.",
+              String.join(", ", offenders.values()), ConditionCode.EVIDENCE_FOUND.page()),
+          proofs);
+    }
+    return draft.story();
   }
 
   /** Lists every event that mentions this height, on any chain. */

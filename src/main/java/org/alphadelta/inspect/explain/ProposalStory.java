@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.explain;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.Decision;
@@ -53,8 +56,14 @@ public final class ProposalStory {
 
   private boolean upgraded;
 
+  /** The event that ends the upgrade on this node. */
+  private Optional<JournalRecord> finished = Optional.empty();
+
   /** The event with which this node began the upgrade. */
   private Optional<EventId> activated = Optional.empty();
+
+  /** The event with which this node accepted the target genesis from its peers. */
+  private Optional<EventId> joined = Optional.empty();
 
   private record Vote(Hash chain, Ballot ballot, Role role, EventId at) {}
 
@@ -69,6 +78,7 @@ public final class ProposalStory {
     ProposalStory story = new ProposalStory(proposal, codecs, times);
     Timeline.records(source, story::take);
     story.end();
+    story.verdict();
     return story.draft.story();
   }
 
@@ -130,6 +140,11 @@ public final class ProposalStory {
         && codecs.read(record) instanceof EventReading.Known known
         && known.event() instanceof RatifierEvent.ProposalApproved approved) {
       approvals.put(approved.block(), record.id());
+    } else if (record.stream().equals(Streams.GENESIS)
+        && codecs.read(record) instanceof EventReading.Known known
+        && known.event() instanceof GenesisEvent.GenesisAccepted accepted
+        && isTarget(accepted.pair())) {
+      joined = Optional.of(record.id());
     } else if (record.stream().equals(Streams.NODE)
         && codecs.read(record) instanceof EventReading.Known known
         && known.event() instanceof NodeEvent event) {
@@ -277,6 +292,9 @@ public final class ProposalStory {
     if (is(record, "activated")) {
       activated = Optional.of(record.id());
     }
+    if (is(record, "completed") || is(record, "handed-over")) {
+      finished = Optional.of(record);
+    }
     upgraded = decision.isPresent() || activated.isPresent() || upgraded;
     blocked = is(record, "blocked") ? Optional.of(record.id()) : Optional.empty();
     draft.say(record);
@@ -304,26 +322,50 @@ public final class ProposalStory {
     } else if (decision.get() instanceof RatifierEvent.ProposalClosed closed
         && closed.status() == ProposalStatus.LAPSED) {
       lapsed(closed);
-    } else if (decision.get() instanceof RatifierEvent.ProposalApproved
-        && (!upgraded || blocked.isPresent())) {
-      stayed();
     }
   }
 
-  private void stayed() {
-    EventId decided = decidedAt.orElseThrow();
-    if (own.filter(vote -> vote.ballot() == Ballot.YES).isPresent()) {
-      draft.say(
-          blocked.isPresent()
-              ? "This validator voted yes, but its upgrade is still blocked."
-              : "This validator voted yes, but no step of its upgrade is recorded yet.",
-          Stream.of(own.map(Vote::at), blocked, decidedAt).flatMap(Optional::stream).toList());
+  private void verdict() {
+    String name = "Proposal " + id.brief();
+    if (decision.orElse(null) instanceof RatifierEvent.ProposalClosed closed) {
+      draft.lead(
+          lenientFormat("%s ended as %s at height %s.", name, closed.status(), closed.height()),
+          decidedAt.orElseThrow());
+    } else if (decision.isPresent() || activated.isPresent()) {
+      draft.lead(
+          name + " was approved. " + outcome(),
+          Stream.of(
+                  own.map(Vote::at),
+                  decidedAt.or(() -> activated),
+                  blocked,
+                  joined,
+                  finished.map(JournalRecord::id))
+              .flatMap(Optional::stream)
+              .toList());
     } else {
-      draft.say(
-          "This node stays on the source chain because "
-              + own.map(vote -> "it voted " + vote.ballot()).orElse("it cast no vote")
-              + ".",
-          own.map(vote -> List.of(vote.at(), decided)).orElse(List.of(decided)));
+      draft.last().ifPresent(last -> draft.lead(name + " is not decided in this journal.", last));
     }
+  }
+
+  private String outcome() {
+    if (finished.isPresent()) {
+      return is(finished.get(), "completed")
+          ? "This node has completed the upgrade."
+          : "This node has handed its home over to the next build.";
+    }
+    if (blocked.isPresent()) {
+      return "This validator voted yes, but its upgrade is still blocked.";
+    }
+    if (upgraded) {
+      return "This node has begun the upgrade, and has not completed it.";
+    }
+    if (joined.isPresent()) {
+      return "This node has joined the new chains afterwards.";
+    }
+    return own.filter(vote -> vote.ballot() == Ballot.YES).isPresent()
+        ? "This validator voted yes, but no step of its upgrade is recorded yet."
+        : "This node stays on the source chain because "
+            + own.map(vote -> "it voted " + vote.ballot()).orElse("it cast no vote")
+            + ".";
   }
 }

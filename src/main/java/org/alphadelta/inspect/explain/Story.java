@@ -15,7 +15,8 @@ import org.alphadelta.journal.Streams;
 
 /**
  * The output of {@code adn journal explain}: a list of sentences, each with the journal events that
- * it is based on. The list is empty if the journal has no events on the requested subject.
+ * it is based on. The list is empty if the journal has no events on the requested subject. The
+ * verdict comes first.
  */
 public record Story(List<Sentence> sentences) {
   /** A sentence and the events that it is based on. */
@@ -83,6 +84,15 @@ public record Story(List<Sentence> sentences) {
      */
     void say(JournalRecord record) {
       say(codecs.sentence(record), record.id());
+    }
+
+    /** Puts a sentence before all others. */
+    void lead(String text, List<EventId> events) {
+      sentences.addFirst(new Sentence(text, events));
+    }
+
+    void lead(String text, EventId event) {
+      lead(text, List.of(event));
     }
 
     Optional<EventId> last() {

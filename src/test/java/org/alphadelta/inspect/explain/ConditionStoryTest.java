@@ -66,6 +66,7 @@ class ConditionStoryTest {
 
     assertThat(told())
         .satisfiesExactly(
+            verdict -> assertThat(verdict).startsWith("None is active"),
             start -> assertThat(start).contains(Timeline.time(10 * MINUTE), "why"),
             change -> assertThat(change).contains(seven.stream().map(PublicKey::brief).toList()),
             over -> assertThat(over).contains(Timeline.time(100 * MINUTE), "1 h 30 min"));

@@ -48,8 +48,8 @@ class ProposalStoryTest {
 
   @Test
   void aYesVoterWithoutUpgradeStepsIsNotReportedAsRemaining() {
-    assertThat(last(story(Histories.governor(), Histories.ratifier())))
-        .isEqualTo(
+    assertThat(story(Histories.governor(), Histories.ratifier()).sentences().getFirst().toString())
+        .endsWith(
             "This validator voted yes, but no step of its upgrade is recorded yet."
                 + " [governor 13, ratifier 1]");
   }
@@ -63,6 +63,16 @@ class ProposalStoryTest {
     assertThat(story.sentences())
         .isNotEmpty()
         .allSatisfy(sentence -> assertThat(sentence.events()).isNotEmpty().isSubsetOf(known));
+  }
+
+  @Test
+  void evidenceBeginsWithItsOffendersAndCitesEveryProof() {
+    List<Story.Sentence> told =
+        NodeStories.evidence(RecordSource.of(Histories.records()), Histories.CODECS).sentences();
+
+    assertThat(told.getFirst().events())
+        .hasSize(told.size() - 1)
+        .contains(new EventId("evidence-alpha", 1));
   }
 
   private static Story story(List<GovernorEvent> governor, List<RatifierEvent> ratifier) {

@@ -78,13 +78,13 @@ class ChangeCheckTest {
     RecordSource journal = RecordSource.of(Histories.stream(Streams.VALIDATORS, events));
 
     for (int key : List.of(4, 7)) {
-      assertThat(ChangeStory.ofValidator(v(key), journal, Histories.CODECS).sentences()).hasSize(8);
+      assertThat(ChangeStory.ofValidator(v(key), journal, Histories.CODECS).sentences()).hasSize(9);
     }
     assertThat(ProposalStory.newest(journal, Histories.CODECS)).isEmpty();
     assertThat(ChangeStory.ofValidator(v(1), journal, Histories.CODECS).sentences()).isEmpty();
     assertThat(ChangeStory.ofChange(Optional.empty(), journal, Histories.CODECS).sentences())
         .extracting(sentence -> sentence.events().getFirst().sequence())
-        .containsExactly(4L, 5L, 6L, 8L);
+        .containsExactly(8L, 4L, 5L, 6L, 8L);
   }
 
   private List<String> findings(List<ChangeEvent> journal) {

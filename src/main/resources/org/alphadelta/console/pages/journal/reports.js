@@ -16,6 +16,7 @@ const TOPICS = new Map(Object.entries({
   height: ['What happened at a height?', 'Alpha height', 'No event concerns this height.'],
   stop: ['Why did the node stop?', 'Event number', 'The journal records no stop.'],
   stall: ['Why did a chain stall?', null, 'This node has seen no chain stall.'],
+  evidence: ['Has anybody signed twice?', null, 'The journal records no evidence.'],
   conditions: ['Which conditions arose?', 'Condition code', 'The journal records no condition.'],
 }));
 
