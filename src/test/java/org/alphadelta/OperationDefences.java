@@ -17,12 +17,22 @@ final class OperationDefences {
               "actor.LevelJournalTest#closesAfterTheRunningReadAndRefusesLaterOnes",
               edit("actor.LevelJournal", "awaitReaders();", "closed = true;")),
           row(
+              "ABBREVIATED_ID_PROVES_NOTHING",
+              "cli.wallet.TxCommandsTest#anAbbreviatedIdFindsATransactionButProvesNothing",
+              edit("cli.wallet.TxShow", "typed.whole().isEmpty() && wantsProof()", "false")),
+          row(
               "PRUNING_CLAIM_NEEDS_TRUST",
               "actor.genesis.BlockSupplyTest#onlyAConfiguredPeerOrAThirdOfTheCommitteeIsBelieved",
               edit("actor.genesis.BlockSupply", "|= isConfigured", "|= true")),
-          row("FLAPPING_CAUSE_HIDES_NOTHING", "actor.health.ConsequencesTest#aCauseThatHasNotStartedHidesNothing", edit("actor.health.Consequences", ".filter(started)", "")),
-row("OWN_FAULT_HIDES_NO_OTHER", "actor.health.ConsequencesTest#itDoesNotExplainTheFailuresOfOthers", edit("actor.health.Consequences", "others < spare", "true")),
-row(
+          row(
+              "FLAPPING_CAUSE_HIDES_NOTHING",
+              "actor.health.ConsequencesTest#aCauseThatHasNotStartedHidesNothing",
+              edit("actor.health.Consequences", ".filter(started)", "")),
+          row(
+              "OWN_FAULT_HIDES_NO_OTHER",
+              "actor.health.ConsequencesTest#itDoesNotExplainTheFailuresOfOthers",
+              edit("actor.health.Consequences", "others < spare", "true")),
+          row(
               "PRUNING_HIDES_NO_STALL",
               "actor.health.ConditionRulesTest#aMinorityCannotDisguiseAStallAsPruning",
               edit("ledger.sync.BlockSync", "2 * pruned > peers", "pruned > 0")),

@@ -85,6 +85,14 @@ public interface BlockStore {
   Optional<TransactionLocation> transaction(Hash id);
 
   /**
+   * Returns the block hashes and transaction ids that may begin with these bytes, at most {@code
+   * limit} of each. Look each up to be sure.
+   */
+  default List<Hash> completions(Bytes prefix, int limit) {
+    return List.of();
+  }
+
+  /**
    * Returns the state after the latest block. At least one block must be stored.
    *
    * @throws IllegalArgumentException if the state cannot be decoded

@@ -102,6 +102,11 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
+  default List<Hash> completions(Bytes prefix, int limit) {
+    return store().completions(prefix, limit);
+  }
+
+  @Override
   default Optional<Committee> committee(Hash hash) {
     return store().committee(hash);
   }

@@ -106,6 +106,14 @@ public interface LedgerView {
   /** Returns the height of the block that contains a transaction. The block may be pruned. */
   Optional<Long> heightOf(Hash transaction);
 
+  /**
+   * Returns the block hashes and transaction ids that may begin with these bytes, at most {@code
+   * limit} of each. Look each up to be sure.
+   */
+  default List<Hash> completions(Bytes prefix, int limit) {
+    return List.of();
+  }
+
   /** Returns the current or former committee of this chain that has the given hash. */
   Optional<Committee> committee(Hash hash);
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.PairName;
@@ -16,6 +17,7 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.HistoryApi.MatchJson;
 import org.alphadelta.api.json.HistoryApi.MatchesJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -26,6 +28,8 @@ import org.alphadelta.ledger.Account;
 
 /** The route that finds what a height, a hash or an address names, by a few lookups per chain. */
 public record SearchRoutes(NodePort node) {
+  private static final int MAX_COMPLETIONS = 4;
+
   public List<Operation> endpoints() {
     return List.of(
         Operation.get("/v1/search", "Find a block, transaction, proposal or account", this::search)
@@ -42,13 +46,25 @@ public record SearchRoutes(NodePort node) {
       for (ChainKind kind : ChainKind.values()) {
         Optional<LedgerView> view =
             node.read(PairName.of(pair), kind, open -> open).toCompletableFuture().join();
-        view.ifPresent(open -> matches.addAll(inChain(open, text)));
+        view.ifPresent(
+            open -> readings(open, text).forEach(one -> matches.addAll(inChain(open, one))));
         if (matches.isEmpty() && pair.equals(pairs.getFirst())) {
           view.flatMap(open -> inMempool(open, text)).ifPresent(matches::add);
         }
       }
     }
     return CompletableFuture.completedFuture(Answer.ok(new MatchesJson(matches)));
+  }
+
+  /** Returns the text itself, and the hashes that it may abbreviate. */
+  private static Stream<String> readings(LedgerView view, String text) {
+    List<Hash> hashes =
+        text.matches("[0-9a-f]{8,63}")
+            ? view.completions(
+                Bytes.ofHex(text.substring(0, text.length() / 2 * 2)), MAX_COMPLETIONS)
+            : List.of();
+    return Stream.concat(
+        Stream.of(text), hashes.stream().map(Hash::hex).filter(hex -> hex.startsWith(text)));
   }
 
   private static List<MatchJson> inChain(LedgerView view, String text) {

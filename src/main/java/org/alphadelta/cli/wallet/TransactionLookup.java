@@ -3,10 +3,13 @@ package org.alphadelta.cli.wallet;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.HistoryApi;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.ChainReader;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -63,6 +66,24 @@ record TransactionLookup(ProvenChains chains) {
                     ExitCode.CANNOT_TELL,
                     lenientFormat(
                         "%s has no record of transaction %s. It may not have reached this node, or be older than its records. Ask the node that it was sent to.",
+                        chains.node(), id)));
+  }
+
+  /** Asks the node for the whole id. Fails with exit code 2 if several match, or 4 if none does. */
+  Hash complete(HashPrefix id) {
+    List<Hash> known =
+        chains.node().get("/v1/search?q=" + id, HistoryApi.MatchesJson.class).matches().stream()
+            .filter(
+                match -> match.kind().equals("transaction") && match.id().matches("[0-9a-f]{64}"))
+            .map(match -> Hash.ofHex(match.id()))
+            .toList();
+    return id.among(known)
+        .orElseThrow(
+            () ->
+                new OperatorError(
+                    ExitCode.CANNOT_TELL,
+                    lenientFormat(
+                        "%s has no transaction %s in its blocks. For a pending or dropped one, give the whole id.",
                         chains.node(), id)));
   }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.NodeLink;
@@ -43,7 +44,7 @@ final class TxShow extends ContextCommand {
   @Parameters(
       paramLabel = "ID|FILE|HEX",
       description =
-          "Transaction id of 64 hexadecimal digits, a file from 'adn tx sign', or the unsigned transaction that 'adn tx transfer' has printed.")
+          "Transaction id or at least its first 8 digits, a file from 'adn tx sign', or the unsigned transaction that 'adn tx transfer' has printed.")
   private Path subject = Path.of("");
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -62,7 +63,7 @@ final class TxShow extends ContextCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    String name = String.valueOf(subject.getFileName());
+    String name = String.valueOf(subject.getFileName()).replaceFirst("[.]{3}$", "");
     boolean isHex = name.matches("[0-9a-fA-F]{8,}") && !Files.exists(subject);
     String digits = name.toLowerCase(Locale.ROOT);
     Optional<Transaction> given =
@@ -76,7 +77,7 @@ final class TxShow extends ContextCommand {
     TransactionLookup lookup = new TransactionLookup(chains);
     given.ifPresent(transaction -> lookup.requireRelated(transaction.chain()));
     TransactionLookup.Found found =
-        given.map(lookup::of).orElseGet(() -> lookup.of(Hash.ofHex(digits)));
+        given.map(lookup::of).orElseGet(() -> lookup.of(id(new HashPrefix(digits), lookup)));
     Fates fates = new Fates(chains, inclusion.start());
     TransactionReport report =
         inclusion.isWanted() && found.report().content().isPresent()
@@ -89,6 +90,15 @@ final class TxShow extends ContextCommand {
       shell().say("note: another attempt with the same nonce has made this payment.");
     }
     return show(report);
+  }
+
+  /** A node can make another transaction with the same first digits, and prove that one. */
+  private Hash id(HashPrefix typed, TransactionLookup lookup) {
+    if (typed.whole().isEmpty() && wantsProof()) {
+      throw OperatorError.usage(
+          "An abbreviated id can be forged. Give all 64 digits with --pins or --wait.");
+    }
+    return typed.whole().orElseGet(() -> lookup.complete(typed));
   }
 
   private int show(TransactionReport report) {
@@ -115,9 +125,11 @@ final class TxShow extends ContextCommand {
         digits.length() % 2 == 0
             ? Transaction.CODEC.decode(Bytes.ofHex(digits)).toOptional()
             : Optional.empty();
-    if (decoded.isEmpty() && digits.length() != 2 * Hash.LENGTH) {
+    if (decoded.isEmpty() && digits.length() > 2 * Hash.LENGTH) {
       throw OperatorError.usage(
-          "'" + digits + "' is not a file, and a transaction id has 64 digits. Give the whole id.");
+          "'"
+              + digits
+              + "' is not a file, and a transaction id has at most 64 digits. Check what you copied.");
     }
     return decoded;
   }

@@ -3,6 +3,7 @@ package org.alphadelta.store.chain;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -98,6 +99,11 @@ final class BlockKeys {
 
   static byte[] transaction(Hash id) {
     return named('t', id);
+  }
+
+  /** Returns how the keys of blocks and of transactions begin whose hash has this prefix. */
+  static List<Bytes> abbreviated(Bytes prefix) {
+    return Stream.of("i", "t").map(kind -> Bytes.join(List.of(Bytes.utf8(kind), prefix))).toList();
   }
 
   /** Returns the key of one slot in the ring of {@link PrunedTransactions}. */

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelDatabase;
 import org.iq80.leveldb.WriteBatch;
@@ -91,6 +93,11 @@ final class CheckedRecords implements AutoCloseable {
       found.accept(damage);
       throw damage;
     }
+  }
+
+  /** Like {@link LevelDatabase#keys}. Only {@link #get} shows that such a record is sound. */
+  List<Bytes> keys(Bytes prefix, int limit) {
+    return database.keys(prefix, limit);
   }
 
   /** Reports damage that the caller found in a record, and returns the exception to throw. */

@@ -309,6 +309,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
+  public List<Hash> completions(Bytes prefix, int limit) {
+    return BlockKeys.abbreviated(prefix).stream()
+        .flatMap(start -> database.keys(start, limit).stream())
+        .filter(key -> key.length() == 1 + Hash.LENGTH)
+        .map(key -> Hash.of(key.slice(1, key.length()).toArray()))
+        .toList();
+  }
+
+  @Override
   public ChainState state() {
     return stateAfter(height);
   }

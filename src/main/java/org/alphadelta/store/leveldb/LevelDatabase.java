@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -14,11 +16,13 @@ import java.util.concurrent.locks.StampedLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
+import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
@@ -84,6 +88,30 @@ public final class LevelDatabase implements AutoCloseable {
             return result;
           }
           return holding(writing.asReadLock(), () -> lookups.apply(this::get));
+        });
+  }
+
+  /**
+   * Returns at most {@code limit} keys that begin with a prefix. They are unverified, and a
+   * concurrent write or compaction may hide some.
+   */
+  public List<Bytes> keys(Bytes prefix, int limit) {
+    return whileOpen(
+        () -> {
+          List<Bytes> found = new ArrayList<>();
+          try (DBIterator entries = db.iterator(new ReadOptions().fillCache(false))) {
+            entries.seek(prefix.toArray());
+            while (found.size() < limit && entries.hasNext()) {
+              Bytes key = Bytes.of(entries.next().getKey());
+              if (!key.hex().startsWith(prefix.hex())) {
+                break;
+              }
+              found.add(key);
+            }
+          } catch (IOException e) {
+            throw new DiskFailure("read", directory, e);
+          }
+          return found;
         });
   }
 

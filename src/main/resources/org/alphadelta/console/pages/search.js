@@ -53,6 +53,7 @@ function list(results) {
 }
 
 function advice() {
-  return empty(`This node knows nothing by that name. Search for a block's height or whole hash,
-    the whole id of a transaction or proposal, or an address of this network.`);
+  return empty(`This node knows nothing by that name. Search for a height, at least eight digits
+    of a block's hash or a transaction's id, a proposal's whole id,
+    or an address of this network.`);
 }

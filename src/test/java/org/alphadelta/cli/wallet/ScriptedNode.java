@@ -380,6 +380,14 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     @Override
+    public List<Hash> completions(Bytes prefix, int limit) {
+      return shown()
+          .flatMap(one -> one.block().transactions().stream())
+          .map(SignedTransaction::id)
+          .toList();
+    }
+
+    @Override
     public Optional<Long> heightOf(Hash id) {
       return shown()
           .map(CertifiedBlock::block)

@@ -47,6 +47,16 @@ class TxCommandsTest {
   }
 
   @Test
+  void anAbbreviatedIdFindsATransactionButProvesNothing() {
+    node.chains().alphaBlock(signed(0));
+    String brief = signed(0).id().brief();
+
+    assertThat(node.type("tx show " + brief).exitsWith(0).out()).contains(signed(0).id().hex());
+    node.type("tx show " + signed(1).id().brief()).isRefused(4, "whole id");
+    node.type("tx show %s --pins %s", brief, node.pins).isRefused(2, "forged");
+  }
+
+  @Test
   void aPlainKeySendsAllThatTheFeeLeaves() throws IOException {
     JsonNode sent = node.pay("key", "--amount 886 --memo hi").json();
 

@@ -249,6 +249,9 @@ class LevelBlockStoreTest {
       assertThat(store.header(at)).contains(block.block().header());
       assertThat(store.block(block.block().hash())).contains(block);
       assertThat(store.transaction(id)).contains(new TransactionLocation(at, 0));
+      for (Hash hash : List.of(id, block.block().hash())) {
+        assertThat(store.completions(hash.bytes().slice(0, 4), 2)).containsExactly(hash);
+      }
     }
     assertThat(store.transaction(Hash.of(new byte[32]))).isEmpty();
     assertThat(store.block(Hash.of(new byte[32]))).isEmpty();
