@@ -30,6 +30,19 @@ public final class ProposalRules {
 
   private ProposalRules() {}
 
+  /** The first and the last activation height that {@link #checkHeights} accepts. */
+  public record Window(long earliest, long latest) {
+    /** Throws {@link ArithmeticException} if a height overflows. */
+    public static Window of(long created, ChainParameters parameters, int members) {
+      long least = Math.addExact(parameters.freeze(), members);
+      long extra = Math.max(0, least - parameters.notice());
+      long ends = Math.addExact(created, parameters.votingPeriod());
+      return new Window(
+          Math.addExact(ends, parameters.notice() + extra),
+          Math.addExact(Math.addExact(created, parameters.horizon()), extra));
+    }
+  }
+
   /**
    * Checks an upgrade proposal's terms against the id and committee of the chain that is to be
    * upgraded. No other chain state is needed, so upgrade certificates are verified offline with the
@@ -98,11 +111,9 @@ public final class ProposalRules {
   public static Optional<Rejection> checkHeights(
       long activation, long created, ChainParameters parameters, int members) {
     try {
-      long least = Math.addExact(parameters.freeze(), members);
-      long extra = Math.max(0, least - parameters.notice());
-      long ends = Math.addExact(created, parameters.votingPeriod());
-      long earliest = Math.addExact(ends, parameters.notice() + extra);
-      long latest = Math.addExact(Math.addExact(created, parameters.horizon()), extra);
+      Window window = Window.of(created, parameters, members);
+      long earliest = window.earliest();
+      long latest = window.latest();
       if (activation < earliest || activation > latest) {
         return impossible(
             "activation_height", activation, "a height from " + earliest + " to " + latest);

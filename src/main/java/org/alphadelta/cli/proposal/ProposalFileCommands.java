@@ -17,6 +17,7 @@ import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.RationaleOptions;
+import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.config.ConfigException;
@@ -25,6 +26,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Role;
@@ -100,7 +102,7 @@ final class ProposalFileCommands {
               + "is built from alpha.params and delta.params, which define the genesis of the "
               + "new chains.",
       footer = {
-        "  adn proposal draft upgrade.terms --params next --home node1 --activation-height 500",
+        "  adn proposal draft upgrade.terms --params next --home node1",
         "  adn proposal draft upgrade.terms --params next --source genesis0/genesis.pair "
             + "--activation-height 500 --min-governors 3"
       })
@@ -122,10 +124,10 @@ final class ProposalFileCommands {
 
     @Option(
         names = "--activation-height",
-        required = true,
         paramLabel = "H",
-        description = "Height of the Alpha chain at which the upgrade activates.")
-    private long activationHeight;
+        description =
+            "Height of the Alpha chain at which the upgrade activates (default: the earliest that leaves time to submit the draft).")
+    private Optional<Long> activationHeight = Optional.empty();
 
     @Option(
         names = "--min-governors",
@@ -170,7 +172,8 @@ final class ProposalFileCommands {
       SourceChain.Source from = source.source(context);
       GenesisPair next = GenesisGenerator.pair(alpha, delta, Optional.of(from.pair().id().alpha()));
       Failures.requireValid(params, GenesisGenerator.check(next));
-      ProposalTerms terms = terms(from.pair(), next);
+      ProposalTerms terms =
+          terms(from.pair(), next, activationHeight.orElseGet(() -> proposedHeight(from)));
       requirePossible(params.toString(), terms, from);
       TermsJson shown = TermsJson.of(terms);
       AccountCounts counts = ProposedFiles.in(params).counts(from.node(), AccountCounts.BRIEF);
@@ -187,6 +190,25 @@ final class ProposalFileCommands {
       return ExitCode.DONE;
     }
 
+    private long proposedHeight(SourceChain.Source from) {
+      long now =
+          from.height()
+              .orElseThrow(
+                  () ->
+                      OperatorError.usage(
+                          "A genesis file does not tell the chain's height. Add --activation-height, or use --node or --home."));
+      ChainParameters chain = from.pair().alpha().parameters().chain();
+      DefaultActivation proposed = DefaultActivation.of(now, chain, from.chains().members().size());
+      shell()
+          .say(
+              lenientFormat(
+                  "note: chose the activation height %s. Submit the draft before height %s.",
+                  proposed.height(),
+                  Quantities.height(
+                      proposed.submitBy(), now, OptionalLong.of(chain.blockIntervalMillis()))));
+      return proposed.height();
+    }
+
     private void requireKind(GenesisParameters parameters, ChainKind kind) {
       if (parameters.kind() != kind) {
         throw OperatorError.no(
@@ -196,13 +218,13 @@ final class ProposalFileCommands {
       }
     }
 
-    private ProposalTerms terms(GenesisPair from, GenesisPair next) {
+    private ProposalTerms terms(GenesisPair from, GenesisPair next, long activation) {
       try {
         return new ProposalTerms(
             from.id().network(),
             next.id().network(),
             next.id().generation(),
-            activationHeight,
+            activation,
             next.alpha().hash(),
             next.alpha().parameters().cid(),
             next.delta().hash(),
