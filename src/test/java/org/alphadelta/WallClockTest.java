@@ -49,6 +49,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),
           Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),
+          Map.entry("org.alphadelta.cli.journal.EventFilterOptions", "what an hour ago means"),
           Map.entry("org.alphadelta.cli.wallet.AccountShow", "how old a balance is, for people"),
           Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),
           Map.entry("org.alphadelta.actor.chain.PairMonitor", "the age of the newest block"),

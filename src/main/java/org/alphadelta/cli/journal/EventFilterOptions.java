@@ -3,6 +3,7 @@ package org.alphadelta.cli.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -10,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.journal.EventCodecs;
@@ -22,7 +24,7 @@ final class EventFilterOptions {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Show only events at or after this time, such as 2026-01-31T03:12+01:00 or "
+          "Show only events at or after this time, such as 1h (ago), 2026-01-31T03:12+01:00 or "
               + "2026-01-31 (UTC).")
   private Optional<String> since = Optional.empty();
 
@@ -101,6 +103,10 @@ final class EventFilterOptions {
   }
 
   static Instant time(String option, String text) {
+    Optional<Duration> ago = TimeInput.parse(text);
+    if (ago.isPresent()) {
+      return Instant.ofEpochMilli(Math.max(0, System.currentTimeMillis() - ago.get().toMillis()));
+    }
     try {
       return text.contains("T")
           ? OffsetDateTime.parse(text).toInstant()
@@ -110,7 +116,7 @@ final class EventFilterOptions {
           option
               + ": '"
               + text
-              + "' is not a time. Give a date, or a time with its zone such as 2026-01-31T03:12:00Z.");
+              + "' is not a time. Give an age such as 1h, a date, or a time with its zone such as 2026-01-31T03:12:00Z.");
     }
   }
 }

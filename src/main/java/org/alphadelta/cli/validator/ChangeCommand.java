@@ -47,11 +47,8 @@ abstract class ChangeCommand extends ContextCommand {
 
   private ChangeSender sender() throws IOException, ConfigException {
     return new ChangeSender(
-        node.admin(),
-        new ChangeLookup(node.publicPort(context)),
-        progress(),
-        wait,
-this::deadline); }
+        node.admin(), new ChangeLookup(node.publicPort(context)), progress(), wait, this::deadline);
+  }
 
   /** Returns whether a person is watching, or a script has asked to wait. */
   final boolean isPatient() {

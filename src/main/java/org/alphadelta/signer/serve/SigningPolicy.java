@@ -125,7 +125,7 @@ record SigningPolicy(
             "Apply on %s with the key %s, to become a validator%s.",
             chain,
             new Address(chain.network(), request.key()),
-name.map(one -> " named " + one).orElse(""));
+            name.map(one -> " named " + one).orElse(""));
     return Optional.of(new Ruling.Attended(Permission.exactly(request.message(), sentence)));
   }
 
