@@ -24,34 +24,18 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code adn tx transfer --wait} against nodes that lag, restart, upgrade and lie. */
 @Tag("campaign")
-class PaymentTest {
+class PaymentTest extends WalletFixture {
   private static final String PAY = "--amount 250 --wait";
   private static final String ONCE = PAY + " --idempotency-key order-17";
   private static final String ONE_POLL = " --timeout 0";
-
-  @TempDir private Path directory;
-  private ScriptedNode node;
-
-  @BeforeEach
-  void starts() throws IOException {
-    node = new ScriptedNode(directory);
-  }
-
-  @AfterEach
-  void stops() {
-    node.close();
-  }
 
   @ParameterizedTest
   @CsvSource({"key, 0", "home, 0", "key, 25"})

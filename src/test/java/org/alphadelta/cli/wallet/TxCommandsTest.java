@@ -15,11 +15,8 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,23 +25,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  * SuccessionIT} run them against real nodes.
  */
 @Tag("slow")
-class TxCommandsTest {
+class TxCommandsTest extends WalletFixture {
   private static final Address FROM = new Address(NetworkId.TESTNET, ScriptedNode.KEY.publicKey());
   private static final Address TO = ScriptedNode.TO;
 
-  @TempDir private Path directory;
   private final Cli cli = new Cli();
-  private ScriptedNode node;
-
-  @BeforeEach
-  void starts() throws IOException {
-    node = new ScriptedNode(directory);
-  }
-
-  @AfterEach
-  void stops() {
-    node.close();
-  }
 
   @Test
   void anAbbreviatedIdFindsATransactionButProvesNothing() {
