@@ -41,6 +41,10 @@ final class ReceiptDefences {
               "signer.serve.SigningPolicyTest#anApprovalFixesEverythingThatDecidesWhatATransferPays",
               edit("signer.serve.SigningPolicy", "? transfer.nonce()", "? Bytes.of(new byte[16])")),
           row(
+              "LAST_HEIGHT_APPROVED_AT_THE_SIGNER",
+              "signer.serve.SigningPolicyTest#anApprovalFixesEverythingThatDecidesWhatATransferPays",
+              edit("signer.serve.SigningPolicy", "transfer.lastValidHeight(),", "0,")),
+          row(
               "LAST_HEIGHT_IN_A_BLOCK",
               "ledger.PaidOnceTest#aTransferIsValidUpToItsLastHeight",
               edit("ledger.WorkingState", "transfer.isExpiredAt(context.height())", "false")),

@@ -14,6 +14,11 @@ import org.alphadelta.ledger.Transaction;
 sealed interface Payer {
   PublicKey key();
 
+  /** Returns whether a person must approve the transfer, and then repeats the command. */
+  default boolean needsApproval() {
+    return false;
+  }
+
   /** Returns the keys under which an idempotency key may have paid. */
   default List<PublicKey> keys() {
     return List.of(key());
@@ -37,7 +42,8 @@ sealed interface Payer {
   }
 
   /** Has the operator's own node sign. Its refusals are believed, because it could sign anyway. */
-  record Validator(NodeLink admin, PublicKey key, List<PublicKey> keys) implements Payer {
+  record Validator(NodeLink admin, PublicKey key, List<PublicKey> keys, boolean needsApproval)
+      implements Payer {
     @Override
     public void send(Transaction transaction) {
       var request =

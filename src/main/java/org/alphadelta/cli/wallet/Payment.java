@@ -147,7 +147,11 @@ final class Payment {
   }
 
   private Transaction draft(ProvenChain chain, long sequence) {
-    long last = options.lastValidHeight(chain.head().height(), chain.prices());
+    // An approval names the height, so a default that moves with the chain would never fit it.
+    long last =
+        delivery.payer().needsApproval()
+            ? terms.lastValidHeight()
+            : options.lastValidHeight(chain.head().height(), chain.prices());
     return new Transaction(
         chain.id(),
         chain.owner(),

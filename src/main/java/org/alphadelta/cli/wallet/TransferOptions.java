@@ -64,7 +64,7 @@ final class TransferOptions {
       names = "--last-valid-height",
       paramLabel = "HEIGHT",
       description =
-          "Last block that may hold the transfer, or 0 for no limit (default: about an hour ahead, but no limit when signing offline).")
+          "Last block that may hold the transfer, or 0 for no limit (default: about an hour ahead, but no limit offline or with a remote signer).")
   private Optional<Long> lastValidHeight = Optional.empty();
 
   /** Returns the user's last valid height, or the default for a chain at this height. */

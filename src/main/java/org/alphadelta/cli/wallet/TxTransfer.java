@@ -102,11 +102,15 @@ final class TxTransfer extends ContextCommand {
     Optional<PublicKey> named =
         from.map(text -> parsed(text, status.network()))
             .or(() -> status.validator().map(KeyJson::key));
-    List<PublicKey> own = named.isEmpty() || payload.idempotent() ? ownKeys() : List.of();
+    NodeConfig config = HomeFiles.config(HomeFiles.existing(node.home().orElseThrow()), context);
+    List<PublicKey> own = named.isEmpty() || payload.idempotent() ? ownKeys(config) : List.of();
     return chains -> {
       PublicKey sender = named.orElseGet(() -> current(own, chains.node()));
       return new Payer.Validator(
-          admin, sender, Stream.concat(Stream.of(sender), own.stream()).distinct().toList());
+          admin,
+          sender,
+          Stream.concat(Stream.of(sender), own.stream()).distinct().toList(),
+          config.hasRemoteSigner());
     };
   }
 
@@ -126,8 +130,7 @@ final class TxTransfer extends ContextCommand {
   }
 
   /** Returns the validator's keys, oldest first. */
-  private List<PublicKey> ownKeys() throws IOException, ConfigException, KeyFileException {
-    NodeConfig config = HomeFiles.config(HomeFiles.existing(node.home().orElseThrow()), context);
+  private static List<PublicKey> ownKeys(NodeConfig config) throws KeyFileException {
     return List.copyOf(
         config.hasRemoteSigner()
             ? PublicKeyFile.read(config.validatorFile())

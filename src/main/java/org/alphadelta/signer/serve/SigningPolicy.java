@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.DisplayName;
@@ -166,10 +167,9 @@ record SigningPolicy(
   }
 
   /**
-   * The approval of a transfer holds for any random nonce and any last valid height, because the
-   * operator repeats the command, which chooses both again. All those transfers have one sequence
-   * number, so at most one is executed. The nonce of an idempotent transfer has an effect, and is
-   * therefore part of the approval.
+   * The approval of a transfer holds for any random nonce, because the operator repeats the
+   * command, which draws a new one. All those transfers have one sequence number, so at most one is
+   * executed. The nonce of an idempotent transfer has an effect, and is part of the approval.
    */
   private static Ruling transfer(Transaction tx, Payload.TransferPublic transfer) {
     Bytes nonce = transfer.idempotent() ? transfer.nonce() : Bytes.EMPTY;
@@ -179,18 +179,28 @@ record SigningPolicy(
             transfer.amount(),
             transfer.memo(),
             nonce,
-            0,
+            transfer.lastValidHeight(),
             transfer.idempotent());
     return once(
         new Transaction(tx.chain(), tx.sender(), tx.sequence(), approved),
         lenientFormat(
-            "Transfer %s credits to %s%s%s",
+            "Transfer %s credits to %s%s%s, %s",
             transfer.amount(),
             new Address(tx.chain().network(), transfer.recipient()),
-            transfer.memo().isEmpty()
-                ? ""
-                : " with a memo of " + transfer.memo().length() + " bytes",
-            transfer.idempotent() ? ", with a receipt for the nonce " + nonce.hex() : ""));
+            transfer.memo().isEmpty() ? "" : " with " + memo(transfer.memo()),
+            transfer.idempotent() ? ", with a receipt for the nonce " + nonce.hex() : "",
+            transfer.lastValidHeight() == 0
+                ? "valid at any height"
+                : "valid up to height " + transfer.lastValidHeight()));
+  }
+
+  /**
+   * A memo may decide whom an exchange credits. Only short ASCII without quotes is safe to show.
+   */
+  private static String memo(Bytes memo) {
+    return memo.utf8().matches("[ -~&&[^\"']]{1,100}")
+        ? "the memo \"" + memo.utf8() + "\""
+        : "a memo of " + memo.length() + " bytes whose SHA-256 is " + Sha256.plain(memo).hex();
   }
 
   private static Ruling once(Transaction tx, String action) {

@@ -2,6 +2,9 @@ package org.alphadelta.cli.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import org.alphadelta.store.disk.HomeLayout;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -176,6 +179,16 @@ class PaymentTest extends WalletFixture {
     assertThat(node.pay("home", PAY + " --last-valid-height 12").exitsWith(3).out())
         .contains("transaction-expired");
     assertThat(node.offeredNumbers()).containsExactly(0L, 0L);
+  }
+
+  @Test
+  void withARemoteSignerOnlyTheUserSetsALastValidHeight() throws IOException {
+    Files.writeString(new HomeLayout(node.home).config(), "adn.signer.link-key = \"" + ScriptedNode.KEY.publicKey().hex() + "\"", StandardOpenOption.APPEND);
+
+    node.pay("home", PAY).exitsWith(0);
+    node.pay("home", PAY + " --last-valid-height 90").exitsWith(0);
+
+    assertThat(node.offered).map(one -> one.transaction().lastValidHeight()).containsExactly(0L, 90L);
   }
 
   @Test

@@ -99,7 +99,7 @@ final class ScriptedNode implements AutoCloseable {
   volatile boolean hasIndex = true;
   volatile Optional<Account> available = Optional.empty();
 
-  private final Path home;
+  final Path home;
   private final Queue<Function<SignedTransaction, CommandResult>> script =
       new ConcurrentLinkedQueue<>();
   private final NodePort port =

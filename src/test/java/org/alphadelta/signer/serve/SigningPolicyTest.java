@@ -230,17 +230,31 @@ class SigningPolicyTest {
   }
 
   @Test
+  void theOperatorCanTellMemosApartAndNoMemoEscapesItsQuotes() {
+    Function<String, String> shown =
+        memo -> {
+          var transfer =
+              Records.with(TestChains.payOnce(NEXT.publicKey(), 1, "a"), "memo", Bytes.utf8(memo));
+          return ((Ruling.Attended) policy.judge(transaction(0, transfer))).permission().sentence();
+        };
+    assertThat(shown.apply("customer 17")).contains("customer 17");
+    assertThat(Stream.of("\" lie", "\n lie", "lie".repeat(40)).map(shown))
+        .doesNotHaveDuplicates()
+        .noneMatch(sentence -> sentence.contains("lie"));
+  }
+
+  @Test
   void anApprovalFixesEverythingThatDecidesWhatATransferPays() {
     var once = TestChains.payOnce(NEXT.publicKey(), 1, "a");
     var plain = Records.with(once, "idempotent", false);
     Bytes other = Receipt.nonceOf("b");
-    assertThat(permission(0, Records.with(plain, "nonce", other)))
-        .isEqualTo(permission(0, plain))
-        .isEqualTo(permission(0, Records.with(plain, "lastValidHeight", 5L)));
+    assertThat(permission(0, Records.with(plain, "nonce", other))).isEqualTo(permission(0, plain));
     assertThat(
             List.of(
                 permission(0, plain),
                 permission(1, plain),
+                permission(0, Records.with(plain, "lastValidHeight", 5L)),
+                permission(0, Records.with(plain, "lastValidHeight", 6L)),
                 permission(0, Records.with(plain, "amount", 2L)),
                 permission(0, Records.with(plain, "recipient", KEY.publicKey())),
                 permission(0, Records.with(plain, "memo", other)),
