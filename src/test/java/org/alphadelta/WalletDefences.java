@@ -108,6 +108,14 @@ final class WalletDefences {
               PAYMENT + "aTransferBeforeTheSplitIsNeverSignedAgain",
               edit("cli.wallet.Fates", "!chains.inherits(sent.chain())", "false")),
           row(
+              "WALLET_LIE_IS_NO_DROP",
+              PAYMENT + "aFalseAnswerNeverHasTheExitCodeOfAProvenDrop",
+              edit("cli.wallet.TxShow", "failure.undecided()", "failure")),
+          row(
+              "WALLET_HEIR_BY_HASH",
+              PAYMENT + "anotherNetworkOfTheSameNameProvesNoDrop",
+              edit("cli.client.ProvenChains", "isInPair(chain, genesis)", "isOf(genesis, chain)")),
+          row(
               "WALLET_UPGRADE_CERTIFIED",
               PAYMENT + "anUpgradeWithoutACertificateIsNotFollowed",
               edit("cli.client.LightClient", "return follows", "return true")),

@@ -41,6 +41,13 @@ public final class OperatorError extends RuntimeException {
     return new OperatorError(exitCode, rejection.sentence());
   }
 
+  /**
+   * Returns this error with exit code 4 in place of 3, for a command whose 3 is a proven verdict.
+   */
+  public OperatorError undecided() {
+    return exitCode == ExitCode.NO ? new OperatorError(ExitCode.CANNOT_TELL, lines) : this;
+  }
+
   public int exitCode() {
     return exitCode;
   }

@@ -163,7 +163,18 @@ public final class ProvenChains {
     return lineage().stream()
         .filter(genesis -> isOf(genesis, chain) || !genesis.inherits())
         .limit(1)
-        .anyMatch(genesis -> isOf(genesis, chain));
+        .anyMatch(genesis -> isInPair(chain, genesis));
+  }
+
+  /** Two networks can have the same name, so only a genesis hash shows that a chain is ours. */
+  private boolean isInPair(ChainId chain, GenesisHeader alpha) {
+    return chain.equals(alpha.chain())
+        || RemoteGenesis.upgrades(node()).stream()
+            .flatMap(upgrade -> upgrade.attestations().stream())
+            .map(signed -> signed.attestation().pair())
+            .anyMatch(
+                pair ->
+                    pair.alpha().equals(alpha.hash()) && pair.chain(chain.kind()).equals(chain));
   }
 
   private static boolean isOf(GenesisHeader alpha, ChainId chain) {

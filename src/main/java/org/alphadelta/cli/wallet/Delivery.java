@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -64,7 +63,7 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
                 ExitCode.CANNOT_TELL,
                 lenientFormat(
                     "%s The node may have kept transaction %s. %s",
-                    failure.lines().getFirst(), transaction.id(), advice(transaction)));
+                    failure.lines().getFirst(), transaction.id(), advice(fates, transaction)));
       }
       fates.deadline().note(failure);
       return isBelieved ? Offer.UNSIGNED : Offer.UNSURE;
@@ -102,7 +101,7 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
         fates.deadline().note(failure);
       }
     } while (fates.deadline().pause());
-    throw undecided(fates.deadline(), sent);
+    throw undecided(fates, sent);
   }
 
   /**
@@ -121,15 +120,16 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
             .isPresent();
   }
 
-  static OperatorError undecided(Deadline deadline, Transaction sent) {
-    return deadline.exceeded("proof of transaction " + sent.id(), advice(sent));
+  static OperatorError undecided(Fates fates, Transaction sent) {
+    return fates.deadline().exceeded("proof of transaction " + sent.id(), advice(fates, sent));
   }
 
   /** No node need remember the transaction, so the advice carries all of it. */
-  private static String advice(Transaction sent) {
+  private static String advice(Fates fates, Transaction sent) {
     return Fates.key(sent).isPresent()
         ? "Repeat the command, through any node. Its idempotency key pays at most once."
         : "It may be paid, now or later, so do not pay again. Find out with: adn tx show --wait --node URL "
+            + (fates.chains().isPinned() ? "--pins FILE " : "")
             + sent.canonical().hex();
   }
 }

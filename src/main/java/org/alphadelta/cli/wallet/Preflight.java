@@ -8,7 +8,6 @@ import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.client.ProvenChain;
 import org.alphadelta.cli.client.ProvenChains;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -44,11 +43,9 @@ record Preflight(Delivery delivery, int keySince, boolean afterSplit) {
         chains().refresh();
         return request.get();
       } catch (OperatorError failure) {
-
         if (!isPatient || !delivery.fates().deadline().pause()) {
           throw new OperatorError(
-              failure.exitCode() == ExitCode.NO ? ExitCode.CANNOT_TELL : failure.exitCode(),
-              failure.lines().getFirst() + " " + UNPAID);
+              failure.undecided().exitCode(), failure.lines().getFirst() + " " + UNPAID);
         }
       }
     }
@@ -71,7 +68,10 @@ record Preflight(Delivery delivery, int keySince, boolean afterSplit) {
               return new Look(chain, search.flatMap(key -> key.on(chain)));
             });
     return new Look(
-        here.chain(), here.receipt().or(() -> search.flatMap(key -> key.elsewhere(kind))));
+        here.chain(),
+        here.receipt().isPresent() || search.isEmpty()
+            ? here.receipt()
+            : read(() -> search.get().elsewhere(kind), false));
   }
 
   /** Sends exactly this transaction, unless its fate is known already. */

@@ -54,7 +54,11 @@ final class SendOptions {
           .say(
               "warning: if this chain has been upgraded, the transfer does not count on the new chain.");
     }
-    return new ProvenChains(new NodeLink(() -> node.publicPort(context)), pins);
+    try {
+      return new ProvenChains(new NodeLink(() -> node.publicPort(context)), pins);
+    } catch (OperatorError failure) {
+      throw failure.undecided();
+    }
   }
 
   /** Starts the time limit. */

@@ -7,6 +7,7 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import picocli.CommandLine.Command;
@@ -48,7 +49,11 @@ final class TxSend extends ContextCommand {
       throws InterruptedException {
     Transaction transaction = signed.transaction();
     TransactionLookup lookup = new TransactionLookup(chains);
-    lookup.requireRelated(transaction.chain());
+    try {
+      lookup.requireRelated(transaction.chain());
+    } catch (OperatorError failure) {
+      throw failure.undecided();
+    }
     if (!sending.wantsProof()) {
       TransactionReport known = lookup.of(transaction).report();
       if (known.status().flatMap(TransactionReport.Status::height).isPresent()) {

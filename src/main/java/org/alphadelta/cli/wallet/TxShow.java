@@ -33,7 +33,8 @@ import picocli.CommandLine.Parameters;
       "Show a transaction, and whether it is pending, included, dropped or after the split.",
       "A signed file can be shown without a node. An id is searched on all of the node's chains, "
           + "and exits with 4 if the node has no record of it.",
-      "Exits with 3 if the transaction is after the split, or is proven never to be paid."
+      "Exits with 3 if the transaction is after the split, or is proven never to be paid. "
+          + "A false answer exits with 3 too, but with --wait it exits with 4."
     },
     footer = {
       "  adn tx show pay.tx",
@@ -63,6 +64,15 @@ final class TxShow extends ContextCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
+    try {
+      return lookUp();
+    } catch (OperatorError failure) {
+      // After a wait, exit code 3 tells the user to pay again. A false answer must not cause that.
+      throw inclusion.isWanted() ? failure.undecided() : failure;
+    }
+  }
+
+  private int lookUp() throws IOException, ConfigException, InterruptedException {
     String name = String.valueOf(subject.getFileName()).replaceFirst("[.]{3}$", "");
     boolean isHex = name.matches("[0-9a-fA-F]{8,}") && !Files.exists(subject);
     String digits = name.toLowerCase(Locale.ROOT);
@@ -146,10 +156,10 @@ final class TxShow extends ContextCommand {
                     return fates.of(transaction);
                   });
       if (fate.isPresent()) {
-        return Verdicts.report(transaction, fate.get());
+        return Verdicts.lookedUp(transaction, fate.get());
       }
     } while (fates.deadline().pause());
-    throw Delivery.undecided(fates.deadline(), transaction);
+    throw Delivery.undecided(fates, transaction);
   }
 
   /** Without pins, the node's word on a block is enough. A drop is final only with proof. */
@@ -165,7 +175,7 @@ final class TxShow extends ContextCommand {
     }
     Supplier<Optional<Fate>> fate = () -> claim.content().flatMap(fates::of);
     return (wantsProof() ? fate.get() : fates.deadline().attempt(fate))
-        .map(end -> Verdicts.report(claim.content().orElseThrow(), end))
+        .map(end -> Verdicts.lookedUp(claim.content().orElseThrow(), end))
         .orElse(claim);
   }
 

@@ -49,6 +49,19 @@ final class Verdicts {
     };
   }
 
+  /** Like {@link #report(Transaction, Fate)}, but a key that has paid on other terms is a drop. */
+  static TransactionReport lookedUp(Transaction sent, Fate fate) {
+    return fate instanceof Fate.KeyUsed used
+            && !used.receipt().matches((TransferPublic) sent.payload())
+        ? dropped(
+            sent,
+            LedgerRejections.NONCE_USED,
+            "Transaction "
+                + used.receipt().transaction()
+                + " has used its idempotency key on other terms.")
+        : report(sent, fate);
+  }
+
   static TransactionReport report(Fate.Included found) {
     Block block = found.block();
     ProvenChain chain = found.chain();

@@ -2,12 +2,10 @@ package org.alphadelta.cli.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
-import org.alphadelta.store.disk.HomeLayout;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,17 +18,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code adn tx transfer --wait} against nodes that lag, restart, upgrade and lie. */
@@ -183,12 +188,17 @@ class PaymentTest extends WalletFixture {
 
   @Test
   void withARemoteSignerOnlyTheUserSetsALastValidHeight() throws IOException {
-    Files.writeString(new HomeLayout(node.home).config(), "adn.signer.link-key = \"" + ScriptedNode.KEY.publicKey().hex() + "\"", StandardOpenOption.APPEND);
+    Files.writeString(
+        new HomeLayout(node.home).config(),
+        "adn.signer.link-key = \"" + ScriptedNode.KEY.publicKey().hex() + "\"",
+        StandardOpenOption.APPEND);
 
     node.pay("home", PAY).exitsWith(0);
     node.pay("home", PAY + " --last-valid-height 90").exitsWith(0);
 
-    assertThat(node.offered).map(one -> one.transaction().lastValidHeight()).containsExactly(0L, 90L);
+    assertThat(node.offered)
+        .map(one -> one.transaction().lastValidHeight())
+        .containsExactly(0L, 90L);
   }
 
   @Test
@@ -256,6 +266,39 @@ class PaymentTest extends WalletFixture {
   }
 
   @Test
+  void aFalseAnswerNeverHasTheExitCodeOfAProvenDrop() throws IOException {
+    String paid = node.pay("key", ONCE).json().path("unsigned").asText();
+    node.upgrade(true);
+    node.certificates.clear();
+
+    node.type("tx show --wait --pins %s %s", node.pins, paid).isRefused(4, "certificates");
+    node.pay("key", ONCE + " --pins " + node.pins).isRefused(4, "certificates");
+  }
+
+  @Test
+  void theAdviceAfterATimeoutKeepsThePins() {
+    node.isLosing = true;
+
+    assertThat(node.pay("key", PAY + ONE_POLL + " --pins " + node.pins).exitsWith(4).err())
+        .contains("--pins");
+  }
+
+  @ParameterizedTest
+  @EnumSource(ChainKind.class)
+  void anotherNetworkOfTheSameNameProvesNoDrop(ChainKind kind) {
+    node.upgrade(true);
+    node.stored.removeFirst();
+    node.chains().alphaTo(5);
+    node.chains().deltaBlock();
+    ChainId own = ScriptedNode.FIRST.id().chain(kind);
+    Payload transfer = TestChains.pay(Actors.v(8), 1);
+
+    assertThat(await(own, transfer).exitsWith(3).out()).contains("chain-left");
+    await(Records.with(own, "genesis", Sha256.plain(own.canonical())), transfer)
+        .isRefused(4, "does not have");
+  }
+
+  @Test
   void aPaymentDoesNotFollowAnUpgradeThatResetsTheAccounts() {
     node.onOffer(lost -> node.upgrade(false));
 
@@ -309,6 +352,11 @@ class PaymentTest extends WalletFixture {
 
     node.pay("key", ONCE.replace("250", "251")).isRefused(3, id);
     node.pay("key", ONCE + " --memo x").isRefused(3, id);
+    assertThat(
+            await(node.chains().alpha.chain(), TestChains.payOnce(Actors.v(8), 1, "order-17"))
+                .exitsWith(3)
+                .out())
+        .contains(id);
     node.type(
             "tx transfer --chain delta --key %s --to %s " + ONCE + ONE_POLL,
             node.key,
@@ -344,6 +392,11 @@ class PaymentTest extends WalletFixture {
     node.chains().alphaTo(30);
     node.shownHeight = 4;
     node.onOffer(stale -> node.shownHeight = Long.MAX_VALUE);
+  }
+
+  private Cli.Outcome await(ChainId chain, Payload transfer) {
+    var unsigned = new Transaction(chain, ScriptedNode.KEY.publicKey(), 0, transfer);
+    return node.type("tx show --wait -o json " + unsigned.canonical().hex() + ONE_POLL);
   }
 
   private SignedTransaction rival() {
