@@ -6,26 +6,22 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Reads server-sent events from the body of a response. */
 public final class EventReader implements AutoCloseable {
   /** The largest event is a journal record of 8 MiB in hexadecimal. */
   private static final int MAX_LINE_BYTES = 20 * 1024 * 1024;
 
-  private final InputStream body;
+  private final TimedBody body;
   private final InputStream buffered;
-  private final Duration timeout;
 
   /** The fields up to a blank line. A field that was not sent is "". */
   public record Message(String type, String id, String data) {}
 
   /** Creates a reader that closes {@code body} if a line takes longer than {@code timeout}. */
   EventReader(InputStream body, Duration timeout) {
-    this.body = body;
+    this.body = new TimedBody(body, timeout);
     this.buffered = new BufferedInputStream(body);
-    this.timeout = timeout;
   }
 
   /**
@@ -50,37 +46,21 @@ public final class EventReader implements AutoCloseable {
   }
 
   private String line() throws IOException {
-    // The JDK's client has no timeout for a body, and a dead host closes no connection.
-    CompletableFuture<Boolean> isLate = new CompletableFuture<>();
-    var unused =
-        isLate
-            .completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS)
-            .thenAccept(
-                late -> {
-                  if (late) {
-                    close();
-                  }
-                });
-    try {
-      ByteArrayOutputStream line = new ByteArrayOutputStream();
-      for (int next = buffered.read(); next != '\n'; next = buffered.read()) {
-        if (next < 0 || line.size() == MAX_LINE_BYTES) {
-          throw new IOException("the event stream has ended");
-        }
-        line.write(next);
-      }
-      return line.toString(StandardCharsets.UTF_8).stripTrailing();
-    } finally {
-      isLate.complete(false);
-    }
+    return body.inTime(
+        () -> {
+          ByteArrayOutputStream line = new ByteArrayOutputStream();
+          for (int next = buffered.read(); next != '\n'; next = buffered.read()) {
+            if (next < 0 || line.size() == MAX_LINE_BYTES) {
+              throw new IOException("the event stream has ended");
+            }
+            line.write(next);
+          }
+          return line.toString(StandardCharsets.UTF_8).stripTrailing();
+        });
   }
 
   @Override
   public void close() {
-    try {
-      body.close();
-    } catch (IOException e) {
-      // The stream is given up either way.
-    }
+    body.close();
   }
 }

@@ -205,8 +205,8 @@ public final class NodeHttpClient {
   }
 
   private Response whole(HttpResponse<InputStream> response) {
-    try (InputStream body = response.body()) {
-      byte[] content = body.readNBytes(MAX_RESPONSE_BYTES + 1);
+    try (TimedBody body = new TimedBody(response.body(), RESPONSE_TIMEOUT)) {
+      byte[] content = body.readAll(MAX_RESPONSE_BYTES);
       if (content.length > MAX_RESPONSE_BYTES) {
         throw unreachable(
             "the response is larger than the limit of " + MAX_RESPONSE_BYTES + " bytes.");
@@ -271,7 +271,8 @@ public final class NodeHttpClient {
       String hint = problem.hint().map(text -> " (" + text + ")").orElse("");
       return problem.code() + ": " + problem.detail().replace('\n', ' ') + hint;
     } catch (Json.MalformedException e) {
-      return "status " + response.status();
+      // A proxy in front of the node may have a rate limit of its own.
+      return (response.status() == 429 ? "overloaded: status " : "status ") + response.status();
     }
   }
 
