@@ -37,6 +37,36 @@ final class OperationDefences {
               "actor.health.ConditionRulesTest#aMinorityCannotDisguiseAStallAsPruning",
               edit("ledger.sync.BlockSync", "2 * pruned > peers", "pruned > 0")),
           row(
+              "COPY_OPENS_NO_REAL_STORE",
+              "harness.standin.StandInsTest#readingAHomeLeavesItUnchanged",
+              edit(
+                  "harness.standin.HomeState",
+                  "LevelBlockStore.open(copy)",
+                  "LevelBlockStore.open(blocks)")),
+          row(
+              "COPY_IS_OUTSIDE_THE_HOME",
+              "harness.standin.StandInsTest#aCopyLiesNeitherInNorAroundAnyFolderOfTheHome",
+              edit("harness.standin.HomeState", ".toRealPath()", "")),
+          row(
+              "COPY_HAS_ANOTHER_GENESIS",
+              "harness.standin.StandInsTest#theTargetHasTheProposedParametersButNeverTheProposedHashes",
+              edit("harness.standin.RehearsalPlan", "standIns.committee(),", "real.committee(),")),
+          row(
+              "COPY_HIDES_NO_INVALID_GENESIS",
+              "harness.standin.StandInsTest#aFaultOfTheRealGenesisIsNotHiddenByTheStandIns",
+              edit(
+                  "harness.standin.RealUpgrade",
+                  "GenesisGenerator.check(proposed)",
+                  "Optional.empty()")),
+          row(
+              "COPY_SPARES_THE_DISK",
+              "harness.standin.StandInsTest#aCopyThatWouldFillTheDiskIsRefused",
+              edit("harness.standin.Headroom", "free - SPARE_BYTES < bytes", "false")),
+          row(
+              "COPY_RESET_NEEDS_ITS_MARKER",
+              "testnet.TestnetCommandTest#aDirectoryThatUpHasNotCreatedIsNeverEmptied",
+              edit("testnet.LocalDirectory", "HomeFiles.requireFree(root);", "")),
+          row(
               "SAVED_ADDRESS_IS_VERIFIED",
               "actor.peer.SavedEndpointsTest#forgedEndpointInTheFileIsNotDialed",
               edit("actor.peer.SavedEndpoints", "signed.verify(node.verifier())", "true")),

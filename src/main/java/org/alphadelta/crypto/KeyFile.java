@@ -52,7 +52,7 @@ public final class KeyFile {
         PUBLIC_KEY_LINE
             + key.publicKey().hex()
             + "\n"
-            + pem(Pkcs8Encryption.encrypt(key, passphrase, random));
+            + pem(PEM_TYPE, Pkcs8Encryption.encrypt(key, passphrase, random));
     byte[] suffix = new byte[8];
     random.nextBytes(suffix);
     Path temporary =
@@ -196,10 +196,20 @@ public final class KeyFile {
     }
   }
 
-  private static String pem(byte[] content) {
-    StringBuilder text = new StringBuilder("-----BEGIN " + PEM_TYPE + "-----\n");
+  /** Writes a key that is no secret into a new file, for {@link #readPlainOrEncrypted}. */
+  public static void writePlain(Path file, KeyPair key) throws IOException {
+    writeSynced(
+        file,
+        PUBLIC_KEY_LINE
+            + key.publicKey().hex()
+            + "\n"
+            + pem(PLAIN_PEM_TYPE, Pkcs8Encryption.plain(key)));
+  }
+
+  private static String pem(String type, byte[] content) {
+    StringBuilder text = new StringBuilder("-----BEGIN " + type + "-----\n");
     text.append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content));
-    return text.append("\n-----END ").append(PEM_TYPE).append("-----\n").toString();
+    return text.append("\n-----END ").append(type).append("-----\n").toString();
   }
 
   static void writeSynced(Path file, String text) throws IOException {

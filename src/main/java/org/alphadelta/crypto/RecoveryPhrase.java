@@ -29,6 +29,10 @@ import org.bouncycastle.util.BigIntegers;
  * any of its words.
  */
 public final class RecoveryPhrase {
+  /** The phrase of the accounts of {@code adn testnet up}, which Hardhat and Anvil use too. */
+  public static final String WELL_KNOWN =
+      "test test test test test test test test test test test junk";
+
   /** The file bip-0039/english.txt of the standard (MIT licence). */
   static final List<String> WORDS = wordList();
 
@@ -93,6 +97,10 @@ public final class RecoveryPhrase {
         phrase.sentence.equals(String.join(" ", words)),
         "The phrase's checksum is wrong. Check each word, and their order.");
     return phrase;
+  }
+
+  public boolean isWellKnown() {
+    return sentence.equals(WELL_KNOWN);
   }
 
   /** Derives a key. Every BIP-39 passphrase is valid, and gives other keys. */

@@ -16,14 +16,18 @@ import java.util.stream.Stream;
  * breaks are ignored.
  */
 public record SourceEdit(Class<?> in, String found, String instead) {
-  private static final Path MAIN = Path.of("src", "main", "java");
-  private static final Path UPGRADE = Path.of("src", "upgrade", "java");
+  private static final List<String> FOLDERS = List.of("main", "upgrade", "tools");
 
   /** Returns the unedited source of a class. */
   public static String source(Class<?> of) {
     String file = of.getName().replace('.', '/') + ".java";
     try {
-      return Files.readString((Files.exists(MAIN.resolve(file)) ? MAIN : UPGRADE).resolve(file));
+      return Files.readString(
+          FOLDERS.stream()
+              .map(folder -> Path.of("src", folder, "java", file))
+              .filter(Files::exists)
+              .findFirst()
+              .orElseThrow());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

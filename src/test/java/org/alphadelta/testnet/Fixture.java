@@ -1,9 +1,14 @@
 package org.alphadelta.testnet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
@@ -31,6 +36,19 @@ public final class Fixture {
 
   public static Address address(String name) {
     return new Address(NetworkId.TESTNET, KeyPair.ofSeed(hash(name).bytes()).publicKey());
+  }
+
+  /** Returns the time of each entry of a tree, with the hash of each regular file. */
+  public static Map<Path, String> contents(Path root) throws IOException {
+    Map<Path, String> found = new TreeMap<>();
+    try (Stream<Path> entries = Files.walk(root)) {
+      for (Path entry : entries.toList()) {
+        Bytes content =
+            Files.isRegularFile(entry) ? Bytes.of(Files.readAllBytes(entry)) : Bytes.EMPTY;
+        found.put(entry, Files.getLastModifiedTime(entry) + " " + Sha256.plain(content));
+      }
+    }
+    return found;
   }
 
   /** Creates a record from pairs of component name and value. Other components are 0 or null. */

@@ -1,20 +1,18 @@
 package org.alphadelta.testnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.config.BuildInfo;
-import org.alphadelta.config.PinFile;
-import org.alphadelta.genesis.Pins;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.StartedProcess;
-import org.junit.jupiter.api.Tag;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,43 +99,40 @@ class TestnetCommandTest {
     assertThat(directory.resolve("runs")).doesNotExist();
   }
 
+  @ParameterizedTest
+  @CsvSource({"--validators, 0", "--validators, 17", "--port, 65536", "--from, nowhere"})
+  void upRefusesAMistakeBeforeItWrites(String option, String value) {
+    assertThat(terminal.type("testnet", "up", option, value, "--dir", directory).exitCode())
+        .isEqualTo(2);
+    assertThat(directory).isEmptyDirectory();
+  }
+
   @Test
-  @Tag("slow")
-  void initMakesSixHomesAndBothGenesisPairsWithTheCommandsItWritesDown() throws Exception {
-    Path base = directory.resolve("runs");
+  void aDirectoryThatUpHasNotCreatedIsNeverEmptied() throws Exception {
+    RunDirectory local = RunDirectory.local(directory);
+    Path letter = Files.writeString(Files.createDirectory(local.root()).resolve("letter"), "dear");
 
-    Terminal.Outcome outcome =
-        terminal.type("testnet", "init", "--from", "devnet", "--dir", base, "-o", "json");
+    assertThatThrownBy(() -> LocalDirectory.claim(local)).isInstanceOf(OperatorError.class);
+    assertThat(terminal.type("testnet", "clean", "--yes", "--dir", directory).exitCode()).isZero();
+    assertThat(letter).exists();
+  }
 
-    assertThat(outcome.exitCode()).describedAs(outcome.err()).isZero();
-    JsonNode json = new JsonMapper().readTree(outcome.out());
-    assertThat(json.path("homes")).hasSize(5);
-    RunDirectory run = RunDirectory.latest(base).orElseThrow();
-    Pins first = PinFile.read(run.pins(0));
-    Pins second = PinFile.read(run.pins(1));
-    assertThat(first.generation()).isZero();
-    assertThat(first.governors()).hasSize(4);
-    assertThat(second.generation()).isEqualTo(1);
-    assertThat(second.governors()).hasSize(4).isNotEqualTo(first.governors());
-    for (String founder : Defaults.names(0, 5)) {
-      assertThat(PinFile.read(run.home(founder).resolve("config/pins.json"))).isEqualTo(first);
-      assertThat(run.home(founder).resolve("genesis.cache")).exists();
-      assertThat(run.home(founder).resolve("params")).doesNotExist();
+  @Test
+  void aResetSparesARunningNodeAndFollowsNoLink() throws Exception {
+    Path letter = Files.writeString(directory.resolve("letter"), "dear");
+    try (LocalDirectory local = LocalDirectory.claim(RunDirectory.local(directory))) {
+      Path home = Files.createDirectory(local.run().home("v1"));
+      Files.createSymbolicLink(home.resolve("link"), directory);
+      assertThat(terminal.type("testnet", "up", "--dir", directory).exitCode()).isEqualTo(2);
+      try (HomeLock node = HomeLock.require(new HomeLayout(home))) {
+        assertThatThrownBy(local::empty).isInstanceOf(OperatorError.class);
+      }
+
+      local.empty();
+
+      assertThat(home).doesNotExist();
+      assertThat(letter).exists();
     }
-    assertThat(run.home("v6").resolve("config/pins.json")).doesNotExist();
-    assertThat(run.home("v6").resolve("genesis.cache")).doesNotExist();
-    String typed = Files.readString(run.commands());
-    assertThat(typed.lines().filter(l -> l.startsWith("adn init "))).hasSize(6);
-    assertThat(typed.lines().filter(l -> l.startsWith("adn genesis create "))).hasSize(2);
-    assertThat(typed.lines().filter(l -> l.startsWith("adn genesis import "))).hasSize(5);
-    assertThat(
-            typed
-                .lines()
-                .filter(l -> l.startsWith("adn init ") && l.contains("/v6 "))
-                .findFirst()
-                .orElseThrow()
-                .split("--peer", -1))
-        .hasSize(2);
   }
 
   @Test

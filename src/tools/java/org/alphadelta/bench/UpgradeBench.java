@@ -3,9 +3,6 @@ package org.alphadelta.bench;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,13 +11,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.HomesOption;
@@ -29,7 +24,6 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.ToolCommand;
 import org.alphadelta.harness.Waiting;
-import org.alphadelta.log.LogCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -174,22 +168,13 @@ final class UpgradeBench extends ToolCommand {
           FIRST_START,
           PAUSE,
           () ->
-              leavers.stream().allMatch(node -> hasCopiedAccounts(network.log(node)))
+              leavers.stream().allMatch(network::hasStagedAccounts)
                   || nodes.getFirst().newestHeight() >= unhurried);
       upgrade.pacemaker().advanceTo(unhurried);
       if (situation.oneDies()) {
         network.kill(nodes.getLast());
       }
       return times(situation, count, nodes.getFirst(), upgrade.activation());
-    }
-  }
-
-  private static boolean hasCopiedAccounts(Path log) {
-    try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
-      return lines.filter(line -> line.contains(LogCode.STORAGE_STAGED.code())).count()
-          >= ChainKind.values().length;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

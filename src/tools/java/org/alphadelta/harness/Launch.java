@@ -29,6 +29,7 @@ public record Launch(
   private static final List<String> TOOLS = List.of("adn-tools.jar", "adn-training.jar");
   private static final String LOGGING = "logback.configurationFile";
   private static final int FEATURE_WITH_WARNINGS = 24;
+  private static final String OWN_ARCHIVE = "cds-node-";
   private static final String CACHE_SUFFIX = ".aot";
 
   /** Options that choose an archive or a cache. The JVM does not start with two such choices. */
@@ -66,6 +67,7 @@ public record Launch(
         classPath,
         aotCache(properties)
             .filter(cache -> isCurrent(cache, classPath))
+            .or(() -> installedArchive(classPath))
             .or(() -> archive(classPath, properties.getProperty("java.version", "unknown"))));
   }
 
@@ -85,6 +87,19 @@ public record Launch(
   private static boolean isCurrent(Path cache, String classPath) {
     return Files.exists(cache)
         && cache.toFile().lastModified() >= first(classPath).toFile().lastModified();
+  }
+
+  /**
+   * Returns the class-data archive that {@code deploy/adn-class-data} has written for a package.
+   */
+  private static Optional<Path> installedArchive(String classPath) {
+    Path id = first(classPath).resolveSibling("id");
+    try {
+      return Optional.of(id.resolveSibling("cds-" + Files.readString(id).strip() + ".jsa"))
+          .filter(Files::exists);
+    } catch (IOException notAPackage) {
+      return Optional.empty();
+    }
   }
 
   private static Path first(String classPath) {
@@ -162,7 +177,7 @@ public record Launch(
     }
     return Optional.ofNullable(first.getParent())
         .filter(Files::isWritable)
-        .map(folder -> folder.resolve("cds-node-" + version + ".jsa"))
+        .map(folder -> folder.resolve(OWN_ARCHIVE + version + ".jsa"))
         .filter(archive -> isUsable(archive.toFile(), first.toFile()));
   }
 
@@ -218,7 +233,7 @@ public record Launch(
       sharing.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
     } else if (archivist || Files.exists(file)) {
       sharing.addAll(List.of("-XX:SharedArchiveFile=" + file, "-Xshare:auto"));
-      if (archivist) {
+      if (archivist && String.valueOf(file.getFileName()).startsWith(OWN_ARCHIVE)) {
         sharing.add("-XX:+AutoCreateSharedArchive");
       }
     }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.HeadJson;
@@ -17,6 +18,9 @@ import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -35,6 +39,17 @@ public record LiveMember(
   public static LiveMember of(String name, Path home, int p2pPort, int restPort, String address) {
     NodeHttpClient node = NodeHttpClient.at(URI.create("http://127.0.0.1:" + restPort));
     return new LiveMember(name, home, p2pPort, restPort, address, node);
+  }
+
+  /** Returns the node of an existing home, with the ports of its configuration and no address. */
+  public static LiveMember in(Path path) {
+    Home home = new Home(path);
+    return of(
+        String.valueOf(path.getFileName()),
+        path,
+        ConfigLoader.peek(home, Map.of(), ConfigKeys.P2P_PORT),
+        ConfigLoader.peek(home, Map.of(), ConfigKeys.REST_PORT),
+        "");
   }
 
   /** Returns the node's status, or empty if it does not respond. */

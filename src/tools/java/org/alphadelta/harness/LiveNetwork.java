@@ -1,6 +1,8 @@
 package org.alphadelta.harness;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -22,11 +27,12 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.log.LogCode;
 
 /**
  * A network of real node processes on this machine. This class creates the nodes' home directories
  * and genesis with {@code adn} commands, and starts, stops and kills the processes. No node
- * outlives this process.
+ * outlives this process, unless it is {@linkplain #leaveRunning left running}.
  */
 public final class LiveNetwork implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -40,13 +46,18 @@ public final class LiveNetwork implements AutoCloseable {
   private final List<LiveMember> members;
   private final GenesisPairId pair;
   private final Launch launch;
-  private final Processes processes = new Processes();
+  private final Processes processes;
   private final Thread atExit = new Thread(this::end, "stop-nodes");
   private final Map<ChainId, Pacemaker> pacemakers = new LinkedHashMap<>();
   private final SlowLinks links;
 
   private LiveNetwork(
-      Path directory, List<LiveMember> members, GenesisPairId pair, SlowLinks links) {
+      Path directory,
+      List<LiveMember> members,
+      GenesisPairId pair,
+      SlowLinks links,
+      Processes processes) {
+    this.processes = processes;
     this.links = links;
     this.directory = directory;
     this.members = members;
@@ -129,20 +140,8 @@ public final class LiveNetwork implements AutoCloseable {
       SlowLinks links,
       HomeSetup build)
       throws IOException {
-    Files.createDirectories(directory);
-    List<Integer> ports =
-        Ports.free(2 * validators, (int) (ProcessHandle.current().pid() * 2 * validators));
-    List<Integer> direct = ports.subList(0, validators);
-    List<LiveMember> members = new ArrayList<>();
-    for (int i = 0; i < validators; i++) {
-      members.add(
-          home(
-              directory.resolve("v" + (i + 1)),
-              network,
-              List.of(direct.get(i), ports.get(validators + i)),
-              links.from(direct.get(i), direct),
-              links.initOptions()));
-    }
+    List<LiveMember> members =
+        homes(directory, network, ports(validators), links, links.initOptions());
     Path genesis = directory.resolve("genesis");
     List<String> create = new ArrayList<>(numbers);
     for (LiveMember member : members) {
@@ -156,13 +155,84 @@ public final class LiveNetwork implements AutoCloseable {
     }
     GenesisPairId pair =
         HomeSetup.QUIET.genesis(genesis, new Generation(network, 0), Optional.empty(), create);
+    install(genesis, members, build);
+    return new LiveNetwork(directory, members, pair, links, new Processes()).stoppedAtExit();
+  }
+
+  /**
+   * Returns free ports for {@link #homes}: a peer port for each validator, then a public port for
+   * each.
+   */
+  public static List<Integer> ports(int validators) {
+    return Ports.free(2 * validators, (int) (ProcessHandle.current().pid() * 2 * validators));
+  }
+
+  /**
+   * Creates the homes v1, v2 and so on, without a genesis. {@code more} are options of {@code adn
+   * init}.
+   */
+  public static List<LiveMember> homes(
+      Path directory, NetworkId network, List<Integer> ports, SlowLinks links, List<String> more)
+      throws IOException {
+    Files.createDirectories(directory);
+    int validators = ports.size() / 2;
+    List<Integer> direct = ports.subList(0, validators);
+    List<LiveMember> members = new ArrayList<>();
+    for (int i = 0; i < validators; i++) {
+      members.add(
+          home(
+              directory.resolve("v" + (i + 1)),
+              network,
+              List.of(direct.get(i), ports.get(validators + i)),
+              links.from(direct.get(i), direct),
+              more));
+    }
+    return List.copyOf(members);
+  }
+
+  /** Gives each home the pin file and the genesis from a directory. */
+  public static void install(Path genesis, List<LiveMember> members, HomeSetup build) {
     for (LiveMember member : members) {
       HomeSetup.pin(genesis, member.home());
       build.importGenesis(genesis, member.home());
     }
-    LiveNetwork founded = new LiveNetwork(directory, List.copyOf(members), pair, links);
-    Runtime.getRuntime().addShutdownHook(founded.atExit);
-    return founded;
+  }
+
+  /**
+   * Returns the network of all homes in a directory, whose first genesis is in {@code genesis/}.
+   * The nodes that it starts are recorded in {@code processes.json}. Fails with exit code 2 if v1
+   * is gone.
+   */
+  public static LiveNetwork open(Path directory) throws IOException {
+    HomeFiles.existing(directory.resolve("v1"));
+    GenesisPairId pair = genesis(directory).id();
+    List<LiveMember> members;
+    try (Stream<Path> entries = Files.list(directory.toAbsolutePath())) {
+      members =
+          entries
+              .filter(entry -> new Home(entry).exists())
+              .map(LiveMember::in)
+              .sorted(
+                  Comparator.comparing((LiveMember one) -> !one.name().equals("v1"))
+                      .thenComparingInt(one -> one.name().length())
+                      .thenComparing(LiveMember::name))
+              .toList();
+    }
+    Path file = directory.resolve("processes.json");
+    Processes processes =
+        new Processes(
+            file, OperatorCommands.environment(System.getenv()), StartedProcess.read(file));
+    return new LiveNetwork(directory, members, pair, SlowLinks.none(), processes).stoppedAtExit();
+  }
+
+  private LiveNetwork stoppedAtExit() {
+    Runtime.getRuntime().addShutdownHook(atExit);
+    return this;
+  }
+
+  /** Lets the nodes outlive {@link #close} and this process. */
+  public synchronized void leaveRunning() {
+    processes.leaveRunning();
   }
 
   /** Writes the accounts to a file, because they are too many for a command line. */
@@ -267,6 +337,10 @@ public final class LiveNetwork implements AutoCloseable {
 
   /** Reads the Alpha and Delta genesis blocks of this network. */
   public GenesisPair genesis() throws IOException {
+    return genesis(directory);
+  }
+
+  private static GenesisPair genesis(Path directory) throws IOException {
     Path file = directory.resolve("genesis").resolve("genesis.pair");
     return GenesisPair.CODEC.decode(Bytes.of(Files.readAllBytes(file))).orThrow();
   }
@@ -326,6 +400,13 @@ public final class LiveNetwork implements AutoCloseable {
     start(member.name(), command);
   }
 
+  /**
+   * Sets environment variables for the starts under a name that {@link #start(String, List)} makes.
+   */
+  public void setVariables(String name, Map<String, String> variables) {
+    processes.setVariables(name, variables);
+  }
+
   /** Starts any process, such as a signer. It ends with the network. */
   public synchronized void start(String name, List<String> command) {
     processes.start(name, command, directory.resolve(name + ".log"));
@@ -342,6 +423,25 @@ public final class LiveNetwork implements AutoCloseable {
   public String lastWords(LiveMember member) throws IOException {
     return String.join(
         "; ", Files.readAllLines(log(member)).reversed().stream().limit(3).toList().reversed());
+  }
+
+  /**
+   * Returns a sentence with the exit code of a node that has exited, and the reason from its log.
+   */
+  public String describeExit(LiveMember member) {
+    return "%s exited with code %s: %s"
+        .formatted(
+            member.name(), exitCode(member).orElseThrow(), Processes.exitReason(log(member)));
+  }
+
+  /** Returns whether a node has copied the accounts of both chains ahead of an upgrade. */
+  public boolean hasStagedAccounts(LiveMember member) {
+    try (Stream<String> lines = Files.lines(log(member), StandardCharsets.ISO_8859_1)) {
+      return lines.filter(line -> line.contains(LogCode.STORAGE_STAGED.code())).count()
+          >= ChainKind.values().length;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   public synchronized boolean isAlive(LiveMember member) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Digits;
@@ -38,6 +39,23 @@ public final class Memory {
     }
     long now = ps(pid) / KIB_PER_MIB;
     return new Resident(now, now);
+  }
+
+  /** Returns the MiB that new processes can use, or empty if the system has no {@code /proc}. */
+  public static OptionalLong availableMib() throws IOException {
+    Path figures = Path.of("/proc/meminfo");
+    return Files.exists(figures)
+        ? OptionalLong.of(mib(Files.readAllLines(figures), "MemAvailable"))
+        : OptionalLong.empty();
+  }
+
+  /** Asks Linux to kill this process first if memory runs out; see proc_pid_oom_score_adj(5). */
+  public static void sacrifice(long pid) {
+    try {
+      Files.writeString(Path.of("/proc", String.valueOf(pid), "oom_score_adj"), "1000");
+    } catch (IOException unsupported) {
+      // The system chooses for itself.
+    }
   }
 
   public static Resident parse(List<String> lines) {

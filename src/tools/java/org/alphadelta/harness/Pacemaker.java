@@ -12,6 +12,7 @@ import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -74,6 +75,11 @@ public final class Pacemaker implements AutoCloseable {
    */
   public static String account(NetworkId network) {
     return new Address(network, KEY.publicKey()) + "=1000000";
+  }
+
+  /** Returns the key of the account that sends the transfers, each to itself. */
+  public static PublicKey sender() {
+    return KEY.publicKey();
   }
 
   /**

@@ -1,7 +1,10 @@
 package org.alphadelta.harness;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Starts and stops the processes of a test network, and records each in a file as soon as it
@@ -24,6 +28,7 @@ public final class Processes implements AutoCloseable {
    */
   public static final Duration PATIENCE = Duration.ofSeconds(90);
 
+  private static final int LOG_TAIL_BYTES = 8 * 1024;
   private static final Duration POLL = Duration.ofMillis(10);
 
   private final Optional<Path> file;
@@ -114,7 +119,7 @@ public final class Processes implements AutoCloseable {
       closed = true;
       stop(names());
       signals.close();
-      started.clear();
+      started.keySet().removeAll(newest.keySet());
       remember();
     }
   }
@@ -124,6 +129,28 @@ public final class Processes implements AutoCloseable {
     closed = true;
     signals.close();
     newest.clear();
+  }
+
+  /** Returns a node's reason for stopping, or else the last line of its log. */
+  public static String exitReason(Path log) {
+    try (InputStream in = Files.newInputStream(log)) {
+      in.skipNBytes(Math.max(0, Files.size(log) - LOG_TAIL_BYTES));
+      List<String> lines =
+          new String(in.readAllBytes(), StandardCharsets.UTF_8)
+              .lines()
+              .filter(line -> !line.isBlank())
+              .toList()
+              .reversed();
+      return Stream.concat(
+              lines.stream()
+                  .takeWhile(line -> !line.contains("node.starting"))
+                  .filter(line -> line.contains("node.failed")),
+              lines.stream())
+          .findFirst()
+          .orElse("its log is empty");
+    } catch (IOException e) {
+      return "see " + log;
+    }
   }
 
   private void remember() {

@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
     name = "clean",
-    description = "Delete the directories of finished runs.",
+    description = "Delete the stopped local network and all finished runs.",
     footer = "  adn testnet clean --yes")
 final class CleanCommand extends AdnCommand {
   private static final Pattern RUN = Pattern.compile("[0-9]{8}-[0-9]{6}(-[0-9]{1,3})?");
@@ -52,17 +54,22 @@ final class CleanCommand extends AdnCommand {
       confirmation.require(
           shell(),
           "This deletes "
-              + runs.size()
-              + " runs in "
+              + Quantities.counted(runs.size(), "network")
+              + " in "
               + where.base()
               + ", including their home directories and keys.");
       for (RunDirectory run : runs) {
+        if (run.isLocal()) {
+          try (LocalDirectory local = LocalDirectory.claim(run)) {
+            local.empty();
+          }
+        }
         Directories.delete(run.root());
       }
       Files.deleteIfExists(where.base().resolve("latest"));
     }
     print(
-        "Deleted " + runs.size() + " runs.",
+        "Deleted " + Quantities.counted(runs.size(), "network") + ".",
         Map.of("deleted", Json.list(runs, RunDirectory::toString)));
     return ExitCode.DONE;
   }
@@ -78,6 +85,9 @@ final class CleanCommand extends AdnCommand {
             .forEach(p -> runs.add(new RunDirectory(p)));
       }
     }
+    Optional.of(RunDirectory.local(where.base()))
+        .filter(LocalDirectory::isMarked)
+        .ifPresent(runs::add);
     return runs;
   }
 }

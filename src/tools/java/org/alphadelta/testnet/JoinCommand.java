@@ -5,15 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.config.ConfigKeys;
-import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
@@ -42,7 +38,7 @@ import picocli.CommandLine.Option;
     name = "join",
     description =
         "Add an observer (a node that follows the chains but never signs) to a network "
-            + "that 'adn testnet run --keep' left running.",
+            + "that 'adn testnet up' or 'run --keep' left running.",
     footer = {"  adn testnet join", "  adn testnet join --name v8"})
 final class JoinCommand extends AdnCommand {
 
@@ -98,7 +94,7 @@ final class JoinCommand extends AdnCommand {
             ports.getLast(),
             List.of(contact.node().p2pPort()),
             List.of("--observer", "--pins", contact.pins().toString()));
-    LiveMember joiner = member(directory, name);
+    LiveMember joiner = LiveMember.in(directory.home(name));
     long alpha = new ChainReader(contact.node().node(), pair.chain(ChainKind.ALPHA)).height();
     long delta = new ChainReader(contact.node().node(), pair.chain(ChainKind.DELTA)).height();
 
@@ -144,29 +140,19 @@ final class JoinCommand extends AdnCommand {
         directory.alive().stream()
             .map(StartedProcess::name)
             .filter(node -> Files.isDirectory(directory.home(node)))
-            .map(node -> member(directory, node))
+            .map(node -> LiveMember.in(directory.home(node)))
             .toList();
     for (Path pins : List.of(directory.pins(1), directory.pins(0))) {
       String pinned = RunDirectory.json(pins).at("/genesis/alpha").asText();
       for (LiveMember node : nodes) {
         Optional<PairJson> pair = node.ask("/network/genesis/hash", PairJson.class);
-        if (pair.isPresent() && pair.get().alpha().hex().equals(pinned)) {
+        if (pair.isPresent() && (directory.isLocal() || pair.get().alpha().hex().equals(pinned))) {
           return new Contact(node, pair.get().id(), pins);
         }
       }
     }
     throw new OperatorError(
         ExitCode.UNREACHABLE,
-        "No node in " + directory + " responds. Start a network with 'adn testnet run --keep'.");
-  }
-
-  private static LiveMember member(RunDirectory directory, String node) {
-    Home home = new Home(directory.home(node));
-    return LiveMember.of(
-        node,
-        directory.home(node),
-        ConfigLoader.peek(home, Map.of(), ConfigKeys.P2P_PORT),
-        ConfigLoader.peek(home, Map.of(), ConfigKeys.REST_PORT),
-        "");
+        "No node in " + directory + " responds. Start a network with 'adn testnet up'.");
   }
 }

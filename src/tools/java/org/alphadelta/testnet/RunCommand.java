@@ -2,7 +2,6 @@ package org.alphadelta.testnet;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +101,7 @@ final class RunCommand extends AdnCommand {
               "The network is still running in "
                   + directory
                   + ". To stop it, run: adn testnet stop"
-                  + directoryOption());
+                  + where.typed());
     }
     return summary.passed() ? ExitCode.DONE : ExitCode.NO;
   }
@@ -120,9 +119,5 @@ final class RunCommand extends AdnCommand {
       lines.add("Nothing restarts a kept node at its handover to mainnet. Use --until swap.");
     }
     return lines;
-  }
-
-  private String directoryOption() {
-    return where.base().equals(Path.of(TestnetCommand.DIRECTORY)) ? "" : " --dir " + where.base();
   }
 }

@@ -14,10 +14,14 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.StartedProcess;
 
-/** Paths in the directory of one run, like {@code adn-testnet/20260101-120000}. */
+/**
+ * Paths in the directory of one run, like {@code adn-testnet/20260101-120000}, or in that of {@code
+ * adn testnet up}, which is laid out as a {@code LiveNetwork}.
+ */
 record RunDirectory(Path root) {
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
+  private static final String LOCAL = "local";
   private static final String LATEST = "latest";
   private static final int MOST_IN_ONE_SECOND = 100;
 
@@ -60,18 +64,26 @@ record RunDirectory(Path root) {
     return Optional.of(new RunDirectory(target));
   }
 
-  private void becomeLatest(Path base) throws IOException {
+  static RunDirectory local(Path base) {
+    return new RunDirectory(base.resolve(LOCAL));
+  }
+
+  boolean isLocal() {
+    return root.endsWith(LOCAL);
+  }
+
+  void becomeLatest(Path base) throws IOException {
     Path link = base.resolve(LATEST);
     Files.deleteIfExists(link);
     Files.createSymbolicLink(link, base.relativize(root));
   }
 
   Path home(String name) {
-    return root.resolve("homes").resolve(name);
+    return (isLocal() ? root : root.resolve("homes")).resolve(name);
   }
 
   Path log(String name) {
-    return root.resolve("logs").resolve(name + ".log");
+    return (isLocal() ? root : root.resolve("logs")).resolve(name + ".log");
   }
 
   /**
@@ -80,7 +92,7 @@ record RunDirectory(Path root) {
    * @param pair 0 for the chains before the upgrade, 1 for the new chains
    */
   Path genesis(int pair) {
-    return root.resolve("genesis" + pair);
+    return root.resolve(isLocal() ? "genesis" : "genesis" + pair);
   }
 
   Path pins(int pair) {

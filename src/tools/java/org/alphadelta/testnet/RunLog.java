@@ -34,7 +34,11 @@ final class RunLog {
 
   void step(String name, String sentence) {
     step = name;
-    shell.say(String.format(Locale.ROOT, "[%6.1f s] %-10s %s", seconds(), name, sentence));
+    timed("%-10s %s".formatted(name, sentence));
+  }
+
+  void timed(String line) {
+    shell.say(String.format(Locale.ROOT, "[%6.1f s] %s", seconds(), line));
   }
 
   void command(String typed) {

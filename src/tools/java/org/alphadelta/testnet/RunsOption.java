@@ -7,6 +7,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.cli.CliContext;
@@ -14,6 +15,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.StartedProcess;
+import org.alphadelta.harness.SystemCommand;
 import picocli.CommandLine.Option;
 
 /** The {@code --dir} option, which names the directory that holds the files of all test runs. */
@@ -22,8 +24,7 @@ final class RunsOption {
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "Directory that holds the files of each 'adn testnet' run (default: "
-              + "${DEFAULT-VALUE}).")
+          "Directory that holds the local network and the runs (default: " + "${DEFAULT-VALUE}).")
   private Path base = Path.of(TestnetCommand.DIRECTORY);
 
   Path base() {
@@ -36,7 +37,7 @@ final class RunsOption {
         .orElseThrow(
             () ->
                 OperatorError.usage(
-                    "There is no run in " + base + ". Start one with 'adn testnet run --keep'."));
+                    "There is no run in " + base + ". Start one with 'adn testnet up'."));
   }
 
   /**
@@ -48,15 +49,7 @@ final class RunsOption {
   RunDirectory create(Plan plan, List<String> mistakes, CliContext context) throws IOException {
     List<String> lines = new ArrayList<>(plan.impossible());
     lines.addAll(mistakes);
-    if (Files.exists(base) && !Files.isDirectory(base)) {
-      lines.add("--dir: found a file at " + base + ", expected a directory or nothing");
-    }
-    List<StartedProcess> alive = RunDirectory.latest(base).isEmpty() ? List.of() : latest().alive();
-    if (!alive.isEmpty()) {
-      lines.add(
-          "%s: a network is still running (%s). Run 'adn testnet stop' first."
-              .formatted(base, String.join(", ", Json.list(alive, StartedProcess::name))));
-    }
+    lines.addAll(obstacles(Optional.empty()));
     refuse(lines);
     for (NetworkId network : List.of(plan.flags().from, plan.flags().to)) {
       if (network != NetworkId.MAINNET && !context.runs(network)) {
@@ -68,6 +61,35 @@ final class RunsOption {
     }
     refuse(RealRun.lacks(plan.scenario()));
     return RunDirectory.create(base, LocalDateTime.now(ZoneId.systemDefault()));
+  }
+
+  /**
+   * Fails with exit code 2 if another network runs here, which {@code stop} would no longer find.
+   */
+  void requireFreeFor(RunDirectory run) throws IOException {
+    refuse(obstacles(Optional.of(run)));
+  }
+
+  private List<String> obstacles(Optional<RunDirectory> own) throws IOException {
+    if (Files.exists(base) && !Files.isDirectory(base)) {
+      return List.of("--dir: found a file at " + base + ", expected a directory or nothing");
+    }
+    Optional<RunDirectory> latest = RunDirectory.latest(base);
+    List<StartedProcess> alive =
+        latest.isEmpty() || latest.equals(own) ? List.of() : latest.get().alive();
+    return alive.isEmpty()
+        ? List.of()
+        : List.of(
+            "%s: a network is still running (%s). Run 'adn testnet stop%s' first."
+                .formatted(
+                    base, String.join(", ", Json.list(alive, StartedProcess::name)), typed()));
+  }
+
+  /** Returns this option as the end of a command line, or "" if it has its default. */
+  String typed() {
+    return base.equals(Path.of(TestnetCommand.DIRECTORY))
+        ? ""
+        : " --dir " + SystemCommand.quoted(base.toString());
   }
 
   private static void refuse(List<String> lines) {

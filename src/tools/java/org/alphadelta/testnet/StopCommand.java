@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 /** {@code adn testnet stop}: stops the processes of the latest run, and no others. */
 @Command(
     name = "stop",
-    description = "Stop the nodes of the local network that 'adn testnet run' started last.",
+    description = "Stop the local network that was started last.",
     footer = "  adn testnet stop")
 final class StopCommand extends AdnCommand {
   @Mixin private final RunsOption where = new RunsOption();

@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 /** {@code adn testnet}: the commands that run a network on this machine. */
 @Command(
     name = "testnet",
-    description = "Run a local network and take it through an upgrade.",
-    footer = {"  adn testnet run", "  adn testnet run --keep", "  adn testnet stop"})
+    description = "Run a local network, to develop against or to try an upgrade.",
+    footer = {"  adn testnet up", "  adn testnet stop", "  adn testnet run"})
 public final class TestnetCommand extends CommandGroup {
   /** The default directory for the files of all test runs, relative to the working directory. */
   static final String DIRECTORY = "adn-testnet";
@@ -19,8 +19,8 @@ public final class TestnetCommand extends CommandGroup {
   /** Returns {@code adn testnet} with its subcommands. */
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new TestnetCommand())
+        .addSubcommand(new UpCommand(context))
         .addSubcommand(new RunCommand(context))
-        .addSubcommand(new InitNetworkCommand(context))
         .addSubcommand(new JoinCommand(context))
         .addSubcommand(new StopCommand(context.shell()))
         .addSubcommand(new CleanCommand(context.shell()));

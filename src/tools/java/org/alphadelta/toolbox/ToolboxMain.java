@@ -6,6 +6,7 @@ import org.alphadelta.bench.BenchMain;
 import org.alphadelta.chaos.ChaosMain;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.testnet.RehearseCommand;
 import org.alphadelta.testnet.TestnetCommand;
 import picocli.CommandLine;
 
@@ -22,6 +23,11 @@ public final class ToolboxMain {
   /** Returns the whole command tree. */
   public static CommandLine commands(CliContext context) {
     return Main.commands(
-        context, List.of(TestnetCommand.tree(context), new ChaosMain(), new BenchMain()));
+        context,
+        List.of(
+            TestnetCommand.tree(context),
+            RehearseCommand.tree(context),
+            new ChaosMain(),
+            new BenchMain()));
   }
 }

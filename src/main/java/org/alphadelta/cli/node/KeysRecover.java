@@ -72,7 +72,11 @@ final class KeysRecover extends AdnCommand {
     KeyFile.requireFree(file);
     Passphrase passphrase = Passphrase.read(passphraseFile);
     String choice = derivation.describe();
-    KeyPair pair = derivation.key(phrase());
+    RecoveryPhrase phrase = phrase();
+    if (phrase.isWellKnown()) {
+      shell().say("warning: everybody knows this phrase. Use its keys only on a local network.");
+    }
+    KeyPair pair = derivation.key(phrase);
     if (expected.isPresent() && !expected.get().key().equals(pair.publicKey())) {
       throw OperatorError.no(
           "The phrase gives "

@@ -110,9 +110,19 @@ public final class Commands {
   /** Returns a tree with only the given commands, which need no {@link CliContext}. */
   private static CommandLine of(Shell shell, BuildInfo build, List<Object> commands) {
     CommandLine root = new CommandLine(new RootCommand());
-    commands.forEach(root::addSubcommand);
+    commands.forEach(command -> add(root, command));
     setVersion(root, VersionCommand.title(build));
     return configured(root, shell);
+  }
+
+  /** Adds a command. A second group of the same name gives its verbs to the first. */
+  private static void add(CommandLine root, Object command) {
+    if (command instanceof CommandLine group
+        && root.getSubcommands().get(group.getCommandName()) instanceof CommandLine first) {
+      group.getSubcommands().forEach(first::addSubcommand);
+    } else {
+      root.addSubcommand(command);
+    }
   }
 
   /** Returns a command whose arguments lack its own name, because the launcher has removed it. */

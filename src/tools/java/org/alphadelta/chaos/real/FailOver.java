@@ -19,6 +19,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
@@ -289,7 +290,7 @@ public final class FailOver {
             .on(holder.build())
             .start(run.processes(), name, run.log(name), "start --home %s", copy);
     survive(() -> crew.await("the exit of " + name, () -> !again.isAlive()));
-    String words = Launcher.lastWords(run.log(name));
+    String words = Processes.exitReason(run.log(name));
     crew.record(
         new Event.Inspected(
             holder.name(),

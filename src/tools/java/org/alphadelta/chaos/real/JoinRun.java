@@ -182,7 +182,7 @@ public final class JoinRun {
   }
 
   private void stopped(int exitCode, Path log) {
-    String words = Launcher.lastWords(log);
+    String words = Processes.exitReason(log);
     history.record(new Event.NodeStopped(name, Event.StopCause.CRASHED, words));
     if (before.isEmpty() && !options.stop().getAsBoolean()) {
       throw new OperatorError(

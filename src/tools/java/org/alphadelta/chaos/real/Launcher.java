@@ -1,16 +1,11 @@
 package org.alphadelta.chaos.real;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.real.node.NodeAgent;
@@ -19,14 +14,13 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.Processes;
 
 /**
  * Starts the processes of nodes. An honest node is the unchanged jar. A Byzantine node, and a node
  * with a fault that acts inside the process, start through a {@link NodeAgent}.
  */
 final class Launcher implements AutoCloseable {
-  private static final int LAST_WORDS_BYTES = 8 * 1024;
-
   /** These faults can end a start early, which would leave an archive of too few classes. */
   private static final Set<HostFault> DAMAGING =
       Set.of(HostFault.FLIPPED_BIT, HostFault.RESTORED_DISK);
@@ -93,28 +87,7 @@ final class Launcher implements AutoCloseable {
 
   /** Returns the node's reason for stopping, or else the last line of its log. */
   String lastWords(NodeHome node) {
-    return lastWords(log(node));
-  }
-
-  static String lastWords(Path log) {
-    try (InputStream in = Files.newInputStream(log)) {
-      in.skipNBytes(Math.max(0, Files.size(log) - LAST_WORDS_BYTES));
-      List<String> lines =
-          new String(in.readAllBytes(), StandardCharsets.UTF_8)
-              .lines()
-              .filter(line -> !line.isBlank())
-              .toList()
-              .reversed();
-      return Stream.concat(
-              lines.stream()
-                  .takeWhile(line -> !line.contains("node.starting"))
-                  .filter(line -> line.contains("node.failed")),
-              lines.stream())
-          .findFirst()
-          .orElse("its log is empty");
-    } catch (IOException e) {
-      return "see " + log;
-    }
+    return Processes.exitReason(log(node));
   }
 
   @Override

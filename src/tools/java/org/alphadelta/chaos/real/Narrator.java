@@ -13,8 +13,6 @@ public interface Narrator {
 
   /** How much of a run takes place. */
   enum Extent {
-    /** Only the homes are created. */
-    HOMES,
     WHOLE,
     /** The network outlives the run, so its disks are not audited. */
     KEPT

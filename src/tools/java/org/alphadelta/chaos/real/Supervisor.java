@@ -79,9 +79,7 @@ final class Supervisor implements AutoCloseable {
   /** Runs the scenario to its end, or until {@code stop} becomes true. */
   void run(BooleanSupplier stop) throws InterruptedException {
     narrator.prepared(scene);
-    if (narrator.extent() == Narrator.Extent.HOMES) {
-      return;
-    }
+
     run.record(new Event.RunStarted(Mode.REAL, run.homes().roster()));
     run.homes()
         .pairs()

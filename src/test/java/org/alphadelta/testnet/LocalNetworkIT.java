@@ -1,0 +1,249 @@
+package org.alphadelta.testnet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.toolbox.CommandTree;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses a local network and rehearses its upgrade, through the launcher of an installation. */
+class LocalNetworkIT {
+  private static final Path CHECKOUT = Path.of(System.getProperty("adn.basedir", "."));
+  private static final String BUILD = System.getProperty("adn.build", "dev");
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final String BOB =
+      "axdev1g53mex3cd3k5q5ynrhsxv50nzcmsawlm6xld8dtegu78ema6m2lsqxtsn7";
+
+  private final CommandTree tree = new CommandTree();
+  private final Map<String, String> variables = new HashMap<>();
+  private final List<Process> typed = new ArrayList<>();
+  @TempDir private Path directory;
+  @TempDir private Path scratch;
+
+  @BeforeEach
+  void install() throws IOException {
+    Files.copy(
+        CHECKOUT.resolve("adn"), directory.resolve("adn"), StandardCopyOption.COPY_ATTRIBUTES);
+    Files.createSymbolicLink(directory.resolve("conf"), CHECKOUT.resolve("conf"));
+    for (String build : List.of(BUILD, "mainnet")) {
+      Files.createSymbolicLink(directory.resolve(build), CHECKOUT.resolve("target").resolve(build));
+    }
+    variables.putAll(
+        Map.of(
+            "ADN_BUILD",
+            BUILD,
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            "TMPDIR",
+            scratch.toString()));
+  }
+
+  @AfterEach
+  void killAll() throws IOException {
+    typed.forEach(Process::destroyForcibly);
+    for (Path base : List.of(base(), directory.resolve("copy"))) {
+      Processes.end(nodes(base).stream().filter(ProcessHandle::destroyForcibly).toList(), PATIENCE);
+    }
+  }
+
+  @Test
+  void theCommandsOfTheReadmeWork() throws Exception {
+    List<String> readme =
+        Files.readString(CHECKOUT.resolve("README.md"))
+            .replace("\\\n", "")
+            .lines()
+            .filter(line -> line.startsWith("$ ./adn "))
+            .map(line -> line.substring(2))
+            .toList();
+
+    assertThat(type(readme.get(0))).contains(BOB, "genesis/pins.json");
+    String url = LiveMember.in(home()).node().toString();
+    type(readme.get(1).replace("http://127.0.0.1:4280", url));
+    assertThat(type(readme.get(2).replace("http://127.0.0.1:4280", url)))
+        .contains("1,000,000,100 credits");
+
+    adn("testnet stop --dir %s", base());
+    assertThat(nodes(base())).isEmpty();
+    tree.type("adn testnet up --validators 2 --dir " + base()).isRefused(2, "--reset");
+    assertThat(adn("testnet up --dir %s", base()).path("created").asBoolean()).isFalse();
+    assertThat(balance(home())).contains("1,000,000,100");
+
+    String id = propose("--transfer-fee 2");
+    String rehearse =
+        readme
+            .get(3)
+            .replaceFirst("rehearse \\w+", "rehearse " + id.substring(0, 8))
+            .replace("node1", home().toString());
+    anInterruptionLeavesNothing(rehearse);
+    nothingRealIsTouched(rehearse);
+  }
+
+  private void anInterruptionLeavesNothing(String rehearse) throws Exception {
+    Process command = start(rehearse);
+    Supplier<List<ProcessHandle>> standIns =
+        () ->
+            command
+                .children()
+                .filter(child -> child.info().command().orElse("").endsWith("/java"))
+                .toList();
+    assertThat(Waiting.until(PATIENCE, () -> !command.isAlive() || !standIns.get().isEmpty()))
+        .isTrue();
+    List<ProcessHandle> started = standIns.get();
+
+    command.destroy();
+
+    assertThat(command.waitFor()).as(output()).isEqualTo(143);
+    assertThat(started).isNotEmpty().noneMatch(ProcessHandle::isAlive);
+    assertThat(scratch).isEmptyDirectory();
+  }
+
+  /** The real node is frozen with its locks held. Opening one of its key files blocks for ever. */
+  private void nothingRealIsTouched(String rehearse) throws Exception {
+    type("kill -STOP " + nodes(base()).getFirst().pid());
+    type("for key in %s/keys/*; do rm $key && mkfifo -m 600 $key; done".formatted(home()));
+    try (ServerSocketChannel trap = ServerSocketChannel.open().bind(HomeSetup.loopback(0))) {
+      String address = "127.0.0.1:" + trap.socket().getLocalPort();
+      variables.putAll(Map.of("ADN_P2P_PEERS", address, "ADN_HOME", home().toString()));
+      Files.writeString(
+          new HomeLayout(home()).config(),
+          """
+          adn.p2p.peers = ["%1$s"]
+          adn.cluster.database.servers = ["%1$s"]
+          adn.ipfs.gateways = ["http://%1$s"]
+          adn.signer.link-key = "%2$s"
+          """
+              .formatted(address, Fixture.address("signer").key().hex()),
+          StandardOpenOption.APPEND);
+      Map<Path, String> before = Fixture.contents(home());
+
+      assertThat(type(rehearse))
+          .contains("every balance is kept", "5 accounts", "pause", "not rehearsed");
+
+      trap.configureBlocking(false);
+      assertThat(trap.accept()).isNull();
+      assertThat(Fixture.contents(home())).isEqualTo(before);
+      assertThat(scratch).isEmptyDirectory();
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aTransferOfACopyIsInvalidOnItsOriginal() {
+    adn("testnet up --dir %s", base());
+    adn("tx transfer --home %s --chain alpha --to %s --amount 7 --wait", home(), BOB);
+    Path copy = directory.resolve("copy");
+    JsonNode first = adn("testnet up --from %s --validators 2 --dir %s", home(), copy);
+    Path signed = directory.resolve("pay.tx");
+    adn(
+        "tx sign %s --key %s/local/alice.key --genesis %<s/local/genesis/genesis.pair --chain alpha --to %s --amount 1 --sequence 0",
+        signed, copy, BOB);
+
+    tree.type("adn tx send %s --home %s".formatted(signed, home())).exitsWith(3);
+    adn("tx send %s --home %s/local/v2 --wait", signed, copy);
+
+    assertThat(balance(copy.resolve("local/v2"))).contains("1,000,000,008");
+    assertThat(balance(home())).contains("1,000,000,007");
+    assertThat(adn("testnet up --reset --yes --dir %s", copy).path("genesis"))
+        .isNotEqualTo(first.path("genesis"));
+    adn("testnet join --dir %s", copy);
+    assertThat(balance(copy.resolve("local/v7"))).doesNotContain("1,000,000,008");
+  }
+
+  @Test
+  @Tag("full")
+  void severalStandInsRehearseAnUpgradeThatDropsTheBalances() throws IOException {
+    adn("testnet up --dir %s", base());
+    propose("--accounts " + Files.writeString(directory.resolve("accounts"), BOB + "=5"));
+
+    JsonNode report = adn("upgrade rehearse --validators 2 --home %s --dir %s", home(), scratch);
+
+    assertThat(report.path("drops_balances").asBoolean()).isTrue();
+    assertThat(report.findValuesAsText("accounts_after")).containsExactly("1", "1");
+  }
+
+  @Test
+  @Tag("full")
+  void theMainnetBuildTakesOverInARehearsal() throws Exception {
+    assumeTrue(Files.exists(directory.resolve("mainnet/adn.jar")), "the mainnet build is missing");
+    adn("testnet up --dir %s", base());
+    propose("--network mainnet --inherit-accounts");
+
+    assertThat(type("./adn upgrade rehearse --validators 2 --home " + home()))
+        .contains("to mainnet g0", "every balance is kept");
+  }
+
+  private String propose(String differences) {
+    assertThat(Waiting.until(PATIENCE, () -> LiveMember.in(home()).newestHeight() > 1)).isTrue();
+    Path next = directory.resolve("next");
+    adn("genesis create --from %s --out %s --block-interval-ms 200 %s", home(), next, differences);
+    adn("proposal draft %s/terms --params %<s --home %s --activation-height 100000", next, home());
+    return adn("proposal submit %s/terms --home %s --wait", next, home())
+        .path("proposal_id")
+        .asText();
+  }
+
+  private String balance(Path home) {
+    return tree.type("adn account show " + BOB + " --home " + home).exitsWith(0).out();
+  }
+
+  private Path base() {
+    return directory.resolve(TestnetCommand.DIRECTORY);
+  }
+
+  private Path home() {
+    return RunDirectory.local(base()).home("v1");
+  }
+
+  private static List<ProcessHandle> nodes(Path base) throws IOException {
+    return RunDirectory.local(base).alive().stream().flatMap(one -> one.alive().stream()).toList();
+  }
+
+  /** Runs a command in this process. */
+  private JsonNode adn(String line, Object... values) {
+    return Json.parse(tree.type("adn " + line.formatted(values) + " -o json").exitsWith(0).out());
+  }
+
+  /** Runs a line of shell, which must succeed, and returns all its output. */
+  private String type(String line) throws IOException, InterruptedException {
+    assertThat(start(line).waitFor()).as("%s: %s", line, output()).isZero();
+    return output();
+  }
+
+  private Process start(String line) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", "-c", line.replace("./adn ", "exec ./adn "))
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("output").toFile());
+    builder.environment().putAll(variables);
+    typed.add(builder.start());
+    return typed.getLast();
+  }
+
+  private String output() throws IOException {
+    return Files.readString(directory.resolve("output"));
+  }
+}

@@ -1,0 +1,117 @@
+package org.alphadelta.harness.standin;
+
+import com.google.common.collect.Iterators;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.tree.StateChunk;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.StateFiles;
+
+/**
+ * The balances of a chain as the accounts of a new genesis. A genesis has no sequence numbers and
+ * no receipts, so those are left out. No method holds more than a few chunks in memory.
+ *
+ * @param stored the copied and the funded accounts
+ * @param accounts the number of accounts on the real chain
+ * @param supply the credits on the real chain
+ * @param receipts the number of receipts on the real chain
+ * @param payer the account that has paid for the funded ones, because the supply could not grow
+ */
+public record BalanceCopy(
+    AccountsRoot stored, long accounts, long supply, long receipts, Optional<PublicKey> payer) {
+
+  /**
+   * Writes the balances as chunks.
+   *
+   * @param funded accounts to add, except those that have credits already
+   * @param beforeChunk may throw to abort
+   */
+  static BalanceCopy write(
+      ChainState state, List<GenesisAccount> funded, StateFiles files, Runnable beforeChunk) {
+    Map<Bytes, Bytes> changes = new HashMap<>();
+    long addedAccounts = 0;
+    long addedCredits = 0;
+    for (GenesisAccount account : funded) {
+      if (state.account(account.owner()).balance() == 0) {
+        changes.put(account.owner().bytes(), value(account.balance()));
+        addedAccounts += state.existing(account.owner()).isEmpty() ? 1 : 0;
+        addedCredits += account.balance();
+      }
+    }
+    BiConsumer<StatePart, StateChunk> writer =
+        (part, chunk) -> {
+          beforeChunk.run();
+          files.write(part, chunk);
+        };
+    StateTree tree = state.trees().getFirst();
+    Walk walk = new Walk();
+    StateOutline outline = walk.divide(tree.with(changes), writer);
+    Optional<PublicKey> payer = Optional.empty();
+    if (walk.supply < 0) { // beyond 2^63 - 1
+      payer = Optional.of(new PublicKey(walk.richest));
+      changes.put(walk.richest, value(walk.maxBalance - addedCredits));
+      outline = new Walk().divide(tree.with(changes), writer);
+    }
+    files.write(outline);
+    return new BalanceCopy(
+        new AccountsRoot(outline.root(), outline.entries()),
+        outline.entries() - addedAccounts,
+        walk.supply - addedCredits,
+        walk.receipts,
+        payer);
+  }
+
+  /** Returns the accounts root of a genesis that has exactly the balances of this state. */
+  static Hash root(ChainState state, Runnable beforeChunk) {
+    return new Walk().divide(state.trees().getFirst(), (part, chunk) -> beforeChunk.run()).root();
+  }
+
+  private static Bytes value(long balance) {
+    return new Account(balance, 0).canonical();
+  }
+
+  /** One pass over an accounts tree. */
+  private static final class Walk {
+    private long supply;
+    private long receipts;
+    private long maxBalance;
+    private Bytes richest = Bytes.EMPTY;
+
+    StateOutline divide(StateTree tree, BiConsumer<StatePart, StateChunk> out) {
+      return StatePartitioner.divide(
+          Iterators.transform(Iterators.filter(tree.leaves(), this::isAccount), this::balanceOnly),
+          out);
+    }
+
+    private boolean isAccount(Leaf leaf) {
+      boolean isReceipt = Receipt.isTreeKey(leaf.key());
+      receipts += isReceipt ? 1 : 0;
+      return !isReceipt;
+    }
+
+    private Leaf balanceOnly(Leaf leaf) {
+      Account account = Account.CODEC.decode(leaf.value()).orThrow();
+      supply += account.balance();
+      if (account.balance() > maxBalance) {
+        maxBalance = account.balance();
+        richest = leaf.key();
+      }
+      return account.nextSequence() == 0 ? leaf : Leaf.of(leaf.key(), value(account.balance()));
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package org.alphadelta.harness.standin;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.alphadelta.cli.genesis.AccountsFile;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.store.chain.AccountEstimate;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.leveldb.LevelCopy;
+
+/**
+ * The newest state of both chains in a home, whose node may be running. Opening LevelDB writes, so
+ * this class opens copies of the stores. It reads nothing outside the home's {@code chains/}.
+ */
+public final class HomeState implements AutoCloseable {
+  private final GenesisPair pair;
+  private final Headroom room;
+  private final Path scratch;
+  private final Map<ChainKind, LevelBlockStore> stores = new EnumMap<>(ChainKind.class);
+  private long estimatedAccounts;
+
+  private HomeState(GenesisPair pair, Headroom room) {
+    this.pair = pair;
+    this.room = room;
+    this.scratch = room.directory().resolve("stores");
+  }
+
+  /** Fails with exit code 2 if {@code directory} and any folder of a home contain each other. */
+  public static void requireApart(Path home, Path directory) throws IOException {
+    Path copy = resolved(directory);
+    for (Path folder : Volumes.dataFolders(new HomeLayout(home))) {
+      if (copy.startsWith(resolved(folder)) || resolved(folder).startsWith(copy)) {
+        throw OperatorError.usage(
+            directory
+                + " overlaps the home "
+                + home
+                + ", which must stay unchanged. Choose another --dir.");
+      }
+    }
+  }
+
+  private static Path resolved(Path path) throws IOException {
+    Path existing = Volumes.nearestExisting(path);
+    return existing.toRealPath().resolve(existing.relativize(path.toAbsolutePath())).normalize();
+  }
+
+  /** Returns the genesis of the chains that a home runs. Fails with exit code 4 if it has none. */
+  public static GenesisPair running(Path home) {
+    HomeLayout layout = new HomeLayout(home);
+    return new ChainPointer(new ReadOnlyDisk(), layout)
+        .read()
+        .filter(
+            id ->
+                Stream.of(ChainKind.values())
+                    .allMatch(kind -> LevelCopy.isDatabase(layout.blocks(id, kind))))
+        .flatMap(id -> new ChainDirectory(new ReadOnlyDisk(), layout, id).genesis())
+        .orElseThrow(HomeState::notStarted);
+  }
+
+  private static OperatorError notStarted() {
+    return new OperatorError(
+        ExitCode.CANNOT_TELL,
+        "The home does not hold both chains yet. Start its node, let it catch up, and try again.");
+  }
+
+  /** Copies the stores into the directory of {@code room}, where they stay until {@link #close}. */
+  public static HomeState read(Path home, Headroom room) throws IOException {
+    HomeState state = new HomeState(running(home), room);
+    try {
+      for (ChainKind kind : ChainKind.values()) {
+        state.open(kind, new HomeLayout(home).blocks(state.pair.id(), kind));
+      }
+      return state;
+    } catch (IOException | RuntimeException e) {
+      state.close();
+      throw e;
+    }
+  }
+
+  private void open(ChainKind kind, Path blocks) throws IOException {
+    room.check();
+    Path copy = Files.createDirectories(scratch.resolve(kind.label()));
+    // Linux links a file only for its owner, and within one mount.
+    if (!Volumes.shareMount(blocks, copy) || !Files.getOwner(blocks).equals(Files.getOwner(copy))) {
+      room.requireDisk(new FileTree(new ReadOnlyDisk(), blocks).bytes());
+    }
+    new LevelCopy(blocks, copy).updateWithLinks();
+    estimatedAccounts += AccountEstimate.of(copy);
+    stores.put(kind, LevelBlockStore.open(copy));
+  }
+
+  public GenesisPair pair() {
+    return pair;
+  }
+
+  /** Returns about how many accounts both chains have together. */
+  public long estimatedAccounts() {
+    return estimatedAccounts;
+  }
+
+  /** Writes a chain's balances into a genesis directory. See {@link BalanceCopy#write}. */
+  public BalanceCopy copy(ChainKind kind, List<GenesisAccount> funded, Path genesis) {
+    StateFiles files =
+        new StateFiles(new FileDisk(), genesis.toAbsolutePath().resolve(AccountsFile.STATE));
+    return BalanceCopy.write(state(kind), funded, files, room::check);
+  }
+
+  public long height(ChainKind kind) {
+    return Objects.requireNonNull(stores.get(kind)).height();
+  }
+
+  ChainState state(ChainKind kind) {
+    LevelBlockStore store = Objects.requireNonNull(stores.get(kind));
+    return store.height() > 0
+        ? store.state()
+        : store.begun(pair.of(kind)).orElseThrow(HomeState::notStarted).state();
+  }
+
+  @Override
+  public void close() {
+    stores.values().forEach(LevelBlockStore::close);
+    Directories.delete(scratch);
+  }
+}

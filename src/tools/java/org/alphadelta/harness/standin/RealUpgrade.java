@@ -1,0 +1,141 @@
+package org.alphadelta.harness.standin;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.alphadelta.cli.Failures;
+import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.genesis.AccountsFile;
+import org.alphadelta.cli.genesis.GenesisAccounts;
+import org.alphadelta.cli.genesis.ParameterFiles;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+
+/**
+ * An open proposal of a real network, and the genesis that its files yield.
+ *
+ * @param voters the size of the present committee
+ * @param accounts holds the target's accounts, if its genesis has only their root
+ */
+record RealUpgrade(
+    Hash id,
+    GenesisPair source,
+    GenesisPair target,
+    Approval approval,
+    int voters,
+    StateFiles accounts) {
+
+  /**
+   * Fails with exit code 3 unless the proposal is open and sound, or with 4 if a file is missing.
+   */
+  static RealUpgrade find(HomeState state, Rehearsal.Request request) throws IOException {
+    GovernanceState governance = state.state(ChainKind.ALPHA).governance();
+    Proposal proposal = chosen(governance, request.id(), state.height(ChainKind.ALPHA));
+    HomeLayout home = new HomeLayout(request.home());
+    Committee voters = governance.changes().committees(state.pair().committee()).current();
+    Path accounts =
+        request
+            .params()
+            .map(folder -> folder.toAbsolutePath().resolve(AccountsFile.STATE))
+            .orElse(home.state());
+    return new RealUpgrade(
+        proposal.id(),
+        state.pair(),
+        rebuilt(
+            proposal.terms().alphaHeader(),
+            proposal.terms().deltaHeader(),
+            request.params().orElse(home.parameters())),
+        Approval.evaluate(proposal, governance, voters),
+        voters.size(),
+        new StateFiles(new ReadOnlyDisk(), accounts));
+  }
+
+  private static Proposal chosen(GovernanceState governance, Optional<HashPrefix> id, long height) {
+    if (id.isEmpty() && governance.open().size() > 1) {
+      throw OperatorError.usage(
+          "Several upgrades are proposed. Name one of "
+              + governance.open().stream()
+                  .map(one -> one.id().brief())
+                  .collect(Collectors.joining(", "))
+              + ".");
+    }
+    Optional<Proposal> found =
+        id.isPresent()
+            ? id.get().among(governance.proposals().keySet()).flatMap(governance::proposal)
+            : governance.open().stream().findFirst();
+    Proposal proposal =
+        found.orElseThrow(
+            () ->
+                OperatorError.no(
+                    "This home has no open upgrade proposal%s at Alpha height %s. See 'adn proposal list'."
+                        .formatted(id.map(typed -> " " + typed).orElse(""), height)));
+    if (proposal.status() != ProposalStatus.OPEN) {
+      throw OperatorError.no(
+          "Proposal %s is %s. Only an open proposal can be rehearsed."
+              .formatted(proposal.id().brief(), proposal.status()));
+    }
+    return proposal;
+  }
+
+  /** The stand-ins generate a genesis of their own, which would hide a fault of the real one. */
+  static GenesisPair rebuilt(GenesisHeader alpha, GenesisHeader delta, Path files)
+      throws IOException {
+    GenesisPair proposed =
+        new GenesisPair(
+            new Genesis(alpha, ParameterFiles.parameters(files, new Cid(alpha.parameters()))),
+            new Genesis(delta, ParameterFiles.parameters(files, new Cid(delta.parameters()))));
+    Failures.requireValid(
+        "Do not vote Yes. The proposed genesis is invalid", GenesisGenerator.check(proposed));
+    return proposed;
+  }
+
+  boolean inherits() {
+    return target.alpha().parameters().inherits();
+  }
+
+  boolean isHandover() {
+    return target.id().network() == NetworkId.MAINNET;
+  }
+
+  /** Returns the number of accounts that the target genesis of a chain has of its own. */
+  long ownAccounts(ChainKind kind) {
+    GenesisParameters parameters = target.of(kind).parameters();
+    return parameters.stored().map(AccountsRoot::count).orElse((long) parameters.accounts().size());
+  }
+
+  /** Verifies the target's stored accounts, and copies them. Fails with exit code 3 or 4. */
+  void copyAccountsTo(Path home, Shell shell) {
+    List<AccountsRoot> missing =
+        new GenesisAccounts(
+                List.of(target.alpha().parameters(), target.delta().parameters()), accounts, shell)
+            .check(Optional.of(new StateFiles(new FileDisk(), new HomeLayout(home).state())));
+    if (!missing.isEmpty()) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          "%s lacks the proposal's %s. Wait until the node has fetched them, or use --params."
+              .formatted(accounts.directory(), missing.getFirst()));
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package org.alphadelta.harness.standin;
+
+import com.google.common.math.LongMath;
+import java.util.List;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.harness.ChainTiming;
+
+/** Decides how the chains of a rehearsal differ from the real ones. */
+record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns standIns) {
+  private static final long MAX_INTERVAL_MILLIS = 10_000;
+
+  /** The longest time for which the target Delta really waits for the target Alpha. */
+  private static final long MAX_GATE_MILLIS = 30_000;
+
+  private static final long FREEZE = 2;
+
+  /**
+   * Returns the parameters of a source chain. Alpha makes blocks only on demand, so no vote can be
+   * late. It charges no fees, so the transfers that drive it change no balance.
+   */
+  GenesisParameters source(ChainKind kind, AccountsRoot accounts) {
+    ChainParameters chain =
+        kind == ChainKind.ALPHA
+            ? new ChainParameters(
+                ChainTiming.ON_DEMAND.blockIntervalMillis(),
+                votingPeriod(),
+                notice(),
+                FREEZE,
+                activation(),
+                0,
+                0,
+                0,
+                0,
+                0)
+            : standIns.fitted(realSource.delta().parameters().chain(), MAX_INTERVAL_MILLIS);
+    return standIns.first(realSource.id().network(), kind, chain, List.of()).with(accounts);
+  }
+
+  /** Each validator needs a block for its vote, and one for its readiness report. */
+  private long votingPeriod() {
+    return 4L * standIns.committee().size();
+  }
+
+  private long notice() {
+    return FREEZE + standIns.committee().size();
+  }
+
+  /** Returns the Alpha height after which the proposal is submitted. */
+  long submission() {
+    return StandIns.DELTA_GATE + 1;
+  }
+
+  long activation() {
+    return 2 * submission() + votingPeriod() + notice();
+  }
+
+  /** Returns the proposed parameters of a target chain, with the stand-ins as its committee. */
+  GenesisParameters target(ChainKind kind) {
+    GenesisParameters real = realTarget.of(kind).parameters();
+    return new GenesisParameters(
+        real.network(),
+        real.network() == realSource.id().network() ? 1 : 0,
+        kind,
+        standIns.fitted(real.chain(), MAX_INTERVAL_MILLIS),
+        gate(),
+        standIns.committee(),
+        real.accounts(),
+        real.stored(),
+        real.inherits());
+  }
+
+  private long gate() {
+    return Math.min(
+        realTarget.alpha().parameters().deltaMinAlphaBlocks(), MAX_GATE_MILLIS / interval());
+  }
+
+  private long interval() {
+    return Math.min(
+        realTarget.alpha().parameters().chain().blockIntervalMillis(), MAX_INTERVAL_MILLIS);
+  }
+
+  /** Returns how much longer the real target chain would wait for its first block. */
+  long skippedMillis(ChainKind kind) {
+    GenesisParameters real = realTarget.alpha().parameters();
+    long realInterval = real.chain().blockIntervalMillis();
+    return kind == ChainKind.ALPHA
+        ? realInterval - interval()
+        : LongMath.saturatedMultiply(real.deltaMinAlphaBlocks(), realInterval)
+            - gate() * interval();
+  }
+}

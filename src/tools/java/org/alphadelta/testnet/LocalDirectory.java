@@ -1,0 +1,64 @@
+package org.alphadelta.testnet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+
+/** The directory of {@code adn testnet up}, locked against a second such command. */
+record LocalDirectory(RunDirectory run, HomeLock lock) implements AutoCloseable {
+  /** Only a directory with this file is ever emptied. */
+  private static final String MARKER = "created-by-testnet-up";
+
+  /** Creates or locks the directory. Fails with exit code 2 if it is in use or somebody else's. */
+  static LocalDirectory claim(RunDirectory run) throws IOException {
+    Path root = run.root();
+    if (Files.isSymbolicLink(root)) {
+      throw OperatorError.usage(root + " is a link. Choose another --dir.");
+    }
+    if (!isMarked(run)) {
+      HomeFiles.requireFree(root);
+      Files.write(Files.createDirectories(root).resolve(MARKER), new byte[0]);
+    }
+    if (HomeLock.take(new HomeLayout(root)) instanceof HomeLock.Taken(HomeLock taken)) {
+      return new LocalDirectory(run, taken);
+    }
+    throw OperatorError.usage("Another command is working in " + root + ". Wait until it ends.");
+  }
+
+  static boolean isMarked(RunDirectory run) {
+    return Files.exists(run.root().resolve(MARKER));
+  }
+
+  /** Stops the network and deletes it. Fails with exit code 2 if a node was started by hand. */
+  void empty() throws IOException {
+    Processes.end(
+        run.alive().stream().flatMap(one -> one.alive().stream()).toList(), Processes.PATIENCE);
+    List<Path> entries;
+    try (Stream<Path> all = Files.list(run.root())) {
+      entries = all.filter(entry -> !entry.endsWith(MARKER) && !entry.endsWith("lock")).toList();
+    }
+    for (Path entry : entries) {
+      HomeLock.heldBy(new HomeLayout(entry))
+          .ifPresent(
+              use -> {
+                throw OperatorError.of(ExitCode.USAGE, use);
+              });
+    }
+    Files.deleteIfExists(run.root().resolve(LocalNetwork.FILE));
+    entries.forEach(Directories::delete);
+  }
+
+  @Override
+  public void close() {
+    lock.close();
+  }
+}

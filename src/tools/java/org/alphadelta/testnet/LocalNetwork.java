@@ -1,0 +1,156 @@
+package org.alphadelta.testnet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.DerivationPath;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.RecoveryPhrase;
+import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.SlowLinks;
+import org.alphadelta.harness.standin.BalanceCopy;
+import org.alphadelta.harness.standin.Headroom;
+import org.alphadelta.harness.standin.HomeState;
+import org.alphadelta.harness.standin.StandIns;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.FileDisk;
+
+/**
+ * What {@code adn testnet up} has created. Its file is written last, so a directory without it
+ * holds an unfinished network.
+ *
+ * @param from the home that was copied
+ * @param notes sentences about the copy
+ */
+record LocalNetwork(
+    int validators, Optional<String> from, List<String> notes, List<Holder> accounts) {
+  /** The first accounts of the well-known phrase, in order. */
+  private static final List<String> HOLDERS = List.of("alice", "bob", "carol", "dave");
+
+  /** The default fees. A transfer makes a block at once, and an idle vote takes two minutes. */
+  private static final ChainParameters CHAIN =
+      new ChainParameters(1_000, 120, 10, 5, 1_000_000, 0, 1, 0, 1, 100);
+
+  static final String FILE = "network.json";
+
+  /** A funded account. */
+  record Holder(String name, PublicKey key) {
+    Path keyFile(RunDirectory directory) {
+      return directory.root().resolve(name + ".key");
+    }
+  }
+
+  static Optional<LocalNetwork> read(RunDirectory directory) throws IOException {
+    Path file = directory.root().resolve(FILE);
+    try {
+      return Files.exists(file)
+          ? Optional.of(Json.read(Files.readString(file), LocalNetwork.class))
+          : Optional.empty();
+    } catch (Json.MalformedException damaged) {
+      throw OperatorError.usage(file + " is damaged. Start anew with 'adn testnet up --reset'.");
+    }
+  }
+
+  /** Creates the homes, keys and genesis. The first validator gets the public port {@code port}. */
+  static LocalNetwork create(
+      RunDirectory directory, int validators, OptionalInt port, Optional<Path> from)
+      throws IOException {
+    // Everybody knows the keys of the funded accounts, so a copy of mainnet must not look like it.
+    NetworkId network =
+        from.map(home -> HomeState.running(home).id().network())
+            .filter(real -> real != NetworkId.MAINNET && !OtherBuilds.isNeededFor(real))
+            .orElse(NetworkId.DEVNET);
+    List<Integer> ports = new ArrayList<>(LiveNetwork.ports(validators));
+    port.ifPresent(chosen -> ports.set(validators, chosen));
+    List<LiveMember> nodes =
+        LiveNetwork.homes(
+            directory.root(),
+            network,
+            ports,
+            SlowLinks.none(),
+            List.of("--set", "adn.ledger.account-index=true"));
+    StandIns standIns = StandIns.of(nodes);
+    List<Holder> holders = writeKeys(directory);
+    List<GenesisAccount> funded = standIns.funded(Json.list(holders, Holder::key));
+    List<String> notes = List.of();
+    if (from.isPresent()) {
+      notes = copy(from.get(), directory, network, standIns, funded);
+    } else {
+      StandIns.write(
+          directory.genesis(0),
+          Optional.empty(),
+          kind -> standIns.first(network, kind, CHAIN, funded));
+    }
+    LiveNetwork.install(directory.genesis(0), nodes, HomeSetup.QUIET);
+    LocalNetwork created = new LocalNetwork(validators, from.map(Path::toString), notes, holders);
+    new AtomicFile(new FileDisk(), directory.root().toAbsolutePath().resolve(FILE))
+        .replace(Json.write(created));
+    return created;
+  }
+
+  private static List<Holder> writeKeys(RunDirectory directory) throws IOException {
+    RecoveryPhrase phrase = RecoveryPhrase.parse(RecoveryPhrase.WELL_KNOWN);
+    List<Holder> holders = new ArrayList<>();
+    for (String name : HOLDERS) {
+      KeyPair key = phrase.key(Optional.empty(), DerivationPath.ofAccount(holders.size()));
+      holders.add(new Holder(name, key.publicKey()));
+      KeyFile.writePlain(holders.getLast().keyFile(directory), key);
+    }
+    return holders;
+  }
+
+  /** Writes a genesis with the balances and parameters of a home, and returns the notes. */
+  private static List<String> copy(
+      Path home,
+      RunDirectory directory,
+      NetworkId network,
+      StandIns standIns,
+      List<GenesisAccount> funded)
+      throws IOException {
+    // Ctrl-C needs no help here, because the next start replaces an unfinished network.
+    Headroom room = new Headroom(directory.root().toAbsolutePath(), () -> false);
+    List<String> notes = new ArrayList<>();
+    try (HomeState state = HomeState.read(home, room)) {
+      room.requireNodes(standIns.committee().size(), state.estimatedAccounts());
+      StandIns.write(
+          directory.genesis(0),
+          Optional.empty(),
+          kind -> {
+            BalanceCopy copy = state.copy(kind, funded, directory.genesis(0));
+            notes.add(
+                "%s of %s at height %s%s"
+                    .formatted(
+                        Quantities.counted(copy.accounts(), "account"),
+                        state.pair().id().chain(kind),
+                        state.height(kind),
+                        copy.payer()
+                            .map(
+                                key ->
+                                    "; "
+                                        + new Address(network, key)
+                                        + " has paid for the new accounts")
+                            .orElse("")));
+            return standIns
+                .first(network, kind, state.pair().of(kind).parameters().chain(), List.of())
+                .with(copy.stored());
+          });
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,211 @@
+package org.alphadelta.testnet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.standin.HomeState;
+import org.alphadelta.harness.standin.StandIns;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code adn testnet up}: creates a {@link LocalNetwork} if there is none, and starts its nodes.
+ */
+@Command(
+    name = "up",
+    description = {
+      "Start a local network with funded accounts.",
+      "It runs in the background until 'adn testnet stop'. The next 'adn testnet up' continues the same chains."
+    },
+    footer = {
+      "  adn testnet up",
+      "  adn testnet up --reset --validators 4",
+      "  adn testnet up --from node1 --dir copy"
+    })
+final class UpCommand extends AdnCommand {
+  /** Not a node's default, which a real node on this machine may need at its next start. */
+  private static final int PORT = 4280;
+
+  private static final int MAX_PORT = 65_535;
+
+  /** The first start of a large copy loads all its accounts. */
+  private static final Duration PATIENCE = Duration.ofMinutes(30);
+
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  private final CliContext context;
+
+  @Option(
+      names = "--validators",
+      paramLabel = "N",
+      description = "Number of validators (default: 1).")
+  private Optional<Integer> validators = Optional.empty();
+
+  @Option(
+      names = "--from",
+      paramLabel = "HOME",
+      description =
+          "Copy the balances and parameters of this node's chains. The node may be running, and its home is only read.")
+  private Optional<Path> from = Optional.empty();
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description =
+          "Public port of the first validator (default: " + PORT + ", or any if that is taken).")
+  private Optional<Integer> port = Optional.empty();
+
+  @Option(
+      names = "--reset",
+      description = "Delete the network, and create a new one with these options.")
+  private boolean reset;
+
+  @Mixin private final RunsOption where = new RunsOption();
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  UpCommand(CliContext context) {
+    super(context.shell());
+    this.context = context;
+  }
+
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
+  protected int run() throws IOException {
+    RunDirectory run = RunDirectory.local(where.base());
+    requirePossible(run);
+    try (LocalDirectory directory = LocalDirectory.claim(run)) {
+      Optional<LocalNetwork> existing = reset ? Optional.empty() : LocalNetwork.read(run);
+      LocalNetwork local = existing.isPresent() ? existing.get() : create(directory);
+      try (LiveNetwork network = LiveNetwork.open(run.root())) {
+        requireSame(local, network);
+        run.becomeLatest(where.base());
+        progress().busy("Starting");
+        UpReport report =
+            UpReport.of(run, local, existing.isEmpty(), start(network), network.members());
+        network.leaveRunning();
+        print(report.lines(where.typed()), report);
+      }
+    }
+    return ExitCode.DONE;
+  }
+
+  private void requirePossible(RunDirectory run) throws IOException {
+    validators.ifPresent(StandIns::requireCount);
+    if (port.filter(chosen -> chosen < 1 || chosen > MAX_PORT).isPresent()) {
+      throw OperatorError.usage("--port", port.get().toString(), "1 to " + MAX_PORT);
+    }
+    HomeFiles.requireBuildRuns(NetworkId.DEVNET, context.build());
+    where.requireFreeFor(run);
+    if (from.isPresent()) {
+      from = Optional.of(HomeFiles.existing(from.get()).root().toRealPath());
+      HomeState.requireApart(from.get(), run.root());
+      HomeState.running(from.get()); // fails before a reset has deleted anything
+    }
+  }
+
+  private LocalNetwork create(LocalDirectory directory) throws IOException {
+    if (Files.exists(directory.run().root().resolve(LocalNetwork.FILE))) {
+      confirmation.require(shell(), "This deletes the local network in " + directory.run() + ".");
+    }
+    progress().busy(from.isPresent() ? "Copying the balances" : "Creating the network");
+    directory.empty();
+    int wanted = port.orElse(PORT);
+    boolean isFree = Ports.isFree(wanted);
+    if (!isFree && port.isPresent()) {
+      throw new OperatorError(
+          ExitCode.NOT_READY, "Port " + wanted + " is not available. Choose another --port.");
+    } else if (!isFree) {
+      shell().say("note: port " + PORT + " is taken, so this network gets another.");
+    }
+    return LocalNetwork.create(
+        directory.run(),
+        validators.orElse(1),
+        isFree ? OptionalInt.of(wanted) : OptionalInt.empty(),
+        from);
+  }
+
+  private void requireSame(LocalNetwork local, LiveNetwork network) {
+    requireSame("--validators", validators, Optional.of(local.validators()));
+    requireSame("--from", from.map(Path::toString), local.from());
+    requireSame("--port", port, Optional.of(network.members().getFirst().restPort()));
+  }
+
+  private <T> void requireSame(String option, Optional<T> given, Optional<T> created) {
+    if (given.isPresent() && !given.equals(created)) {
+      throw OperatorError.usage(
+          "The network in %s was created %s. Add --reset to replace it, or choose another --dir."
+              .formatted(
+                  where.base(),
+                  created
+                      .map(value -> "with " + option + " " + value)
+                      .orElse("without " + option)));
+    }
+  }
+
+  /** Starts the nodes that do not run, and returns the first one's chains once all serve theirs. */
+  private static PairJson start(LiveNetwork network) {
+    List<LiveMember> stopped =
+        network.members().stream()
+            .filter(node -> HomeLock.heldBy(new HomeLayout(node.home())).isEmpty())
+            .toList();
+    stopped.forEach(UpCommand::requireFreePorts);
+    stopped.forEach(network::start);
+    for (LiveMember node : network.members()) {
+      if (!Waiting.until(PATIENCE, POLL, () -> isServing(network, node))) {
+        throw new OperatorError(
+            ExitCode.UNREACHABLE,
+            node.name() + " has not opened its chains. See " + network.log(node));
+      }
+    }
+    return network.members().getFirst().node().get("/network/genesis/hash", PairJson.class);
+  }
+
+  /** Another node on the port would answer in this node's place. */
+  private static void requireFreePorts(LiveMember node) {
+    for (int port : List.of(node.restPort(), node.p2pPort())) {
+      if (!Ports.isFree(port)) {
+        throw new OperatorError(
+            ExitCode.NOT_READY,
+            "Port %s is taken. Stop the program that uses it, or change it in %s."
+                .formatted(port, new HomeLayout(node.home()).config()));
+      }
+    }
+  }
+
+  private static boolean isServing(LiveNetwork network, LiveMember node) {
+    if (network.exitCode(node).isPresent()) {
+      throw new OperatorError(
+          ExitCode.FAILURE,
+          List.of(
+              network.describeExit(node),
+              "See " + network.log(node) + ", or start anew with --reset."));
+    }
+    return Stream.of(ChainKind.values())
+        .allMatch(kind -> node.ask("/network/" + kind + "/height/latest").isPresent());
+  }
+}

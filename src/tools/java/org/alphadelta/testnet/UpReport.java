@@ -1,0 +1,99 @@
+package org.alphadelta.testnet;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.crypto.RecoveryPhrase;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.SystemCommand;
+
+/**
+ * What {@code adn testnet up} prints.
+ *
+ * @param created whether the command has created the network, rather than continued it
+ */
+record UpReport(
+    String directory,
+    boolean created,
+    PairJson genesis,
+    List<String> copied,
+    String console,
+    String pins,
+    List<NodeRow> nodes,
+    String phrase,
+    List<AccountRow> accounts) {
+
+  record NodeRow(String name, String url, String peer, String home) {}
+
+  record AccountRow(String name, Address address, String keyFile) {}
+
+  static UpReport of(
+      RunDirectory run,
+      LocalNetwork local,
+      boolean created,
+      PairJson genesis,
+      List<LiveMember> nodes) {
+    return new UpReport(
+        run.toString(),
+        created,
+        genesis,
+        local.notes(),
+        nodes.getFirst().node() + "/",
+        run.pins(0).toString(),
+        Json.list(
+            nodes,
+            node ->
+                new NodeRow(
+                    node.name(),
+                    node.node().toString(),
+                    "127.0.0.1:" + node.p2pPort(),
+                    run.home(node.name()).toString())),
+        RecoveryPhrase.WELL_KNOWN,
+        Json.list(
+            local.accounts(),
+            one ->
+                new AccountRow(
+                    one.name(),
+                    new Address(genesis.network(), one.key()),
+                    one.keyFile(run).toString())));
+  }
+
+  /** Returns the text. {@code directoryOption} completes the commands of {@code adn testnet}. */
+  List<String> lines(String directoryOption) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "network  %s g%s %s, %s"
+            .formatted(
+                genesis.network(),
+                genesis.generation(),
+                genesis.alpha().brief(),
+                created ? "new" : "continued"));
+    copied.forEach(note -> lines.add("copied   " + note));
+    lines.add("console  " + console);
+    lines.add("pins     " + pins);
+    nodes.forEach(
+        node ->
+            lines.add(
+                "%-8s %s, peer %s, home %s"
+                    .formatted(node.name(), node.url(), node.peer(), node.home())));
+    lines.addAll(
+        List.of(
+            "",
+            "Funded accounts. Everybody knows their keys, so use them nowhere else.",
+            "phrase   " + phrase));
+    accounts.forEach(
+        one -> lines.add("%-8s %s  %s".formatted(one.name(), one.address(), one.keyFile())));
+    lines.addAll(
+        List.of(
+            "",
+            "pay      adn tx transfer --node %s --key %s --chain alpha --amount 100 --wait --to %s"
+                .formatted(
+                    nodes.getFirst().url(),
+                    SystemCommand.quoted(accounts.getFirst().keyFile()),
+                    accounts.get(1).address()),
+            "stop     adn testnet stop" + directoryOption));
+    return lines;
+  }
+}
