@@ -24,12 +24,15 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
@@ -57,10 +60,10 @@ final class AccountShow extends ContextCommand {
   private static final long OLD_SECONDS = 300;
 
   @Parameters(
-      paramLabel = "ADDRESS|NAME",
+      paramLabel = "ADDRESS|NAME|FILE",
       arity = "1",
       description =
-          "Address of the account, or a validator's name for the account of its present key.")
+          "Address of the account, or a validator's name for the account of its present key. A key file, such as alice.key, needs no passphrase.")
   private String account = "";
 
   private Optional<Address> address = Optional.empty();
@@ -117,9 +120,14 @@ final class AccountShow extends ContextCommand {
   }
 
   @Override
-  protected int run() throws IOException, ConfigException {
+  protected int run() throws IOException, ConfigException, KeyFileException {
     address = Address.ofAnyNetwork(account);
-    if (address.isEmpty() && DisplayName.parse(account).isEmpty()) {
+    // A name has neither character, so no file can stand in for a validator.
+    Optional<PublicKey> filed =
+        account.contains(".") || account.contains("/")
+            ? Optional.of(keyOf(Path.of(account)))
+            : Optional.empty();
+    if (address.isEmpty() && filed.isEmpty() && DisplayName.parse(account).isEmpty()) {
       throw OperatorError.usage(
           "'"
               + account
@@ -135,7 +143,10 @@ final class AccountShow extends ContextCommand {
         trusted
             .map(proofs -> PairJson.of(proofs.client().pair().id()))
             .orElseGet(() -> client.get("/network/genesis/hash", PairJson.class));
-    address = address.or(() -> Optional.of(named(client, trusted, pair.network())));
+    address =
+        address
+            .or(() -> filed.map(key -> new Address(pair.network(), key)))
+            .or(() -> Optional.of(named(client, trusted, pair.network())));
     requireNetwork(pair);
     Supplier<Report> ask =
         () ->
@@ -175,7 +186,7 @@ final class AccountShow extends ContextCommand {
                 OperatorError.no(
                     "No validator has the name "
                         + account
-                        + ". 'adn validator list' shows the names."));
+                        + ". 'adn validator list' shows the names. For your own account, give its key file."));
   }
 
   /** The proof of any account comes with the validator changes up to its block. */
@@ -191,6 +202,14 @@ final class AccountShow extends ContextCommand {
         .lastChange(proofs.prove(key))
         .map(CommitteeChange::next)
         .orElseGet(pair::committee);
+  }
+
+  /** An encrypted file states its public key in plain text. */
+  private static PublicKey keyOf(Path file) throws KeyFileException {
+    Optional<PublicKey> stated = KeyFile.publicKey(file);
+    return stated.isPresent()
+        ? stated.get()
+        : KeyFile.readPlainOrEncrypted(file, Optional.empty()).publicKey();
   }
 
   private void requireNetwork(PairJson pair) {

@@ -30,6 +30,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
@@ -135,6 +136,19 @@ class AccountShowTest {
     serve(chains.alpha, chains.alpha.state(), new Address(NetworkId.TESTNET, Actors.v(1)));
 
     show("--pins " + pins).isRefused(3, OWNER.toString());
+  }
+
+  @Test
+  void takesTheAddressFromAKeyFile() throws IOException {
+    Path key = pins.resolveSibling("alice.key");
+    cli.type("account show %s --node %s", key, node.url()).isRefused(2, "alice.key");
+    KeyFile.writePlain(key, Actors.pair(9));
+
+    assertThat(
+            cli.type("account show %s --node %s --pins %s", key, node.url(), pins)
+                .exitsWith(0)
+                .out())
+        .contains(OWNER.toString());
   }
 
   @Test
