@@ -136,7 +136,7 @@ public class ArchitectureTest {
           .that()
           .resideInAPackage("org.alphadelta.actor..")
           .and()
-          .resideOutsideOfPackage("org.alphadelta.actor.peer")
+          .resideOutsideOfPackage("org.alphadelta.actor.peer..")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
@@ -380,14 +380,16 @@ public class ArchitectureTest {
   private static ClassesShouldConjunction knowsNone(String subpackage, String... others) {
     return noClasses()
         .that()
-        .resideInAPackage("org.alphadelta.actor." + subpackage)
+        .resideInAPackage("org.alphadelta.actor." + subpackage + "..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(subpackages(others));
   }
 
   private static String[] subpackages(String... names) {
-    return Stream.of(names).map(name -> "org.alphadelta.actor." + name).toArray(String[]::new);
+    return Stream.of(names)
+        .map(name -> "org.alphadelta.actor." + name + "..")
+        .toArray(String[]::new);
   }
 
   private static Map<String, Integer> layers() {

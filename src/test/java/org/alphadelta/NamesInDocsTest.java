@@ -64,7 +64,7 @@ class NamesInDocsTest {
   void aNameThatNothingHasIsNoticed() {
     assertThat(missing("RoundState")).isEmpty();
     assertThat(missing("consensus/round/RoundState.apply")).isEmpty();
-    assertThat(missing("actor/peer/Peers")).isEmpty();
+    assertThat(missing("actor/peer/mesh/Peers")).isEmpty();
     assertThat(missing("actor/node/Peers")).isPresent();
     assertThat(missing("IllegalStateException")).isEmpty();
     assertThat(missing("IlegalStateException")).isPresent();

@@ -68,12 +68,12 @@ final class OperationDefences {
               edit("testnet.LocalDirectory", "HomeFiles.requireFree(root);", "")),
           row(
               "SAVED_ADDRESS_IS_VERIFIED",
-              "actor.peer.SavedEndpointsTest#forgedEndpointInTheFileIsNotDialed",
-              edit("actor.peer.SavedEndpoints", "signed.verify(node.verifier())", "true")),
+              "actor.peer.mesh.SavedEndpointsTest#forgedEndpointInTheFileIsNotDialed",
+              edit("actor.peer.mesh.SavedEndpoints", "signed.verify(node.verifier())", "true")),
           row(
               "SAVED_ADDRESS_IS_A_MEMBERS",
-              "actor.peer.SavedEndpointsTest#madeUpValidatorsAndReplaysCauseNoWrite",
-              edit("actor.peer.SavedEndpoints", "book::isPreferred", "key -> true")),
+              "actor.peer.mesh.SavedEndpointsTest#madeUpValidatorsAndReplaysCauseNoWrite",
+              edit("actor.peer.mesh.SavedEndpoints", "book::isPreferred", "key -> true")),
           row(
               "ROTATED_KEY_IS_NO_FIRST_KEY",
               "crypto.ValidatorKeyFilesTest#aRotatedKeyNeverBecomesAFirstKey",

@@ -11,8 +11,8 @@ final class StateDefences {
       List.of(
           row(
               "WORKING_CONNECTION_STAYS",
-              "actor.peer.ConnectionSlotsTest#aSecondMachineWithTheSameNodeKeyDoesNotEvictAWorkingConnection",
-              edit("actor.peer.ConnectionSlots", " && !isPreferred(older)", "")),
+              "actor.peer.mesh.ConnectionSlotsTest#aSecondMachineWithTheSameNodeKeyDoesNotEvictAWorkingConnection",
+              edit("actor.peer.mesh.ConnectionSlots", " && !isPreferred(older)", "")),
           row(
               "OLD_BLOCK_IS_NOT_READY",
               "actor.chain.FreshnessCheckTest",

@@ -8,7 +8,7 @@ import java.util.List;
 /** The defences of tunnels and sentries. See {@link RemovedDefence}. */
 final class TunnelDefences {
   private static final String RULES = "actor.tunnel.TunnelsTest";
-  private static final String SOCKETS = "actor.peer.IndirectPeersTest";
+  private static final String SOCKETS = "actor.peer.mesh.IndirectPeersTest";
 
   static final List<RemovedDefence> ROWS =
       List.of(
@@ -68,7 +68,7 @@ final class TunnelDefences {
               "TUNNEL_REOPENED",
               SOCKETS
                   + "#validatorsInALineExchangeABlockAsMembersUntilADirectLinkReplacesTheTunnel",
-              edit("actor.peer.ConnectionSlots", "|| reopened", "")),
+              edit("actor.peer.mesh.ConnectionSlots", "|| reopened", "")),
           row(
               "TUNNEL_ROUND_TRIP",
               SOCKETS + "#aTunnelThatIsSlowButNeverSilentIsReplacedAtBothEnds",
@@ -88,7 +88,7 @@ final class TunnelDefences {
           row(
               "TUNNEL_PRIVATE_DIALS",
               SOCKETS + "#privateValidatorsMeetThroughTheirSentriesAndSurviveTheLossOfOne",
-              edit("actor.peer.DialPlan", "!settings.sentries().isPrivate()", "true")));
+              edit("actor.peer.mesh.DialPlan", "!settings.sentries().isPrivate()", "true")));
 
   private TunnelDefences() {}
 }

@@ -43,7 +43,7 @@ class WallClockTest {
               "org.alphadelta.signer.serve.SignerLog", "when a decision was made, for people"),
           Map.entry("org.alphadelta.actor.chain.BlockFetcher", "comparing clocks with the peers"),
           Map.entry(
-              "org.alphadelta.actor.peer.SavedEndpoints",
+              "org.alphadelta.actor.peer.mesh.SavedEndpoints",
               "whether an address is dated in the future"),
           Map.entry("org.alphadelta.bench.PlayedChain", "the time of a block"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
@@ -54,7 +54,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),
           Map.entry("org.alphadelta.actor.chain.PairMonitor", "the age of the newest block"),
           Map.entry(
-              "org.alphadelta.actor.peer.OwnEndpoints",
+              "org.alphadelta.actor.peer.mesh.OwnEndpoints",
               "which of a validator's addresses is newest"),
           Map.entry(
               "org.alphadelta.actor.JournaledBehavior", "when an event was recorded, for people"),
@@ -66,7 +66,8 @@ class WallClockTest {
           Map.entry("org.alphadelta.actor.node.NodeFacts", "when a condition began, for people"),
           Map.entry("org.alphadelta.cli.node.StatusCommand", "the same for a stopped node"),
           Map.entry("org.alphadelta.log.LogAppender", "the time of a line that counts other lines"),
-          Map.entry("org.alphadelta.actor.peer.PeerRoster", "when a peer came or left, for people"),
+          Map.entry(
+              "org.alphadelta.actor.peer.mesh.PeerRoster", "when a peer came or left, for people"),
           Map.entry("org.alphadelta.api.journal.Analyses", "when a check ended, for people"),
           Map.entry("org.alphadelta.api.http.Answer", "the Date field of an answer"),
           Map.entry("org.alphadelta.chaos.real.node.InjectedFaults", "makes a node's clock jump"),

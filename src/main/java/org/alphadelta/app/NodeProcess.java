@@ -33,6 +33,7 @@ import org.alphadelta.actor.node.NodeSetup;
 import org.alphadelta.actor.node.NodeStart;
 import org.alphadelta.actor.peer.PeerPort;
 import org.alphadelta.actor.peer.PeerSettings;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
@@ -348,7 +349,7 @@ final class NodeProcess {
                 system, Node.AskServices::new, TIMEOUT, system.scheduler()));
     chosenPort.close();
     try {
-      PeerPort.bind(system, peers, services.peers());
+      PeerPort.bind(system, peers, accepted -> services.peers().tell(new Peers.Incoming(accepted)));
     } catch (IOException e) {
       throw new BindFailure(peers.listen().host(), peers.listen().port(), e);
     }

@@ -3,7 +3,7 @@ package org.alphadelta.actor.chain;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.peer.Members;
+import org.alphadelta.actor.peer.mesh.Members;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;

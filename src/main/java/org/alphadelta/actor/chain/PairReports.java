@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.ChainHead;

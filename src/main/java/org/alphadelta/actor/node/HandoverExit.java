@@ -5,7 +5,7 @@ import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import scala.concurrent.ExecutionContextExecutor;

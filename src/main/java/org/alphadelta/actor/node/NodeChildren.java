@@ -19,7 +19,7 @@ import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.governance.CommitteeClerk;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ScheduledActivation;
 

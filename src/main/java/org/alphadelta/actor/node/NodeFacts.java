@@ -14,7 +14,7 @@ import org.alphadelta.actor.health.CatchUpMeter;
 import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.health.MachineGauges;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;

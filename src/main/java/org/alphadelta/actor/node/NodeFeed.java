@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.peer.PeerChange;
+import org.alphadelta.actor.peer.mesh.PeerChange;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.condition.Condition;

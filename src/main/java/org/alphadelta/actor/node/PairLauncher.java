@@ -11,7 +11,7 @@ import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;

@@ -15,7 +15,7 @@ record ConnectionLog(RemotePeer other) {
 
   /**
    * Logs a failed handshake at debug level, because it repeats on every dial and anyone can trigger
-   * it. {@link UnreachablePeers} reports the failures that concern the operator.
+   * it. {@code UnreachablePeers} reports the failures that concern the operator.
    */
   void refused(HandshakeRejection rejection) {
     LogCode.PEER_DETAIL.log("handshake with {} failed: {}", other.address(), rejection.sentence());

@@ -1,6 +1,8 @@
 package org.alphadelta.actor.peer;
 
 import java.util.Optional;
+import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.actor.tunnel.TunnelPlan;
 import org.alphadelta.core.PublicKey;
@@ -9,7 +11,7 @@ import org.alphadelta.wire.Side;
 import org.alphadelta.wire.Wanted;
 
 /** Describes whether a connection is inbound or outbound, and its remote address. */
-sealed interface ConnectionOrigin {
+public sealed interface ConnectionOrigin {
   /** Returns the remote address, for logs and status. */
   String address();
 

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
+import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.wire.PeerClass;
 
 /**

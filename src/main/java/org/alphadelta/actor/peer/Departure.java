@@ -12,7 +12,7 @@ import org.alphadelta.wire.GoodbyeReason;
 public record Departure(Optional<GoodbyeReason> goodbye, boolean byPeer) {
   public static final Departure LOST = new Departure(Optional.empty(), false);
 
-  static Departure byThisNode(GoodbyeReason reason) {
+  public static Departure byThisNode(GoodbyeReason reason) {
     return new Departure(Optional.of(reason), false);
   }
 

@@ -58,7 +58,7 @@ public final class Dial {
    * @param tries the number of earlier dials of this address
    * @param own the socket addresses that lead to this node
    */
-  static CompletableFuture<SocketChannel> start(
+  public static CompletableFuture<SocketChannel> start(
       ListenAddress address, int tries, Set<SocketAddress> own) {
     CompletableFuture<SocketChannel> connected = new CompletableFuture<>();
     Runnable dialing =

@@ -11,12 +11,12 @@ import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Wanted;
 
 /** Tracks the dial attempts in progress and the exponential backoff of failed attempts. */
-final class Dialing {
+public final class Dialing {
   /**
    * An address to dial, and what this node will ask for there: specific chains, or help in finding
    * a genesis.
    */
-  record Attempt(ListenAddress address, Wanted wanted) {}
+  public record Attempt(ListenAddress address, Wanted wanted) {}
 
   private record Backoff(int failures, long notBeforeMillis) {}
 
@@ -40,12 +40,12 @@ final class Dialing {
   private final BoundedMap<Attempt, Backoff> backoffs = new BoundedMap<>(MAX_BACKOFFS);
   private final BoundedMap<Attempt, Integer> tries = new BoundedMap<>(MAX_BACKOFFS);
 
-  boolean isDue(Attempt attempt, long nowMillis) {
+  public boolean isDue(Attempt attempt, long nowMillis) {
     return !dialing.containsKey(attempt)
         && backoffs.get(attempt).filter(b -> nowMillis < b.notBeforeMillis()).isEmpty();
   }
 
-  boolean isUnderWay(Attempt attempt) {
+  public boolean isUnderWay(Attempt attempt) {
     return dialing.containsKey(attempt);
   }
 
@@ -53,11 +53,11 @@ final class Dialing {
    * Returns how many times this node has dialed the attempt's address for the same chains or
    * genesis. Only a limited number of counts is remembered, and a forgotten count restarts at 0.
    */
-  int tries(Attempt attempt) {
+  public int tries(Attempt attempt) {
     return tries.get(attempt).orElse(0);
   }
 
-  void started(Attempt attempt, ActorRef<Peer.Command> peer) {
+  public void started(Attempt attempt, ActorRef<Peer.Command> peer) {
     tries.put(attempt, tries(attempt) + 1);
     dialing.put(attempt, peer);
   }
@@ -66,7 +66,7 @@ final class Dialing {
    * Records that a peer's handshake has succeeded. If this node dialed the peer, clears the backoff
    * of that dial attempt and returns the attempt. Returns empty for an inbound peer.
    */
-  Optional<Attempt> established(ActorRef<Peer.Command> peer) {
+  public Optional<Attempt> established(ActorRef<Peer.Command> peer) {
     Optional<Attempt> attempt =
         dialing.entrySet().stream()
             .filter(e -> e.getValue().equals(peer))
@@ -80,22 +80,22 @@ final class Dialing {
    * Allows the attempt that started this connection to be made again, because the connection has
    * failed, has closed or is probably dead.
    */
-  void ended(ActorRef<Peer.Command> peer) {
+  public void ended(ActorRef<Peer.Command> peer) {
     dialing.values().remove(peer);
   }
 
   /** Records that this node has answered its own dial at a socket address. */
-  void reachedItself(SocketAddress address, long nowMillis) {
+  public void reachedItself(SocketAddress address, long nowMillis) {
     ownSinceMillis.put(address, nowMillis);
   }
 
   /** Returns the socket addresses that have recently led to this node. */
-  Set<SocketAddress> own(long nowMillis) {
+  public Set<SocketAddress> own(long nowMillis) {
     ownSinceMillis.values().removeIf(since -> nowMillis - since >= OWN_MILLIS);
     return Set.copyOf(ownSinceMillis.keySet());
   }
 
-  void failed(Attempt attempt, long nowMillis) {
+  public void failed(Attempt attempt, long nowMillis) {
     int failures = backoffs.get(attempt).map(last -> last.failures() + 1).orElse(0);
     backoffs.put(attempt, backoff(failures, nowMillis));
   }

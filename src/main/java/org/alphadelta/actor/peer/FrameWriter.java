@@ -5,6 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.actor.peer.socket.IdleDetector;
+import org.alphadelta.actor.peer.socket.SendQueue;
+import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 

@@ -16,7 +16,7 @@ import org.alphadelta.wire.Wanted;
  *
  * @param keys the validator keys to prove
  */
-record HandshakeFactory(
+public record HandshakeFactory(
     PeerSettings settings, NodeEnvironment environment, Admission admission, List<Signer> keys) {
   private static final SecureRandom RANDOM = new SecureRandom();
 

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.peer;
 
 import java.util.Optional;
+import org.alphadelta.actor.peer.budget.Handshakes;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.wire.Limits;
 
@@ -29,7 +30,7 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
    * Returns the size in bytes of each of the two shared memory pools, one for untrusted peers and
    * one for all other peers.
    */
-  long part() {
+  public long part() {
     return (heapBytes * percent / 100 - connections()) / 2;
   }
 

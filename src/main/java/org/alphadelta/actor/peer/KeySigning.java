@@ -18,7 +18,7 @@ import org.alphadelta.log.LogCode;
  * Makes the signatures of validator keys that connections need. It has its own threads, because a
  * remote signer may be slow or away. Each connection has at most one request under way.
  */
-record KeySigning(Executor threads) {
+public record KeySigning(Executor threads) {
   /** The delay before a signer that was away is asked again. */
   static final Duration RETRY = Duration.ofMillis(200);
 
@@ -30,9 +30,9 @@ record KeySigning(Executor threads) {
    *
    * @param retry the time after which to ask again; empty if everything is signed
    */
-  record Signed<T>(List<T> results, Optional<Duration> retry) {}
+  public record Signed<T>(List<T> results, Optional<Duration> retry) {}
 
-  static KeySigning of(ActorSystem<?> system) {
+  public static KeySigning of(ActorSystem<?> system) {
     return new KeySigning(
         system.dispatchers().lookup(DispatcherSelector.fromConfig("adn-key-signing-dispatcher")));
   }
@@ -42,7 +42,8 @@ record KeySigning(Executor threads) {
    *
    * @param isNeeded is asked before each task, so that closed connections cost no signature
    */
-  <T> void sign(List<Supplier<T>> tasks, BooleanSupplier isNeeded, Consumer<Signed<T>> then) {
+  public <T> void sign(
+      List<Supplier<T>> tasks, BooleanSupplier isNeeded, Consumer<Signed<T>> then) {
     threads.execute(
         () -> {
           List<T> results = new ArrayList<>();

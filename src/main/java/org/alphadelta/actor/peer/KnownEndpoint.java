@@ -16,31 +16,31 @@ import org.alphadelta.wire.SignedEndpoint;
  * @param outdated the serial number of an expired endpoint that was replaced by one with a lower
  *     number; the outdated number is not accepted again
  */
-record KnownEndpoint(
+public record KnownEndpoint(
     SignedEndpoint signed, Object sender, long sinceMillis, Optional<Long> outdated) {
-  static final Duration LIFE = Duration.ofHours(1);
+  public static final Duration LIFE = Duration.ofHours(1);
 
   /**
    * The interval at which a validator signs and gossips its endpoint again, so that the endpoint
    * does not expire in its peers' address books.
    */
-  static final Duration RENEWAL = LIFE.dividedBy(3);
+  public static final Duration RENEWAL = LIFE.dividedBy(3);
 
-  static KnownEndpoint first(SignedEndpoint signed, Object sender, long nowMillis) {
+  public static KnownEndpoint first(SignedEndpoint signed, Object sender, long nowMillis) {
     return new KnownEndpoint(signed, sender, nowMillis, Optional.empty());
   }
 
-  boolean isCurrent(long nowMillis) {
+  public boolean isCurrent(long nowMillis) {
     return nowMillis - sinceMillis < LIFE.toMillis();
   }
 
-  boolean isReplacedBy(SignedEndpoint other, long nowMillis) {
+  public boolean isReplacedBy(SignedEndpoint other, long nowMillis) {
     long serial = other.endpoint().serial();
     return !outdated.equals(Optional.of(serial))
         && (isCurrent(nowMillis) ? serial > serial() : serial != serial());
   }
 
-  KnownEndpoint replacedBy(SignedEndpoint other, Object newSender, long nowMillis) {
+  public KnownEndpoint replacedBy(SignedEndpoint other, Object newSender, long nowMillis) {
     return new KnownEndpoint(
         other,
         newSender,

@@ -13,7 +13,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.peer.socket.IdleDetector;
+import org.alphadelta.actor.peer.socket.RoundTrip;
+import org.alphadelta.actor.peer.socket.SharedFrame;
+import org.alphadelta.actor.peer.socket.Silence;
+import org.alphadelta.actor.peer.socket.TlsRecords;
 import org.alphadelta.actor.tunnel.Tunnels;
 import org.alphadelta.core.Signer;
 import org.alphadelta.metrics.PeerMetrics;
@@ -63,14 +69,14 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   record Deliver(PeerMessage message) implements Command {}
 
   /** Sets the actors that receive this connection's messages. */
-  record Route(List<Recipient<?>> recipients) implements Command {
-    Route {
+  public record Route(List<Recipient<?>> recipients) implements Command {
+    public Route {
       recipients = List.copyOf(recipients);
     }
   }
 
   /** Sets the validator keys that this node proves on the connection. */
-  record Show(List<Signer> keys) implements Command {}
+  public record Show(List<Signer> keys) implements Command {}
 
   private record KeysSigned(KeySigning.Signed<PeerMessage.KeyProof> signed) implements Command {}
 
@@ -122,7 +128,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final PeerSettings settings;
   private final PeerHandshake handshake;
   private final KeyProver prover;
-  private final ActorRef<Peers.Command> peers;
+  private final Consumer<PeerReport> reports;
   private final TimerScheduler<Command> timers;
   private final PeerSocket socket;
   private final FrameWriter writer;
@@ -140,13 +146,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private boolean ended;
 
   /** The dependencies that all connections of a node share. */
-  record Shared(
+  public record Shared(
       HandshakeFactory handshakes,
       PeerBudgets budgets,
       Tunnels tunnels,
-      ActorRef<Peers.Command> peers) {}
+      Consumer<PeerReport> reports) {}
 
-  static Behavior<Command> create(Shared shared, PeerSocket.Connection connection) {
+  public static Behavior<Command> create(Shared shared, PeerSocket.Connection connection) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new Peer(context, timers, shared, connection)));
   }
@@ -159,7 +165,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     super(context);
     this.timers = timers;
     this.settings = shared.handshakes().settings();
-    this.peers = shared.peers();
+    this.reports = shared.reports();
     this.tunnels = shared.tunnels();
     this.roundTrip =
         connection.origin() instanceof ConnectionOrigin.Tunneled tunnel
@@ -273,7 +279,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         }
         case PeerSocket.Writable now -> writer.writable();
         case PeerSocket.Paused paused -> timers.startSingleTimer(new RecordsPaid(), paused.pause());
-        case PeerSocket.Flooded flooded -> peers.tell(new Peers.Ban(other.origin()));
+        case PeerSocket.Flooded flooded -> reports.accept(new PeerReport.Ban(other.origin()));
         case PeerSocket.Closed closed -> {
           return gone(closed.reason());
         }
@@ -487,7 +493,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       ended = true;
       timers.cancelAll();
       timers.startSingleTimer(new HandlingLate(), HANDLING_TIME);
-      peers.tell(new Peers.HungUp(getContext().getSelf()));
+      reports.accept(new PeerReport.HungUp(getContext().getSelf()));
     }
     return this;
   }

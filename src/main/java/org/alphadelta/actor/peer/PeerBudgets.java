@@ -1,4 +1,6 @@
 package org.alphadelta.actor.peer;
 
+import org.alphadelta.actor.peer.budget.WorkBudget;
+
 /** The memory and CPU budgets that all connections of this node share. */
-record PeerBudgets(PeerMemory memory, WorkBudget work) {}
+public record PeerBudgets(PeerMemory memory, WorkBudget work) {}

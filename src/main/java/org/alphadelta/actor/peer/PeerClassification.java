@@ -2,6 +2,8 @@ package org.alphadelta.actor.peer;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.actor.peer.socket.Silence;
 import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.ListenAddress;
@@ -22,14 +24,14 @@ public final class PeerClassification {
    * @param keys the proven validator keys, those of members first
    * @param memberKeys those of them that count as members; empty unless the class is {@code MEMBER}
    */
-  record Rank(PeerClass peerClass, List<PublicKey> keys, List<PublicKey> memberKeys) {}
+  public record Rank(PeerClass peerClass, List<PublicKey> keys, List<PublicKey> memberKeys) {}
 
   /**
    * The peer's part in a set-up with sentries.
    *
    * @param namedBy the members whose signed endpoints name the peer as their sentry
    */
-  record SentryRole(boolean isOwnSentry, boolean isPrivatePeer, List<PublicKey> namedBy) {}
+  public record SentryRole(boolean isOwnSentry, boolean isPrivatePeer, List<PublicKey> namedBy) {}
 
   private final Optional<AddressRange> range;
   private final Silence silence = new Silence();
@@ -55,11 +57,11 @@ public final class PeerClassification {
     this.rank = new Rank(first, keys, first == PeerClass.MEMBER ? keys : List.of());
   }
 
-  Optional<AddressRange> range() {
+  public Optional<AddressRange> range() {
     return range;
   }
 
-  Silence silence() {
+  public Silence silence() {
     return silence;
   }
 
@@ -72,7 +74,7 @@ public final class PeerClassification {
     return configured;
   }
 
-  void configured(boolean now) {
+  public void configured(boolean now) {
     configured = now;
   }
 
@@ -85,15 +87,15 @@ public final class PeerClassification {
     wholeBlocks = true;
   }
 
-  void become(Rank next) {
+  public void become(Rank next) {
     rank = next;
   }
 
-  void become(SentryRole next) {
+  public void become(SentryRole next) {
     role = next;
   }
 
-  SentryRole role() {
+  public SentryRole role() {
     return role;
   }
 
@@ -106,12 +108,12 @@ public final class PeerClassification {
   }
 
   /** Returns the connection that carries this one, if it runs through a tunnel. */
-  Optional<Neighbor> relay() {
+  public Optional<Neighbor> relay() {
     return relay;
   }
 
   /** Returns the address in the peer's hello, which is unproven. */
-  Optional<ListenAddress> advertised() {
+  public Optional<ListenAddress> advertised() {
     return advertised;
   }
 
@@ -134,7 +136,7 @@ public final class PeerClassification {
     return activation;
   }
 
-  synchronized Departure departure() {
+  public synchronized Departure departure() {
     return departure;
   }
 
@@ -145,7 +147,7 @@ public final class PeerClassification {
     }
   }
 
-  void announces(Optional<Long> height) {
+  public void announces(Optional<Long> height) {
     activation = height;
   }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
@@ -52,7 +53,7 @@ public record PeerConnection(
     return standing.rank().keys();
   }
 
-  /** Returns the peer's keys that count as {@link Members}, with the one that Alpha names first. */
+  /** Returns the peer's keys that count as {@code Members}, with the one that Alpha names first. */
   @Override
   public List<PublicKey> memberKeys() {
     return standing.rank().memberKeys();

@@ -20,7 +20,7 @@ import org.alphadelta.wire.RefusalCode;
 import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
-/** Runs the handshake of one connection after TLS, and reports the result to {@link Peers}. */
+/** Runs the handshake of one connection after TLS, and reports the result. */
 final class PeerHandshake {
   private final Peer.Shared shared;
   private final ConnectionOrigin origin;
@@ -58,7 +58,10 @@ final class PeerHandshake {
     if (origin instanceof ConnectionOrigin.Dialed dialed
         && key.equals(shared.handshakes().settings().nodeKey())) {
       remote.ifPresent(
-          at -> shared.peers().tell(new Peers.ReachedItself(dialed.attempt().address(), at)));
+          at ->
+              shared
+                  .reports()
+                  .accept(new PeerReport.ReachedItself(dialed.attempt().address(), at)));
       closeAfter.accept(Duration.ZERO);
       return;
     }
@@ -83,7 +86,9 @@ final class PeerHandshake {
   boolean receive(PeerMessage.KeyProof proof) {
     boolean valid = handshake.orElseThrow().verifies(state.peer().orElseThrow(), proof);
     if (valid) {
-      shared.peers().tell(new Peers.KeyProven(other.connection().orElseThrow(), proof.key()));
+      shared
+          .reports()
+          .accept(new PeerReport.KeyProven(other.connection().orElseThrow(), proof.key()));
     }
     return valid;
   }
@@ -92,8 +97,10 @@ final class PeerHandshake {
   void closed(String reason) {
     if (other.connection().isEmpty() && origin instanceof ConnectionOrigin.Dialed dialed) {
       shared
-          .peers()
-          .tell(new Peers.DialFailed(dialed.attempt().address(), failure.orElse(reason), foreign));
+          .reports()
+          .accept(
+              new PeerReport.DialFailed(
+                  dialed.attempt().address(), failure.orElse(reason), foreign));
     }
   }
 
@@ -108,7 +115,7 @@ final class PeerHandshake {
           when isDiverted(done.result().nodeKey(), done.result().validatorKeys()) ->
           closeAfter.accept(Duration.ZERO);
       case HandshakeStep.Established established -> {
-        shared.peers().tell(new Peers.Established(other.proven(established.result())));
+        shared.reports().accept(new PeerReport.Established(other.proven(established.result())));
         prover.established();
       }
       case HandshakeStep.Failed failed -> refused(failed.rejection());
@@ -136,10 +143,10 @@ final class PeerHandshake {
     log.refused(rejection);
     if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
-      shared.peers().tell(new Peers.RefusedWith(byPeer.refusal().certificates()));
+      shared.reports().accept(new PeerReport.RefusedWith(byPeer.refusal().certificates()));
       if (origin instanceof ConnectionOrigin.Dialed dialed
           && isOfLaterNetwork(byPeer.refusal().held(), dialed.attempt().wanted())) {
-        shared.peers().tell(new Peers.MovedToLaterNetwork(dialed.attempt().address()));
+        shared.reports().accept(new PeerReport.MovedToLaterNetwork(dialed.attempt().address()));
       }
     }
     closeAfter.accept(Peer.GOODBYE_TIME);

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.peer;
 
+import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.wire.PeerMessage;
 
 /**

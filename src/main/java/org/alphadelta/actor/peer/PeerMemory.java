@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.actor.peer.budget.GroupedQueue;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.wire.PeerClass;
 
@@ -23,7 +24,7 @@ import org.alphadelta.wire.PeerClass;
  * <p>Untrusted peers share one memory pool, and all other peers share a second pool. When a pool is
  * exhausted, reservations wait and are granted round-robin.
  */
-final class PeerMemory {
+public final class PeerMemory {
   /**
    * The two memory pools for large messages: one for committee members and configured peers, and
    * one for untrusted peers.
@@ -96,7 +97,7 @@ final class PeerMemory {
   private final Set<Lease> leases = new LinkedHashSet<>();
 
   /** Creates the pools. {@code limit} is the size of each pool in bytes. */
-  PeerMemory(long limit, MonotonicClock clock) {
+  public PeerMemory(long limit, MonotonicClock clock) {
     this.limit = limit;
     this.clock = clock;
     for (Part part : Part.values()) {
@@ -195,7 +196,7 @@ final class PeerMemory {
    * Returns a connection to close, if slow peers hold memory that other peers are waiting for.
    * Among the slow peers, it picks the peer with the largest reservation.
    */
-  synchronized Optional<ActorRef<Peer.Command>> slowest() {
+  public synchronized Optional<ActorRef<Peer.Command>> slowest() {
     long now = clock.millis();
     return leases.stream()
         .filter(lease -> !waiting(lease.part).isEmpty() && lease.isOverdue(now))

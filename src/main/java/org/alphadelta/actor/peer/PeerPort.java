@@ -1,6 +1,5 @@
 package org.alphadelta.actor.peer;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.alphadelta.actor.peer.socket.AcceptPause;
 import org.alphadelta.wire.ListenAddress;
 
 /** Accepts the TCP connections from other nodes. */
@@ -19,7 +19,7 @@ public final class PeerPort {
   private static final int BACKLOG = 100;
 
   /** An accepted inbound connection. */
-  record Accepted(SocketChannel channel, InetSocketAddress from) {}
+  public record Accepted(SocketChannel channel, InetSocketAddress from) {}
 
   private final ServerSocketChannel port;
   private final Consumer<Accepted> taker;
@@ -40,16 +40,14 @@ public final class PeerPort {
   }
 
   /**
-   * Listens until the actor system terminates, and sends accepted connections to {@code peers}.
+   * Listens until the actor system terminates, and sends accepted connections to {@code taker}.
    *
    * @throws IOException if the port is in use or the host is not a local address
    */
-  public static void bind(
-      ActorSystem<?> system, PeerSettings settings, ActorRef<Peers.Command> peers)
+  public static void bind(ActorSystem<?> system, PeerSettings settings, Consumer<Accepted> taker)
       throws IOException {
     AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess());
-    PeerPort port =
-        open(settings.listen(), accepted -> peers.tell(new Peers.Incoming(accepted)), pause);
+    PeerPort port = open(settings.listen(), taker, pause);
     try {
       system.classicSystem().registerOnTermination(port::end);
     } catch (RejectedExecutionException ended) {
@@ -119,7 +117,7 @@ public final class PeerPort {
     }
   }
 
-  static void close(Channel channel) {
+  public static void close(Channel channel) {
     try {
       channel.close();
     } catch (IOException e) {

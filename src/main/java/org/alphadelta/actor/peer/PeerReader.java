@@ -5,6 +5,8 @@ import akka.util.ByteString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.peer.socket.IdleDetector;
+import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.wire.Cost;

@@ -39,7 +39,7 @@ public record PeerSettings(
     advertised = advertised.filter(address -> !sentries.isPrivate());
   }
 
-  int maxPeers() {
+  public int maxPeers() {
     return memory.maxPeers();
   }
 

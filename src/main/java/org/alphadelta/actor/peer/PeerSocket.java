@@ -16,6 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
+import org.alphadelta.actor.peer.socket.SocketLoop;
+import org.alphadelta.actor.peer.socket.TlsChannel;
+import org.alphadelta.actor.peer.socket.TlsRecords;
 import org.alphadelta.actor.tunnel.TunnelChannel;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.NodeTls;
@@ -26,9 +29,10 @@ import org.alphadelta.wire.Side;
  * asked, and allows one pending write at a time. Only the owning actor may call it, and that actor
  * must run on a {@link SocketLoop}.
  */
-final class PeerSocket {
+public final class PeerSocket {
   /** A tunnel, or a TCP connection that is open or still being dialed. */
-  record Connection(ConnectionOrigin origin, CompletableFuture<? extends ByteChannel> channel) {
+  public record Connection(
+      ConnectionOrigin origin, CompletableFuture<? extends ByteChannel> channel) {
     SSLEngine engine(NodeTls tls) {
       return origin.side() == Side.DIALER ? tls.clientEngine() : tls.serverEngine();
     }

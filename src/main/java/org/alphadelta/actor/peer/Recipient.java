@@ -52,12 +52,12 @@ public record Recipient<T>(
    * message for this actor. If it cannot, the actor is not told about the connection, because the
    * peer would reject whatever the actor sent.
    */
-  boolean hears(Scope scope) {
+  public boolean hears(Scope scope) {
     return Arrays.stream(FrameKind.values())
         .anyMatch(kind -> kind.isFor(destination) && scope.phase().takes(kind));
   }
 
-  void tell(PeerConnection.Event event) {
+  public void tell(PeerConnection.Event event) {
     actor.tell(as.apply(event));
   }
 }

@@ -2,6 +2,7 @@ package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
+import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.HandshakeResult;
 import org.alphadelta.wire.PeerClass;

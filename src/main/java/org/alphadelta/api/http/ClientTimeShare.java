@@ -4,8 +4,8 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.alphadelta.actor.peer.CostAccount;
-import org.alphadelta.actor.peer.GroupedQueue;
+import org.alphadelta.actor.peer.budget.CostAccount;
+import org.alphadelta.actor.peer.budget.GroupedQueue;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.TimeDebt;
 

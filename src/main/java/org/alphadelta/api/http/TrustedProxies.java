@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.alphadelta.actor.peer.AddressRange;
+import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.config.AddressBlock;
 import org.alphadelta.config.RestKeys.ClientHeader;
 

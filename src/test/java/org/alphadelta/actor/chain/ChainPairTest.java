@@ -20,7 +20,7 @@ import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;

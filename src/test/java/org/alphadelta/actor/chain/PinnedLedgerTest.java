@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Hashes;
 import org.alphadelta.core.chain.ChainKind;

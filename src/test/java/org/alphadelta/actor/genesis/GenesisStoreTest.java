@@ -21,7 +21,7 @@ import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;

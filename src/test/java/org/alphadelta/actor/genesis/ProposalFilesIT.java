@@ -31,7 +31,7 @@ import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.genesis.GenesisStore.OpenProposal;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;

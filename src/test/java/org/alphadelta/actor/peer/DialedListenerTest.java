@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.governance.Actors;

@@ -37,10 +37,10 @@ import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
 /** A peer that the test controls byte by byte. It connects from a chosen loopback address. */
-final class Dialer implements AutoCloseable {
+public final class Dialer implements AutoCloseable {
   private static final int PATIENCE_MILLIS = (int) ListeningNode.PATIENCE.toMillis();
 
-  final KeyPair nodeKey = KeyPair.generate(new SecureRandom());
+  public final KeyPair nodeKey = KeyPair.generate(new SecureRandom());
   private final Socket plain = new Socket();
   private final SSLSocket socket;
   private final FrameReader reader = new FrameReader();
@@ -63,19 +63,20 @@ final class Dialer implements AutoCloseable {
   }
 
   /** Returns a peer that has completed TLS and sent no message. */
-  static Dialer encrypted(String from, int port) throws IOException {
+  public static Dialer encrypted(String from, int port) throws IOException {
     Dialer dialer = new Dialer(from, port);
     dialer.socket.startHandshake();
     return dialer;
   }
 
   /** Returns a peer that has completed the handshake, optionally as a validator. */
-  static Dialer established(String from, int port, Optional<KeyPair> validator) throws IOException {
+  public static Dialer established(String from, int port, Optional<KeyPair> validator)
+      throws IOException {
     return established(from, port, validator, new Wanted.Pair(ListeningNode.PAIR.id()));
   }
 
-  static Dialer established(String from, int port, Optional<KeyPair> validator, Wanted wanted)
-      throws IOException {
+  public static Dialer established(
+      String from, int port, Optional<KeyPair> validator, Wanted wanted) throws IOException {
     Dialer dialer = encrypted(from, port);
     Handshake handshake = dialer.handshake(wanted);
     HandshakeStep step = handshake.begin();
@@ -96,21 +97,21 @@ final class Dialer implements AutoCloseable {
   }
 
   /** Returns the proof of a further validator key for this connection. */
-  PeerMessage.KeyProof proof(KeyPair key) {
+  public PeerMessage.KeyProof proof(KeyPair key) {
     return handshake.orElseThrow().prove(result.orElseThrow().peer(), key);
   }
 
-  boolean verifies(PeerMessage.KeyProof proof) {
+  public boolean verifies(PeerMessage.KeyProof proof) {
     return handshake.orElseThrow().verifies(result.orElseThrow().peer(), proof);
   }
 
   /** Returns the validator keys that the node has proven in the handshake. */
-  List<PublicKey> keysOfNode() {
+  public List<PublicKey> keysOfNode() {
     return result.orElseThrow().validatorKeys();
   }
 
   /** Sends only a hello. */
-  void greet(Wanted wanted) throws IOException {
+  public void greet(Wanted wanted) throws IOException {
     for (HandshakeMessage message : handshake(wanted).begin().send()) {
       send(message);
     }
@@ -136,11 +137,11 @@ final class Dialer implements AutoCloseable {
         nobody -> new Admission.Decision.Granted(Scope.FULL));
   }
 
-  void send(WireMessage message) throws IOException {
+  public void send(WireMessage message) throws IOException {
     write(Frames.encode(message).toArray());
   }
 
-  void write(byte... bytes) throws IOException {
+  public void write(byte... bytes) throws IOException {
     OutputStream out = socket.getOutputStream();
     out.write(bytes);
     out.flush();
@@ -190,7 +191,7 @@ final class Dialer implements AutoCloseable {
   }
 
   /** Returns the next message, or fails if the connection closes. */
-  WireMessage read() throws IOException {
+  public WireMessage read() throws IOException {
     byte[] chunk = new byte[16 * 1024];
     while (true) {
       if (reader.next(phase) instanceof FrameRead.Whole whole) {
@@ -205,7 +206,7 @@ final class Dialer implements AutoCloseable {
   }
 
   /** Reads until a message of this type has come. */
-  <M extends WireMessage> M read(Class<M> type) throws IOException {
+  public <M extends WireMessage> M read(Class<M> type) throws IOException {
     while (true) {
       WireMessage message = read();
       if (type.isInstance(message)) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 

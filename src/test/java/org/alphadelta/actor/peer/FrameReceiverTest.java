@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.util.ByteString;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.peer.budget.CostAccount;
+import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;

@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.KeyPair;
@@ -34,21 +35,22 @@ import org.alphadelta.wire.Scope;
  * A node's peer layer on a loopback port, in real time. The test plays its chain. Four validators
  * are members, and 127.0.0.1 is a configured peer.
  */
-final class ListeningNode implements AutoCloseable {
-  static final Committee MEMBERS = Actors.committee(4, 0);
-  static final GenesisPair PAIR = Pairs.testnet(MEMBERS, 1000);
+public final class ListeningNode implements AutoCloseable {
+  public static final Committee MEMBERS = Actors.committee(4, 0);
+  public static final GenesisPair PAIR = Pairs.testnet(MEMBERS, 1000);
   static final HeapShare SMALL_HEAP = new HeapShare(150L << 20, 40, 64);
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  public static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** The timeouts that a test can change. */
-  record Patience(Duration handshake, Duration silence) {
-    static final Patience USUAL = new Patience(Duration.ofSeconds(20), Duration.ofSeconds(60));
+  public record Patience(Duration handshake, Duration silence) {
+    public static final Patience USUAL =
+        new Patience(Duration.ofSeconds(20), Duration.ofSeconds(60));
 
     /** No connection times out during a test. */
     static final Patience ENDLESS = new Patience(Duration.ofMinutes(10), Duration.ofMinutes(10));
   }
 
-  final ActorTestKit kit =
+  public final ActorTestKit kit =
       ActorTestKit.create(
           "peers",
           ConfigFactory.parseString(
@@ -56,12 +58,12 @@ final class ListeningNode implements AutoCloseable {
               .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
               .withFallback(ConfigFactory.defaultReferenceUnresolved())
               .resolve());
-  final int port;
-  final KeyPair nodeKey;
-  final ActorRef<Peers.Command> peers;
+  public final int port;
+  public final KeyPair nodeKey;
+  public final ActorRef<Peers.Command> peers;
 
   /** Receives the messages for the ledger, consensus and the mempool. */
-  final TestProbe<PeerConnection.Event> chain = kit.createTestProbe();
+  public final TestProbe<PeerConnection.Event> chain = kit.createTestProbe();
 
   /** Names of the threads on which requests for blocks were read. */
   final Map<PeerClass, String> readers = new ConcurrentHashMap<>();
@@ -69,21 +71,21 @@ final class ListeningNode implements AutoCloseable {
   /** The peers that are closed with this node. */
   final List<Dialer> dialers = new ArrayList<>();
 
-  ListeningNode(Path home, Patience patience) {
+  public ListeningNode(Path home, Patience patience) {
     this(home, patience, List.of(new ListenAddress("127.0.0.1", 1)));
   }
 
   /** Starts the node. {@code named} lists the configured peers to dial. */
-  ListeningNode(Path home, Patience patience, List<ListenAddress> named) {
+  public ListeningNode(Path home, Patience patience, List<ListenAddress> named) {
     this(home, patience, named, PeerInterceptor.NONE);
   }
 
-  ListeningNode(
+  public ListeningNode(
       Path home, Patience patience, List<ListenAddress> named, PeerInterceptor interceptor) {
     this(Pairs.observer(home, PAIR), patience, named, interceptor);
   }
 
-  ListeningNode(
+  public ListeningNode(
       NodeEnvironment environment,
       Patience patience,
       List<ListenAddress> named,
@@ -97,7 +99,7 @@ final class ListeningNode implements AutoCloseable {
         KeyPair.generate(new SecureRandom()));
   }
 
-  ListeningNode(
+  public ListeningNode(
       NodeEnvironment environment,
       Patience patience,
       List<ListenAddress> named,
@@ -126,7 +128,7 @@ final class ListeningNode implements AutoCloseable {
     this.peers = kit.spawn(Peers.create(adjust.apply(settings), environment));
     serve(chain.getRef());
     try {
-      PeerPort.bind(kit.system(), settings, peers);
+      PeerPort.bind(kit.system(), settings, accepted -> peers.tell(new Peers.Incoming(accepted)));
     } catch (IOException e) {
       throw new IllegalStateException("port " + port, e);
     }
@@ -138,20 +140,20 @@ final class ListeningNode implements AutoCloseable {
   }
 
   /** Connects an untrusted peer from this address. */
-  Dialer stranger(String from) throws IOException {
+  public Dialer stranger(String from) throws IOException {
     return keep(Dialer.established(from, port, Optional.empty()));
   }
 
   /** Connects a numbered validator from the configured address. */
-  Dialer member(int validator) throws IOException {
+  public Dialer member(int validator) throws IOException {
     return keep(Dialer.established("127.0.0.1", port, Optional.of(Actors.pair(validator))));
   }
 
-  void serve(ActorRef<PeerConnection.Event> to) {
+  public void serve(ActorRef<PeerConnection.Event> to) {
     serve(to, false);
   }
 
-  void serve(ActorRef<PeerConnection.Event> to, boolean dials) {
+  public void serve(ActorRef<PeerConnection.Event> to, boolean dials) {
     peers.tell(
         new Peers.Serve(
             PAIR.id(),
@@ -172,14 +174,14 @@ final class ListeningNode implements AutoCloseable {
     return event;
   }
 
-  List<PeerConnection> connections() {
+  public List<PeerConnection> connections() {
     TestProbe<Peers.Connections> answer = kit.createTestProbe();
     peers.tell(new Peers.Connected(answer.getRef()));
     return answer.receiveMessage(PATIENCE).all();
   }
 
   /** Returns the next event of this type, skipping others. */
-  <E extends PeerConnection.Event> E next(Class<E> type) {
+  public <E extends PeerConnection.Event> E next(Class<E> type) {
     while (true) {
       PeerConnection.Event event = chain.receiveMessage(PATIENCE);
       if (type.isInstance(event)) {

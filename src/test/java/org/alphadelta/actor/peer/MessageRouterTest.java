@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;

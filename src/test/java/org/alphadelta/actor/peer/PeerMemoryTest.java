@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Test;
 

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.actor.peer.socket.AcceptPause;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.Tag;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
+import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Test;

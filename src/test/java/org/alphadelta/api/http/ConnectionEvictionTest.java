@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.alphadelta.actor.peer.AddressRange;
+import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.api.http.ConnectionEviction.Slot;
 import org.alphadelta.core.Bytes;

@@ -1,0 +1,45 @@
+package org.alphadelta.actor.peer;
+
+import akka.actor.typed.ActorRef;
+import java.net.SocketAddress;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.wire.ListenAddress;
+
+/** A fact about its connection that a {@link Peer} reports to the actor that started it. */
+public sealed interface PeerReport {
+  /** A peer's handshake is complete. */
+  record Established(PeerConnection connection) implements PeerReport {}
+
+  /** A peer has proven a validator key after its handshake. */
+  record KeyProven(PeerConnection connection, PublicKey key) implements PeerReport {}
+
+  /** A connection's socket has closed, but some of its messages are still being handled. */
+  record HungUp(ActorRef<Peer.Command> peer) implements PeerReport {}
+
+  /**
+   * A peer refused this node's handshake because it does not have the requested chains. It sent
+   * these upgrade certificates as an explanation.
+   */
+  record RefusedWith(List<UpgradeCertificate> certificates) implements PeerReport {}
+
+  /**
+   * The node at this address refused the handshake because it has been upgraded to another network,
+   * for example from testnet to mainnet.
+   */
+  record MovedToLaterNetwork(ListenAddress address) implements PeerReport {}
+
+  /**
+   * A dial has ended before its handshake was complete. {@code reason} is for the operator. {@code
+   * foreign} says what the node runs, if it has refused this node's network or genesis.
+   */
+  record DialFailed(ListenAddress address, String reason, Optional<String> foreign)
+      implements PeerReport {}
+
+  /** This node has answered its own dial of {@code address}, which resolved to {@code remote}. */
+  record ReachedItself(ListenAddress address, SocketAddress remote) implements PeerReport {}
+
+  record Ban(ConnectionOrigin origin) implements PeerReport {}
+}

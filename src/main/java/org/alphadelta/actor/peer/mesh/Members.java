@@ -1,0 +1,57 @@
+package org.alphadelta.actor.peer.mesh;
+
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.governance.Application;
+import org.alphadelta.ledger.ChainHead;
+
+/**
+ * The validator keys that count as committee members on the connections of one chain pair.
+ *
+ * @param committee Alpha's committee. After an upgrade it is the committee that approved it,
+ *     because the validators that have parted still fetch blocks and files from each other.
+ * @param keys that committee, then Delta's, then the incoming key of a scheduled change, then the
+ *     keys that have left Alpha and that Delta has yet to reach
+ * @param retired the keys that validator changes have taken off both chains
+ */
+public record Members(Committee committee, List<PublicKey> keys, Set<PublicKey> retired) {
+  public Members {
+    keys = List.copyOf(keys);
+    retired = Set.copyOf(retired);
+  }
+
+  /** Returns the members of chains that both have this committee and no known change. */
+  public static Members of(Committee committee) {
+    return new Members(committee, committee.keys(), Set.of());
+  }
+
+  /** Returns the members after these blocks. {@code delta} is empty until that chain is open. */
+  public static Members of(ChainHead alpha, Optional<ChainHead> delta) {
+    Set<PublicKey> keys = new LinkedHashSet<>(alpha.lastBeforeSplit().keys());
+    delta.ifPresent(head -> keys.addAll(head.lastBeforeSplit().keys()));
+    incoming(alpha).ifPresent(keys::add);
+    Set<PublicKey> retired = new HashSet<>();
+    for (PublicKey key : alpha.departed()) {
+      if (!keys.contains(key) && delta.isPresent()) {
+        (delta.get().departed(key) ? retired : keys).add(key);
+      }
+    }
+    return new Members(alpha.lastBeforeSplit(), List.copyOf(keys), retired);
+  }
+
+  /** Returns the key with which Alpha's scheduled change extends the committee, if any. */
+  public static Optional<PublicKey> incoming(ChainHead alpha) {
+    return alpha
+        .state()
+        .governance()
+        .changes()
+        .scheduled()
+        .flatMap(scheduled -> scheduled.change().incoming())
+        .map(Application::key);
+  }
+}

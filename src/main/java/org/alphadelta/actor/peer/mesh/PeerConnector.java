@@ -1,0 +1,256 @@
+package org.alphadelta.actor.peer.mesh;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.ActorContext;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
+import java.net.InetSocketAddress;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.SocketChannel;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.peer.ConnectionOrigin;
+import org.alphadelta.actor.peer.Dial;
+import org.alphadelta.actor.peer.Dialing;
+import org.alphadelta.actor.peer.HandshakeFactory;
+import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerBudgets;
+import org.alphadelta.actor.peer.PeerMemory;
+import org.alphadelta.actor.peer.PeerPort;
+import org.alphadelta.actor.peer.PeerSettings;
+import org.alphadelta.actor.peer.PeerSocket;
+import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.actor.peer.budget.Bans;
+import org.alphadelta.actor.peer.budget.CostAccount;
+import org.alphadelta.actor.peer.budget.Handshakes;
+import org.alphadelta.actor.peer.budget.WorkBudget;
+import org.alphadelta.actor.tunnel.Neighbor;
+import org.alphadelta.actor.tunnel.TunnelChannel;
+import org.alphadelta.actor.tunnel.TunnelPlan;
+import org.alphadelta.actor.tunnel.Tunnels;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.ListenAddress;
+
+/**
+ * Starts a {@link Peer} actor for each accepted or dialed connection, subject to bans and to the
+ * limits on handshakes. It runs inside the {@link Peers} actor.
+ */
+final class PeerConnector {
+  /**
+   * The dispatcher for connections from untrusted hosts. It has its own thread, so that decrypting
+   * and decoding their traffic never delays a vote.
+   */
+  private static final String UNTRUSTED_DISPATCHER = "adn-untrusted-dispatcher";
+
+  private static final String MEMBERS_DISPATCHER = "adn-members-dispatcher";
+  private final NodeEnvironment environment;
+  private final PeerBudgets budgets;
+  private final Handshakes<PeerPort.Accepted, ActorRef<Peer.Command>> handshakes;
+  private final Bans bans = new Bans();
+  private final Tunnels tunnels;
+
+  /**
+   * The accepted tunnels that are in their handshake, oldest first, by the account of their relay.
+   */
+  private final ListMultimap<CostAccount, ActorRef<Peer.Command>> tunnelHandshakes =
+      ArrayListMultimap.create();
+
+  /** The number of live {@link Peer} actors, including those in a handshake or closing. */
+  private int alive;
+
+  private final ActorContext<Peers.Command> context;
+  private final PeerSettings settings;
+  private final ServedPairs served;
+  private final KnownHosts hosts;
+
+  PeerConnector(
+      ActorContext<Peers.Command> context,
+      PeerSettings settings,
+      NodeEnvironment environment,
+      ServedPairs served,
+      KnownHosts hosts) {
+    ActorRef<Peers.Command> peers = context.getSelf();
+    this.tunnels =
+        new Tunnels(
+            settings.ticks(),
+            (relay, channel) -> peers.tell(new Peers.TunnelAccepted(relay, channel)));
+    this.context = context;
+    this.settings = settings;
+    this.environment = environment;
+    this.served = served;
+    this.hosts = hosts;
+    this.handshakes = new Handshakes<>(settings.ticks().millis());
+    this.budgets =
+        new PeerBudgets(
+            new PeerMemory(settings.memory().part(), settings.ticks()), new WorkBudget());
+    for (String loop : List.of(MEMBERS_DISPATCHER, UNTRUSTED_DISPATCHER)) {
+      // Start the socket loops now, because they need file descriptors that may run out later.
+      context
+          .getSystem()
+          .dispatchers()
+          .lookup(DispatcherSelector.fromConfig(loop))
+          .execute(() -> {});
+    }
+  }
+
+  /** Records that a peer's handshake has completed or its connection has closed. */
+  void handshakeEnded(ActorRef<Peer.Command> peer) {
+    handshakes.ended(peer);
+    tunnelHandshakes.values().remove(peer);
+  }
+
+  /** Records that a peer's actor has stopped. */
+  void peerStopped() {
+    alive--;
+  }
+
+  void accept(PeerPort.Accepted connection) {
+    AddressRange range = AddressRange.of(connection.from().getAddress());
+    if (!settings.sentries().accepts(connection.from().getAddress())) {
+      PeerPort.close(connection.channel());
+    } else if (hosts.isKnown(range) && handshakes.admitsKnown(range, now())) {
+      begin(connection, true);
+    } else {
+      handshakes.offer(range, connection).ifPresent(late -> PeerPort.close(late.channel()));
+    }
+  }
+
+  /**
+   * Starts the handshake of the next queued inbound connection, if the limits allow it. First it
+   * closes slow connections that keep others waiting: those that take too long over their
+   * handshake, and the one that holds the most memory in a slow transfer.
+   *
+   * @param slots the current number of connection slots
+   */
+  void beginHandshakes(int slots) {
+    handshakes
+        .late(now())
+        .forEach(
+            peer ->
+                peer.tell(new Peer.Close(GoodbyeReason.SLOT_NEEDED, "the handshake is too slow")));
+    budgets
+        .memory()
+        .slowest()
+        .ifPresent(
+            peer ->
+                peer.tell(
+                    new Peer.Close(
+                        GoodbyeReason.MISBEHAVED,
+                        "the transfer is too slow and holds memory that other peers need")));
+    if (alive < slots + 2 * Handshakes.MAX) {
+      handshakes.next(now()).ifPresent(connection -> begin(connection, false));
+    }
+  }
+
+  private void begin(PeerPort.Accepted connection, boolean known) {
+    InetSocketAddress from = connection.from();
+    AddressRange range = AddressRange.of(from.getAddress());
+    ConnectionOrigin origin =
+        new ConnectionOrigin.Listened(ListenAddress.of(from).toString(), range);
+    if (bans.has(origin.account(), now())) {
+      PeerPort.close(connection.channel());
+      return;
+    }
+    ActorRef<Peer.Command> peer =
+        spawn(
+            origin,
+            CompletableFuture.completedFuture(connection.channel()),
+            hosts.isKnown(range) ? MEMBERS_DISPATCHER : UNTRUSTED_DISPATCHER,
+            Optional.empty());
+    handshakes.begun(peer, known, now());
+  }
+
+  Tunnels tunnels() {
+    return tunnels;
+  }
+
+  /** Starts the connection on a tunnel that this node has opened. */
+  void dialTunnel(TunnelPlan.Opened tunnel) {
+    spawn(
+        new ConnectionOrigin.Tunneled(tunnel.relay(), Optional.of(tunnel)),
+        CompletableFuture.completedFuture(tunnel.channel()),
+        MEMBERS_DISPATCHER,
+        Optional.empty());
+  }
+
+  /**
+   * Accepts a tunnel. If too many are in their handshake, the relay with the most loses its oldest.
+   */
+  void acceptTunnel(Neighbor relay, TunnelChannel channel) {
+    ConnectionOrigin origin = new ConnectionOrigin.Tunneled(relay, Optional.empty());
+    tunnelHandshakes.put(
+        origin.account(),
+        spawn(
+            origin,
+            CompletableFuture.completedFuture(channel),
+            MEMBERS_DISPATCHER,
+            Optional.empty()));
+    if (tunnelHandshakes.size() > Handshakes.BURST_OF_KNOWN) {
+      Collections.max(
+              Multimaps.asMap(tunnelHandshakes).values(), Comparator.comparingInt(List::size))
+          .removeFirst()
+          .tell(
+              new Peer.Close(GoodbyeReason.SLOT_NEEDED, "too many tunnels are in their handshake"));
+    }
+  }
+
+  void ban(ConnectionOrigin origin) {
+    if (origin instanceof ConnectionOrigin.Tunneled) {
+      return; // a relay cannot see what it carries
+    }
+    bans.add(origin.account(), now());
+
+    LogCode.PEER_BANNED.log(
+        "{} is banned for a minute: it sent too many TLS records without data", origin.address());
+  }
+
+  void dial(Dialing.Attempt attempt, Dialing dialing) {
+    ConnectionOrigin origin =
+        new ConnectionOrigin.Dialed(
+            attempt,
+            Optional.ofNullable(settings.peers().get(attempt.address())).flatMap(key -> key));
+    if (bans.has(origin.account(), now())) {
+      dialing.failed(attempt, now());
+      return;
+    }
+    CompletableFuture<SocketChannel> channel =
+        Dial.start(attempt.address(), dialing.tries(attempt), dialing.own(now()));
+    ActorRef<Peer.Command> peer = spawn(origin, channel, MEMBERS_DISPATCHER, Optional.of(attempt));
+    dialing.started(attempt, peer);
+  }
+
+  private ActorRef<Peer.Command> spawn(
+      ConnectionOrigin origin,
+      CompletableFuture<? extends ByteChannel> channel,
+      String dispatcher,
+      Optional<Dialing.Attempt> attempt) {
+    ActorRef<Peer.Command> peer =
+        context.spawnAnonymous(
+            Peer.create(
+                new Peer.Shared(
+                    new HandshakeFactory(
+                        settings,
+                        environment,
+                        served.admission(),
+                        environment.keys().map(served::shown).orElse(List.of())),
+                    budgets,
+                    tunnels,
+                    report -> context.getSelf().tell(new Peers.Reported(report))),
+                new PeerSocket.Connection(origin, channel)),
+            DispatcherSelector.fromConfig(dispatcher));
+    alive++;
+    context.watchWith(peer, new Peers.Ended(peer, attempt));
+    return peer;
+  }
+
+  private long now() {
+    return settings.ticks().millis();
+  }
+}

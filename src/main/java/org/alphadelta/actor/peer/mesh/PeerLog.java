@@ -1,0 +1,54 @@
+package org.alphadelta.actor.peer.mesh;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.log.LogLine;
+import org.alphadelta.wire.PeerClass;
+
+/** Logs the peers that come and go. */
+public record PeerLog(Supplier<NetworkId> network, Supplier<ValidatorNames> names)
+    implements Consumer<PeerChange> {
+  /** Untrusted peers have their own codes, so they cannot use up the lines of trusted peers. */
+  static LogCode codeOf(PeerClass peerClass, boolean hasLeft) {
+    if (peerClass == PeerClass.STRANGER) {
+      return hasLeft ? LogCode.PEER_UNTRUSTED_DISCONNECTED : LogCode.PEER_UNTRUSTED_CONNECTED;
+    }
+    return hasLeft ? LogCode.PEER_DISCONNECTED : LogCode.PEER_CONNECTED;
+  }
+
+  @Override
+  public void accept(PeerChange change) {
+    PeerConnection peer = change.peer();
+    LogLine line =
+        codeOf(peer.peerClass(), change.departure().isPresent())
+            // A validator is limited by its own key, because it can make any number of node keys.
+            .with("peer", peer.member().orElse(peer.nodeKey()).hex())
+            .with("node_key", peer.nodeKey().hex())
+            .with("address", peer.address())
+            .with("inbound", peer.inbound());
+    change
+        .departure()
+        .ifPresentOrElse(
+            why ->
+                line.with("reason", why.code())
+                    .log("{} is gone: {}", describe(peer), why.sentence()),
+            () ->
+                line.log(
+                    "{} is connected ({})",
+                    describe(peer),
+                    peer.inbound() ? "inbound" : "outbound"));
+  }
+
+  private String describe(PeerConnection peer) {
+    return peer.member()
+            .map(key -> "validator " + names.get().of(new Address(network.get(), key)))
+            .orElse("node " + peer.nodeKey().brief())
+        + " at "
+        + peer.address();
+  }
+}

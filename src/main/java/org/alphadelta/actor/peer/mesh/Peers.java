@@ -1,0 +1,460 @@
+package org.alphadelta.actor.peer.mesh;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.alphadelta.actor.ChildFailures;
+import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.peer.ConnectionOrigin;
+import org.alphadelta.actor.peer.Dialing;
+import org.alphadelta.actor.peer.KeySigning;
+import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.PeerPort;
+import org.alphadelta.actor.peer.PeerReport;
+import org.alphadelta.actor.peer.PeerSettings;
+import org.alphadelta.actor.peer.Recipient;
+import org.alphadelta.actor.peer.budget.Handshakes;
+import org.alphadelta.actor.tunnel.Neighbor;
+import org.alphadelta.actor.tunnel.Neighbors;
+import org.alphadelta.actor.tunnel.TunnelChannel;
+import org.alphadelta.actor.tunnel.TunnelPlan;
+import org.alphadelta.actor.tunnel.Tunnels;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.SignedEndpoint;
+
+/**
+ * Introduces each peer connection to the actors that receive its messages, and gossips addresses.
+ * {@link PeerConnector} opens the connections, and {@link OpenConnections} decides which stay.
+ */
+public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
+
+  public sealed interface Command extends LocalMessage {}
+
+  /**
+   * Makes a chain pair (an Alpha and a Delta chain) available to peers. Send the command again to
+   * add recipients.
+   *
+   * @param dial whether this node dials the committee members of these chains
+   * @param members the committee, whose members get reserved connection slots. It counts only until
+   *     the first {@link Follow}.
+   * @param recipients the actors that receive peer messages about these chains
+   */
+  public record Serve(
+      GenesisPairId pair,
+      Scope scope,
+      boolean dial,
+      Committee members,
+      List<Recipient<?>> recipients)
+      implements Command {
+    public Serve {
+      recipients = List.copyOf(recipients);
+    }
+  }
+
+  /** Sets the members of a chain pair that is served, and reclassifies the open connections. */
+  public record Follow(GenesisPairId pair, Members members) implements Command {}
+
+  /**
+   * Starts dialing peers to ask them for the genesis, which this node does not have yet. {@code to}
+   * is the actor that receives their responses. An empty {@code to} stops the search.
+   */
+  public record Bootstrap(Optional<Recipient<?>> to) implements Command {}
+
+  /**
+   * Registers the actor that answers peers' requests for genesis data, on all connections. {@code
+   * refusals} receives any upgrade certificates that a peer sends when it refuses this node's
+   * handshake.
+   */
+  public record ServeGenesis(Recipient<?> store, Consumer<List<UpgradeCertificate>> refusals)
+      implements Command {}
+
+  /**
+   * Sets the chains that this node currently runs. If a peer asks for chains that this node does
+   * not have, the handshake refusal names the current chains.
+   */
+  public record Run(GenesisPairId current) implements Command {}
+
+  /**
+   * Sets the upgrade certificates that this node knows. If a peer asks for chains that this node
+   * does not have, the handshake refusal includes the certificates that show which chains replaced
+   * them.
+   */
+  public record Explain(List<UpgradeCertificate> certificates) implements Command {
+    public Explain {
+      certificates = List.copyOf(certificates);
+    }
+  }
+
+  /**
+   * Announces to the peers of a chain pair that an upgrade of these chains will take effect at
+   * Alpha height {@code activation}.
+   */
+  public record Schedule(GenesisPairId pair, long activation) implements Command {}
+
+  /** Sets the listener for peers that connect and disconnect. {@code changes} must not block. */
+  public record Report(Consumer<PeerChange> changes) implements Command {}
+
+  public record Connected(ActorRef<Connections> replyTo) implements Command {}
+
+  /**
+   * The established connections, in reply to {@link Connected}.
+   *
+   * @param sinceMillis the time at which each peer came, by node key, in milliseconds since 1970
+   * @param upgrade what the peers have announced about an upgrade of the chains that this node
+   *     runs; empty if the node runs no chains yet
+   * @param foreign for each configured peer that has refused this node's network or genesis, what
+   *     it claims to run
+   */
+  public record Connections(
+      List<PeerConnection> all,
+      Map<PublicKey, Long> sinceMillis,
+      Optional<UpgradeAnnouncements> upgrade,
+      List<String> foreign) {
+    public Connections {
+      all = List.copyOf(all);
+      sinceMillis = Map.copyOf(sinceMillis);
+    }
+  }
+
+  private record EndpointsSigned(KeySigning.Signed<SignedEndpoint> signed) implements Command {}
+
+  /** A connection's actor has stopped. {@code dialed} is present for an outbound connection. */
+  record Ended(ActorRef<Peer.Command> peer, Optional<Dialing.Attempt> dialed) implements Command {}
+
+  /** A peer has gossiped addresses. */
+  private record AddressesReceived(PeerConnection.Event event) implements Command {}
+
+  private record AddressesChecked(AddressGossip.Checked checked) implements Command {}
+
+  record Reported(PeerReport report) implements Command {}
+
+  /** The peer port has accepted a connection. */
+  public record Incoming(PeerPort.Accepted connection) implements Command {}
+
+  record TunnelAccepted(Neighbor relay, TunnelChannel channel) implements Command {}
+
+  private record DialDue() implements Command {}
+
+  private record HandshakeDue() implements Command {}
+
+  private static final Duration DIAL_EVERY = Duration.ofMillis(200);
+
+  private final PeerSettings settings;
+  private final Optional<ValidatorKeys> keys;
+  private final KeySigning signing;
+  private final ServedPairs served;
+  private final Dialing dialing = new Dialing();
+  private final AddressBook book;
+  private final SavedEndpoints saved;
+  private final KnownHosts hosts;
+  private final AddressGossip gossip;
+  private final DialPlan plan;
+  private final Tunnels tunnels;
+  private final TunnelPlan tunnelPlan;
+  private final PeerConnector connector;
+  private final OpenConnections open;
+  private final PeerRoster roster;
+  private final Recipient<?> addresses;
+  private final StaleNodes stale;
+  private final UnreachablePeers unreachable;
+  private List<Signer> shown = List.of();
+  private Consumer<PeerChange> changes = change -> {};
+  private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
+
+  /** Creates the actor. {@link PeerPort#bind} supplies the inbound connections. */
+  public static Behavior<Command> create(PeerSettings settings, NodeEnvironment environment) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(timers -> new Peers(context, timers, settings, environment)));
+  }
+
+  private Peers(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      PeerSettings settings,
+      NodeEnvironment environment) {
+    super(context);
+    this.settings = settings;
+    this.keys = environment.keys();
+    this.signing = KeySigning.of(context.getSystem());
+    this.served = new ServedPairs(environment.pins().network());
+    this.book = new AddressBook(settings, environment, served);
+    this.saved =
+        new SavedEndpoints(
+            book, environment, settings.clock(), SavedEndpoints.writer(context), now());
+    this.hosts = new KnownHosts(book, now());
+    this.gossip = new AddressGossip(book, new OwnEndpoints(settings, served), environment.checks());
+    this.plan = new DialPlan(settings, environment, served, book, dialing);
+    this.connector = new PeerConnector(context, settings, environment, served, hosts);
+    this.tunnels = connector.tunnels();
+    this.tunnelPlan = new TunnelPlan(tunnels);
+    this.roster = new PeerRoster(settings.clock(), this::changed);
+    this.open = new OpenConnections(settings, book, hosts, roster, this::hungUp);
+    this.stale = new StaleNodes(settings.nodeKey());
+    this.unreachable =
+        new UnreachablePeers(settings.peers().keySet(), open::isReached, LogCode::log);
+    this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
+    showKeys();
+    timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
+    timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Serve serve -> serve(serve);
+      case Follow(GenesisPairId pair, Members members) -> follow(pair, members);
+      case Bootstrap search -> search(search.to());
+      case ServeGenesis serve -> {
+        refusals = serve.refusals();
+        served.genesisStore(serve.store());
+        open.all().forEach(connection -> introduce(connection, List.of(serve.store())));
+      }
+      case Run run -> served.run(run.current());
+      case Explain explain -> served.explain(explain.certificates());
+      case Schedule(GenesisPairId pair, long activation) -> {
+        if (served.schedule(pair, activation)) {
+          open.all().forEach(served::announceUpgrade);
+        }
+      }
+      case Report report -> changes = report.changes();
+      case Connected ask ->
+          ask.replyTo()
+              .tell(
+                  new Connections(
+                      open.all(),
+                      roster.sinceMillis(),
+                      served.announcements(open.all()),
+                      unreachable.foreign()));
+      case EndpointsSigned(var signed) -> {
+        gossip.own().signed(signed, now());
+        AddressGossip.tell(open.all(), signed.results());
+      }
+      case Ended ended -> ended(ended);
+      case AddressesReceived(PeerConnection.Event event) -> {
+        if (event instanceof PeerConnection.Received received) {
+          ActorRef<Command> self = getContext().getSelf();
+          gossip.received(received, now(), checked -> self.tell(new AddressesChecked(checked)));
+        }
+      }
+      case AddressesChecked(AddressGossip.Checked checked) -> {
+        gossip.checked(checked, open.all(), now());
+        if (checked.endpoints().valid().stream()
+            .anyMatch(one -> served.isMember(one.endpoint().validator()))) {
+          open.all().forEach(book::classifySentry);
+        }
+      }
+      case Reported(PeerReport report) -> reported(report);
+      case Incoming incoming -> connector.accept(incoming.connection());
+      case TunnelAccepted tunnel -> connector.acceptTunnel(tunnel.relay(), tunnel.channel());
+      case HandshakeDue due ->
+          connector.beginHandshakes(Math.max(settings.maxPeers(), open.slots().size()));
+      case DialDue due -> maintainConnections();
+    }
+    return this;
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    return ChildFailures.escalate(signal);
+  }
+
+  private void reported(PeerReport report) {
+    switch (report) {
+      case PeerReport.Established established -> established(established.connection());
+      case PeerReport.KeyProven(PeerConnection connection, PublicKey key) ->
+          open.keyProven(connection, key);
+      case PeerReport.HungUp left -> hungUp(left.peer());
+      case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());
+      case PeerReport.MovedToLaterNetwork(ListenAddress address) -> book.handedOver(address);
+      case PeerReport.DialFailed(
+              ListenAddress address,
+              String reason,
+              Optional<String> foreign) -> {
+        unreachable.failed(address, reason, now());
+        unreachable.runs(address, foreign);
+      }
+      case PeerReport.ReachedItself(ListenAddress address, SocketAddress remote) -> {
+        dialing.reachedItself(remote, now());
+        if (unreachable.isNewlyOwn(address)) {
+          LogCode.PEER_SELF.log("the configured peer {} is this node itself", address);
+        }
+      }
+      case PeerReport.Ban(ConnectionOrigin origin) -> connector.ban(origin);
+    }
+  }
+
+  private void maintainConnections() {
+    unreachable.update();
+    saved.update(now());
+    open.all().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
+    hosts.renew(now());
+    showKeys();
+    served
+        .announcements(open.all())
+        .ifPresent(u -> stale.newWarnings(u, now()).forEach(LogCode.PEER_OUTDATED::log));
+    plan.exhausted(open.slots(), now())
+        .forEach(
+            peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "trying other peers for the genesis"));
+    dial();
+    open.moveSentries();
+    tunnels.update(neighbors());
+    tunnelPlan
+        .advance(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now())
+        .forEach(connector::dialTunnel);
+  }
+
+  private void dial() {
+    plan.due(open.slots(), now()).forEach(attempt -> connector.dial(attempt, dialing));
+  }
+
+  private Neighbors neighbors() {
+    return new Neighbors(
+        open.all(), shown.stream().map(Signer::publicKey).collect(Collectors.toSet()));
+  }
+
+  private void changed(PeerChange change) {
+    changes.accept(change);
+  }
+
+  private long now() {
+    return settings.ticks().millis();
+  }
+
+  /**
+   * A sentry cannot dial its validator, which may be its only source for the genesis of an upgrade.
+   */
+  private void search(Optional<Recipient<?>> to) {
+    boolean begins = to.isPresent() && !served.isSearching();
+    served.search(to);
+    if (begins) {
+      open.all().stream()
+          .filter(PeerConnection::isPrivatePeer)
+          .forEach(peer -> introduce(peer, List.of(to.orElseThrow())));
+    }
+  }
+
+  private void serve(Serve serve) {
+    List<Recipient<?>> fresh = served.serve(serve);
+    membersChanged();
+    if (fresh.isEmpty()) {
+      return; // a second Opened event would reset a recipient's state for the connection
+    }
+    open.all().stream()
+        .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
+        .forEach(connection -> introduce(connection, fresh));
+    // Dial immediately: after a failover the validator misses votes until it is connected.
+    dial();
+  }
+
+  private void follow(GenesisPairId pair, Members members) {
+    Set<PublicKey> joining =
+        members.keys().stream().filter(key -> !served.isMember(key)).collect(Collectors.toSet());
+    served.follow(pair, members);
+    membersChanged();
+    // These endpoints were not forwarded while their keys were unknown.
+    AddressGossip.tell(open.all(), book.endpoints(joining::contains, now()));
+    dial();
+  }
+
+  private void membersChanged() {
+    book.forgetUnwanted();
+    showKeys();
+    open.membersChanged();
+  }
+
+  /** Proves and advertises this validator's keys, if they have changed or a renewal is due. */
+  private void showKeys() {
+    List<Signer> now = keys.map(served::shown).orElse(List.of());
+    if (!now.equals(shown)) {
+      shown = now;
+      open.all().forEach(connection -> connection.peer().tell(new Peer.Show(now)));
+    }
+    List<Supplier<SignedEndpoint>> tasks = gossip.own().due(now, now());
+    if (!tasks.isEmpty()) {
+      ActorRef<Command> self = getContext().getSelf();
+      signing.sign(tasks, () -> true, signed -> self.tell(new EndpointsSigned(signed)));
+    }
+  }
+
+  /**
+   * Adds actors as recipients of a connection's messages. Each new recipient is told that the
+   * connection is open before it receives any message from it.
+   */
+  private void introduce(PeerConnection connection, List<Recipient<?>> fresh) {
+    fresh.stream()
+        .filter(to -> to.hears(connection.scope()))
+        .forEach(to -> to.tell(new PeerConnection.Opened(connection)));
+    List<Recipient<?>> all = new ArrayList<>(served.recipients(connection));
+    all.add(addresses);
+    connection.peer().tell(new Peer.Route(all));
+  }
+
+  private void established(PeerConnection connection) {
+    connector.handshakeEnded(connection.peer());
+    dialing
+        .established(connection.peer())
+        .ifPresent(attempt -> book.found(attempt.address(), connection.nodeKey()));
+    if (!open.admit(connection)) {
+      return;
+    }
+    tunnels.update(neighbors());
+    gossip.own().met(connection);
+    settings.interceptor().opened(connection);
+    introduce(connection, served.recipients(connection));
+    OpenConnections.recognize(connection);
+    if (keys.isPresent()) {
+      connection.peer().tell(new Peer.Show(shown)); // they may have changed since the dial
+    }
+    gossip.greet(connection, now());
+    served.announceUpgrade(connection); // it may have been scheduled after the hello
+  }
+
+  private void hungUp(ActorRef<Peer.Command> peer) {
+    connector.handshakeEnded(peer);
+    open.remove(peer).ifPresent(this::closed);
+  }
+
+  private void closed(PeerConnection connection) {
+    tunnels.update(neighbors());
+    roster.closed(connection);
+    settings.interceptor().closed(connection, connection.standing().departure());
+    served.recipients(connection).forEach(to -> to.tell(new PeerConnection.Closed(connection)));
+  }
+
+  private void ended(Ended ended) {
+    hungUp(ended.peer());
+    connector.peerStopped();
+    dialing.ended(ended.peer());
+    ended
+        .dialed()
+        .filter(attempt -> !plan.isConnected(attempt, open.slots()))
+        .ifPresent(attempt -> dialing.failed(attempt, now()));
+  }
+}

@@ -1,0 +1,102 @@
+package org.alphadelta.actor.peer.socket;
+
+import akka.util.ByteString;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.wire.Lane;
+
+/**
+ * Queues the frames to be sent to one peer. There is a separate queue for each priority ({@link
+ * Lane}), and each has a size limit in bytes.
+ */
+public final class SendQueue {
+  /**
+   * The maximum size of one socket write. Small frames are combined into one write. Large frames
+   * are split over several writes, so that this node can see whether the peer is still reading.
+   */
+  static final int PIECE_BYTES = 64 * 1024;
+
+  /** The bytes of one write, and the callbacks to run once the socket has taken them. */
+  public record Piece(ByteString bytes, List<Runnable> then) {}
+
+  private record Entry(ByteString frame, Runnable then) {}
+
+  private final Map<Lane, Deque<Entry>> lanes = new EnumMap<>(Lane.class);
+  private final Map<Lane, Integer> held = new EnumMap<>(Lane.class);
+
+  /** The rest of a partly written frame, which must be sent before any other frame. */
+  private Optional<Entry> started = Optional.empty();
+
+  private int size;
+
+  /**
+   * Queues a frame. Returns false if the queue for the frame's priority is full, which means that
+   * the peer is not reading.
+   */
+  public boolean put(SharedFrame frame, Runnable then) {
+    Lane lane = frame.message().frameKind().lane();
+    int bytes = held.getOrDefault(lane, 0) + frame.bytes().length();
+    if (bytes > lane.capBytes()) {
+      return false;
+    }
+    held.put(lane, bytes);
+    size++;
+    lanes.computeIfAbsent(lane, l -> new ArrayDeque<>()).add(new Entry(frame.bytes(), then));
+    return true;
+  }
+
+  /** Returns the number of queued frames. */
+  public int size() {
+    return size;
+  }
+
+  /** Returns whether nothing is left to write, not even part of a frame. */
+  public boolean isEmpty() {
+    return started.isEmpty() && size() == 0;
+  }
+
+  /**
+   * Removes the bytes for the next socket write, taking the highest-priority frames first. The
+   * result has no bytes if nothing is queued.
+   */
+  public Piece take() {
+    ByteString bytes = ByteString.emptyByteString();
+    List<Runnable> then = new ArrayList<>();
+    Optional<Entry> next = next();
+    while (next.isPresent()) {
+      Entry entry = next.get();
+      int room = PIECE_BYTES - bytes.length();
+      bytes = bytes.concat(entry.frame().take(room));
+      if (entry.frame().length() > room) {
+        started = Optional.of(new Entry(entry.frame().drop(room), entry.then()));
+        return new Piece(bytes, then);
+      }
+      then.add(entry.then());
+      next = bytes.length() < PIECE_BYTES ? next() : Optional.empty();
+    }
+    return new Piece(bytes, then);
+  }
+
+  private Optional<Entry> next() {
+    if (started.isPresent()) {
+      Optional<Entry> rest = started;
+      started = Optional.empty();
+      return rest;
+    }
+    for (Lane lane : Lane.values()) {
+      Deque<Entry> frames = lanes.get(lane);
+      if (frames != null && !frames.isEmpty()) {
+        Entry next = frames.remove();
+        size--;
+        held.merge(lane, -next.frame().length(), Integer::sum);
+        return Optional.of(next);
+      }
+    }
+    return Optional.empty();
+  }
+}

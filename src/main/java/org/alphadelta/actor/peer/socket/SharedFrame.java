@@ -1,0 +1,27 @@
+package org.alphadelta.actor.peer.socket;
+
+import akka.util.ByteString;
+import org.alphadelta.wire.Frames;
+import org.alphadelta.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
+
+/** A message and its frame, which is encoded once for all connections that send it. */
+public final class SharedFrame {
+  private final WireMessage message;
+  private @Nullable ByteString encoded;
+
+  public SharedFrame(WireMessage message) {
+    this.message = message;
+  }
+
+  public WireMessage message() {
+    return message;
+  }
+
+  public synchronized ByteString bytes() {
+    if (encoded == null) {
+      encoded = ByteString.fromArrayUnsafe(Frames.encode(message).toArray());
+    }
+    return encoded;
+  }
+}

@@ -1,0 +1,171 @@
+package org.alphadelta.actor.peer.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.Dialer;
+import org.alphadelta.actor.peer.ListeningNode;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.PeerInterceptor;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.PeerMessage.KeyProof;
+import org.alphadelta.wire.PeerMessage.Recognition;
+import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Open connections follow new keys and new members, over real sockets. */
+@Tag("slow")
+class ChangingMembersTest {
+  private static final String HERE = "127.0.0.1";
+
+  /** The node's own key, in a process that may be away or may hang. */
+  private static final class DistantKey implements Signer {
+    volatile boolean away;
+    volatile CountDownLatch busy = new CountDownLatch(0);
+
+    @Override
+    public PublicKey publicKey() {
+      return Actors.v(4);
+    }
+
+    @Override
+    public Signature sign(Bytes message) {
+      Uninterruptibles.awaitUninterruptibly(busy);
+      if (away) {
+        throw new SignerUnavailable("away");
+      }
+      return Actors.pair(4).sign(message);
+    }
+  }
+
+  private final DistantKey own = new DistantKey();
+  private final NodeEnvironment environment;
+  private final ListeningNode node;
+
+  ChangingMembersTest(@TempDir Path home) {
+    environment = Pairs.machine(home, Pairs.pins(ListeningNode.PAIR), Optional.of(own));
+    node =
+        new ListeningNode(
+            environment,
+            ListeningNode.Patience.USUAL,
+            List.of(new ListenAddress(HERE, 1)),
+            PeerInterceptor.NONE);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    own.busy.countDown();
+    node.close();
+  }
+
+  @Test
+  void aConnectionStaysAMembersThroughARotationAndLosesThatWhenItsKeysHaveLeft()
+      throws IOException {
+    Dialer peer = node.member(1);
+    assertThat(peer.read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
+    peer.send(peer.proof(Actors.pair(9)));
+    assertThat(peer.read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
+    follow(1, 9);
+    assertThat(onlyConnection().memberKeys()).containsExactly(Actors.v(1), Actors.v(9));
+    follow(9);
+    assertThat(onlyConnection().memberKeys()).containsExactly(Actors.v(9));
+    follow(2);
+    assertThat(peer.read(Recognition.class).verdict()).isEqualTo(Verdict.NO_MEMBER);
+    assertThat(onlyConnection().peerClass()).isEqualTo(PeerClass.STRANGER);
+  }
+
+  @Test
+  void aNewcomerBecomesAMemberOnItsOpenConnection() throws IOException {
+    Dialer peer = node.member(9);
+    assertThat(peer.read(Recognition.class).verdict()).isEqualTo(Verdict.NO_MEMBER);
+    follow(1, 9);
+    assertThat(peer.read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
+    assertThat(onlyConnection().member()).contains(Actors.v(9));
+  }
+
+  @Test
+  void aProofForAnotherConnectionEndsTheConnection() throws IOException {
+    Dialer thief = node.stranger(HERE);
+    thief.send(node.member(1).proof(Actors.pair(1)));
+    assertThat(thief.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.MISBEHAVED);
+  }
+
+  @Test
+  void keysWithoutEndDoNotPileUpOrDisplaceAMembersKey() throws IOException {
+    Dialer peer = node.member(1);
+    peer.read(Recognition.class);
+    for (int i = 0; i <= Limits.MAX_PROVEN_KEYS; i++) {
+      peer.send(peer.proof(Actors.pair(10 + i)));
+      peer.read(Recognition.class);
+    }
+    assertThat(onlyConnection().keys()).hasSize(Limits.MAX_PROVEN_KEYS).startsWith(Actors.v(1));
+  }
+
+  @Test
+  void theNodeProvesANewKeyOnOpenConnectionsAndBothKeysOnNewOnes() throws IOException {
+    Dialer peer = node.member(1);
+    environment.keys().orElseThrow().add(Actors.pair(9));
+    KeyProof proof = peer.read(KeyProof.class);
+    assertThat(proof.key()).isIn(Actors.v(4), Actors.v(9)); // a slow machine proves both late
+    assertThat(peer.verifies(proof)).isTrue();
+    Dialer later = node.member(2);
+    List<PublicKey> keys = new ArrayList<>(later.keysOfNode());
+    while (keys.size() < 2) {
+      keys.add(later.read(KeyProof.class).key());
+    }
+    assertThat(keys).containsExactly(Actors.v(4), Actors.v(9));
+  }
+
+  @Test
+  void theNodeConnectsWithoutItsSignerAndProvesItsKeyWhenTheSignerIsBack() throws IOException {
+    own.away = true;
+    Dialer peer = node.member(1);
+    assertThat(peer.keysOfNode()).isEmpty();
+    own.away = false;
+    assertThat(peer.verifies(peer.read(KeyProof.class))).isTrue();
+  }
+
+  @Test
+  void aSignerThatHangsDoesNotStopAHandshake() throws IOException {
+    own.busy = new CountDownLatch(1);
+    Dialer peer = node.member(1);
+    own.busy.countDown();
+    assertThat(peer.verifies(peer.read(KeyProof.class))).isTrue();
+  }
+
+  private void follow(int... members) {
+    List<PublicKey> keys = IntStream.of(members).mapToObj(Actors::v).toList();
+    node.peers.tell(
+        new Peers.Follow(
+            ListeningNode.PAIR.id(), new Members(ListeningNode.MEMBERS, keys, Set.of())));
+  }
+
+  private PeerConnection onlyConnection() {
+    List<PeerConnection> all = node.connections();
+    assertThat(all).hasSize(1);
+    return all.getFirst();
+  }
+}

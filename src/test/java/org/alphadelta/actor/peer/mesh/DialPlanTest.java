@@ -1,0 +1,164 @@
+package org.alphadelta.actor.peer.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.alphadelta.Records;
+import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.Dialing;
+import org.alphadelta.actor.peer.HeapShare;
+import org.alphadelta.actor.peer.NoPeers;
+import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.PeerSettings;
+import org.alphadelta.actor.peer.Recipient;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.Endpoint;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.SignedEndpoint;
+import org.junit.jupiter.api.Test;
+
+/** Tests which of many addresses a node dials while it searches for a genesis. */
+class DialPlanTest {
+  private static final int PEERS = 100;
+
+  private final ServedPairs served = new ServedPairs(NetworkId.TESTNET);
+  private final Dialing dialing = new Dialing();
+
+  /** A plan and the address book that supplies its gossiped addresses. */
+  private record Planned(DialPlan plan, AddressBook book) {}
+
+  /** Returns a plan with this many configured peers. */
+  private Planned plan(int configured) {
+    Map<ListenAddress, Optional<PublicKey>> peers =
+        IntStream.rangeClosed(1, configured)
+            .mapToObj(port -> new ListenAddress("10.0.0.1", port))
+            .collect(Collectors.toMap(address -> address, address -> Optional.empty()));
+    PeerSettings none = NoPeers.settings(KeyPair.generate(new SecureRandom()));
+    PeerSettings roomy = Records.with(none, "memory", new HeapShare(1 << 30, 40, PEERS));
+    PeerSettings settings = Records.with(roomy, "peers", peers);
+    NodeEnvironment environment = Pairs.observer(Path.of("home"), Pairs.testnet(4));
+    served.search(
+        Optional.of(
+            Recipient.of(
+                Destination.GENESIS_SEARCH,
+                TestInbox.<PeerConnection.Event>create().getRef(),
+                event -> event)));
+    AddressBook book = new AddressBook(settings, environment, served);
+    return new Planned(new DialPlan(settings, environment, served, book, dialing), book);
+  }
+
+  @Test
+  void fewAreDialedAtOnceAndThoseThatFailedWaitForTheOthers() {
+    DialPlan plan = plan(PEERS).plan();
+    Set<Dialing.Attempt> dialed = new HashSet<>();
+    for (long now = 0; dialed.size() < PEERS; now += 10_000) {
+      List<Dialing.Attempt> due = plan.due(List.of(), now);
+      assertThat(due).hasSizeLessThanOrEqualTo(16);
+      if (dialed.size() + due.size() <= PEERS) {
+        assertThat(dialed).doesNotContainAnyElementsOf(due);
+      }
+      for (Dialing.Attempt attempt : due) {
+        ActorRef<Peer.Command> peer = TestInbox.<Peer.Command>create().getRef();
+        dialing.started(attempt, peer);
+        dialing.ended(peer);
+        dialing.failed(attempt, now);
+      }
+      dialed.addAll(due);
+    }
+  }
+
+  @Test
+  void aClosedPairIsDialedForUntilItsSuccessorRuns() {
+    DialPlan plan = plan(1).plan();
+    GenesisPair old = Pairs.testnet(4);
+    served.search(Optional.empty());
+    served.serve(new Peers.Serve(old.id(), Scope.READ_ONLY, false, old.committee(), List.of()));
+
+    served.run(old.id());
+    assertThat(plan.due(List.of(), 0)).hasSize(1);
+    served.run(Pairs.testnet(3).id());
+    assertThat(plan.due(List.of(), 0)).isEmpty();
+  }
+
+  @Test
+  void aNodeWhoseMembersHaveAllLeftDialsGossipedAddresses() {
+    Planned planned = plan(0);
+    GenesisPair old = Pairs.testnet(4);
+    served.search(Optional.empty());
+    served.serve(new Peers.Serve(old.id(), Scope.FULL, true, old.committee(), List.of()));
+    planned.book().learn(List.of(endpointOf(9)), "a", 0);
+    assertThat(planned.plan().due(List.of(), 0)).map(a -> a.address().port()).containsExactly(9);
+    planned.book().learn(List.of(endpointOf(1)), "a", 0);
+    assertThat(planned.plan().due(List.of(), 0)).map(a -> a.address().port()).containsExactly(1);
+  }
+
+  private static SignedEndpoint endpointOf(int validator) {
+    PublicKey key = Actors.v(validator);
+    ListenAddress address = new ListenAddress("10.0.0.2", validator);
+    return SignedEndpoint.sign(
+        new Endpoint(NetworkId.TESTNET, key, key, Optional.of(address), 1, List.of()),
+        Actors.pair(validator));
+  }
+
+  @Test
+  void dialsAtMostEightGossipedAddressesAtOnce() {
+    Planned planned = plan(0);
+    for (int i = 5; i <= 24; i++) {
+      KeyPair stranger = Actors.pair(i);
+      Endpoint gossiped =
+          new Endpoint(
+              NetworkId.TESTNET,
+              stranger.publicKey(),
+              stranger.publicKey(),
+              Optional.of(new ListenAddress("10.0.0.2", i)),
+              1,
+              List.of());
+      planned.book().learn(List.of(SignedEndpoint.sign(gossiped, stranger)), "a peer", 0);
+    }
+    List<Dialing.Attempt> due = planned.plan().due(List.of(), 0);
+    assertThat(due).hasSize(8);
+    ActorRef<Peer.Command> first = TestInbox.<Peer.Command>create("first").getRef();
+    due.forEach(one -> dialing.started(one, TestInbox.<Peer.Command>create().getRef()));
+    dialing.started(due.getFirst(), first);
+    assertThat(planned.plan().due(List.of(), 0)).isEmpty();
+    dialing.ended(first);
+    assertThat(planned.plan().due(List.of(), 0)).hasSize(1);
+  }
+
+  @Test
+  void connectionThatOpensBetweenTwoSearchesReachesTheSearch() {
+    ServedPairs pairs = new ServedPairs(NetworkId.TESTNET);
+    Recipient<?> search =
+        Recipient.of(
+            Destination.GENESIS_SEARCH,
+            TestInbox.<PeerConnection.Event>create().getRef(),
+            event -> event);
+    pairs.search(Optional.of(search));
+    pairs.search(Optional.empty());
+
+    PeerConnection late =
+        FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "late", PeerClass.PINNED);
+    assertThat(pairs.isSearching()).isFalse();
+    assertThat(pairs.recipients(late)).containsExactly(search);
+  }
+}
