@@ -2,9 +2,9 @@ package org.alphadelta.actor.peer.mesh;
 
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLine;
