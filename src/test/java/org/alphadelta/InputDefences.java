@@ -34,6 +34,10 @@ final class InputDefences {
               REQUEST,
               edit("api.http.Call", "!known.contains(key)", "false")),
           row(
+              "INPUT_LIST_LIMIT",
+              "core.codec.RecordCodecTest#aListIsRefusedAboveItsMaximum",
+              edit("core.codec.NumberedComponent", "name(), field.max()", "name(), 1_000")),
+          row(
               "INPUT_REPEATED_FIELD",
               REQUEST,
               edit(

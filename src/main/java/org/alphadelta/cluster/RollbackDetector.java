@@ -11,7 +11,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -30,12 +29,12 @@ import org.alphadelta.store.disk.StoreDamage;
  * @param machines the names of the validator's machines
  */
 public record RollbackDetector(
-    String system,
-    String timeline,
-    long epoch,
-    long log,
-    List<String> signed,
-    List<String> machines)
+    @Field(1) String system,
+    @Field(2) String timeline,
+    @Field(3) long epoch,
+    @Field(4) long log,
+    @Field(value = 5, max = MAX) List<String> signed,
+    @Field(value = 6, max = MAX) List<String> machines)
     implements Canonical {
   /** A restore to a point in time and a promoted standby look the same to a client. */
   static final String CAUSE = "failover or restore: ";
@@ -43,17 +42,7 @@ public record RollbackDetector(
   private static final int MAX = 1_000;
   private static final int LIMIT = 1 << 20;
 
-  static final Codec<RollbackDetector> CODEC =
-      Codec.of(
-          "witness",
-          LIMIT,
-          Field.of(1, "system", FieldType.TEXT, RollbackDetector::system),
-          Field.of(2, "timeline", FieldType.TEXT, RollbackDetector::timeline),
-          Field.of(3, "epoch", FieldType.UINT64, RollbackDetector::epoch),
-          Field.of(4, "log", FieldType.UINT64, RollbackDetector::log),
-          Field.list(5, "signed", MAX, FieldType.TEXT, RollbackDetector::signed),
-          Field.list(6, "machines", MAX, FieldType.TEXT, RollbackDetector::machines),
-          RollbackDetector::new);
+  static final Codec<RollbackDetector> CODEC = Codec.of(RollbackDetector.class, "witness", LIMIT);
 
   public RollbackDetector {
     signed = List.copyOf(signed);

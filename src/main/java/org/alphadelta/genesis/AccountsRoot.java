@@ -7,21 +7,15 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Stands for a genesis's accounts when they are too many to list in its parameter file. It holds
  * their count and the root hash of their {@link org.alphadelta.ledger.tree.StateTree}. Nodes
  * download the accounts in chunks and verify each chunk against that root.
  */
-public record AccountsRoot(Hash root, long count) implements Canonical {
+public record AccountsRoot(@Field(1) Hash root, @Field(2) long count) implements Canonical {
   public static final Codec<AccountsRoot> CODEC =
-      Codec.of(
-          "accounts root",
-          Codec.SMALL_BYTES,
-          Field.of(1, "root", FieldType.HASH, AccountsRoot::root),
-          Field.of(2, "count", FieldType.UINT64, AccountsRoot::count),
-          AccountsRoot::new);
+      Codec.of(AccountsRoot.class, "accounts root", Codec.SMALL_BYTES);
 
   public AccountsRoot {
     checkArgument(count >= 1, "found %s accounts, expected at least one", count);

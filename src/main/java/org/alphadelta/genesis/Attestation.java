@@ -11,14 +11,17 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A governor's statement that two genesis blocks, Alpha and Delta, are the true start of a network
  * and generation. New nodes rely on such statements to trust a genesis. The manifests give the size
  * and chunk hashes of each genesis file.
  */
-public record Attestation(GenesisPairId pair, Manifest alpha, Manifest delta, PublicKey governor)
+public record Attestation(
+    @Field(1) GenesisPairId pair,
+    @Field(2) Manifest alpha,
+    @Field(3) Manifest delta,
+    @Field(4) PublicKey governor)
     implements Canonical {
   /**
    * The size limit of an attestation in bytes, enough to list the chunk hashes of two genesis files
@@ -27,14 +30,7 @@ public record Attestation(GenesisPairId pair, Manifest alpha, Manifest delta, Pu
   public static final int MAX_BYTES = 60 * 1024;
 
   public static final Codec<Attestation> CODEC =
-      Codec.of(
-          "attestation",
-          MAX_BYTES,
-          Field.of(1, "pair", GenesisPairId.CODEC, Attestation::pair),
-          Field.of(2, "alpha", Manifest.CODEC, Attestation::alpha),
-          Field.of(3, "delta", Manifest.CODEC, Attestation::delta),
-          Field.of(4, "governor", FieldType.PUBLIC_KEY, Attestation::governor),
-          Attestation::new);
+      Codec.of(Attestation.class, "attestation", MAX_BYTES);
 
   public static Attestation of(GenesisPair pair, PublicKey governor) {
     return new Attestation(

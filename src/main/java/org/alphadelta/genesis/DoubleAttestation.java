@@ -12,17 +12,12 @@ import org.alphadelta.core.codec.Field;
  * Evidence that a governor signed two different genesis attestations for one network and
  * generation, which no honest governor does. It does not matter which attestation is {@code first}.
  */
-public record DoubleAttestation(SignedAttestation first, SignedAttestation second)
-    implements Canonical {
+public record DoubleAttestation(
+    @Field(1) SignedAttestation first, @Field(2) SignedAttestation second) implements Canonical {
   public static final int MAX_BYTES = 2 * Attestation.MAX_BYTES + Codec.SMALL_BYTES;
 
   public static final Codec<DoubleAttestation> CODEC =
-      Codec.of(
-          "double attestation",
-          MAX_BYTES,
-          Field.of(1, "first", SignedAttestation.CODEC, DoubleAttestation::first),
-          Field.of(2, "second", SignedAttestation.CODEC, DoubleAttestation::second),
-          DoubleAttestation::new);
+      Codec.of(DoubleAttestation.class, "double attestation", MAX_BYTES);
 
   public PublicKey offender() {
     return first.attestation().governor();

@@ -8,16 +8,11 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /** A genesis block: its header and the parameters it was generated from. */
-public record Genesis(GenesisHeader header, GenesisParameters parameters) implements Canonical {
+public record Genesis(@Field(1) GenesisHeader header, @Field(2) GenesisParameters parameters)
+    implements Canonical {
   public static final int MAX_BYTES = (int) Manifest.MAX_SIZE;
 
-  public static final Codec<Genesis> CODEC =
-      Codec.of(
-          "genesis",
-          MAX_BYTES,
-          Field.of(1, "header", GenesisHeader.CODEC, Genesis::header),
-          Field.of(2, "parameters", GenesisParameters.CODEC, Genesis::parameters),
-          Genesis::new);
+  public static final Codec<Genesis> CODEC = Codec.of(Genesis.class, "genesis", MAX_BYTES);
 
   public Hash hash() {
     return header.hash();

@@ -7,17 +7,12 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /** The initial balance of an account, in credits. */
-public record GenesisAccount(PublicKey owner, long balance) implements Canonical {
+public record GenesisAccount(@Field(1) PublicKey owner, @Field(2) long balance)
+    implements Canonical {
   public static final Codec<GenesisAccount> CODEC =
-      Codec.of(
-          "genesis account",
-          Codec.SMALL_BYTES,
-          Field.of(1, "owner", FieldType.PUBLIC_KEY, GenesisAccount::owner),
-          Field.of(2, "balance", FieldType.UINT64, GenesisAccount::balance),
-          GenesisAccount::new);
+      Codec.of(GenesisAccount.class, "genesis account", Codec.SMALL_BYTES);
 
   public GenesisAccount {
     checkArgument(balance >= 0, "a balance must not be negative, found %s", balance);

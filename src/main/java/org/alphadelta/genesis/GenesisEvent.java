@@ -7,7 +7,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The events of the {@code genesis} stream of the journal. They record each genesis that this node
@@ -20,13 +19,9 @@ public sealed interface GenesisEvent extends Canonical {
    * The operator imported this Alpha and Delta genesis, and it has the network, generation and
    * governors that the operator trusts.
    */
-  record GenesisImported(GenesisPairId pair) implements GenesisEvent {
+  record GenesisImported(@Field(1) GenesisPairId pair) implements GenesisEvent {
     public static final Codec<GenesisImported> CODEC =
-        Codec.of(
-            "genesis imported",
-            Codec.SMALL_BYTES,
-            Field.of(1, "pair", GenesisPairId.CODEC, GenesisImported::pair),
-            GenesisImported::new);
+        Codec.of(GenesisImported.class, "genesis imported", Codec.SMALL_BYTES);
   }
 
   /**
@@ -34,24 +29,16 @@ public sealed interface GenesisEvent extends Canonical {
    * {@code pinned} is the total number of trusted governors, and {@code attestations} are those
    * that were counted.
    */
-  record GenesisAccepted(GenesisPairId pair, int pinned, List<SignedAttestation> attestations)
+  record GenesisAccepted(
+      @Field(1) GenesisPairId pair,
+      @Field(2) int pinned,
+      @Field(value = 3, max = Committee.MAX_MEMBERS) List<SignedAttestation> attestations)
       implements GenesisEvent {
     /** The size limit in bytes, enough for an attestation from every committee member. */
     public static final int MAX_BYTES = 8 * 1024 * 1024;
 
     public static final Codec<GenesisAccepted> CODEC =
-        Codec.of(
-            "genesis accepted",
-            MAX_BYTES,
-            Field.of(1, "pair", GenesisPairId.CODEC, GenesisAccepted::pair),
-            Field.of(2, "pinned", FieldType.UINT32, GenesisAccepted::pinned),
-            Field.list(
-                3,
-                "attestations",
-                Committee.MAX_MEMBERS,
-                SignedAttestation.CODEC,
-                GenesisAccepted::attestations),
-            GenesisAccepted::new);
+        Codec.of(GenesisAccepted.class, "genesis accepted", MAX_BYTES);
 
     public GenesisAccepted {
       attestations = List.copyOf(attestations);
@@ -61,28 +48,19 @@ public sealed interface GenesisEvent extends Canonical {
   /**
    * This node, as a governor, signed an attestation that vouches for this Alpha and Delta genesis.
    */
-  record GenesisAttested(GenesisPairId pair, SignedAttestation attestation)
+  record GenesisAttested(@Field(1) GenesisPairId pair, @Field(2) SignedAttestation attestation)
       implements GenesisEvent {
     public static final Codec<GenesisAttested> CODEC =
-        Codec.of(
-            "genesis attested",
-            Attestation.MAX_BYTES,
-            Field.of(1, "pair", GenesisPairId.CODEC, GenesisAttested::pair),
-            Field.of(2, "attestation", SignedAttestation.CODEC, GenesisAttested::attestation),
-            GenesisAttested::new);
+        Codec.of(GenesisAttested.class, "genesis attested", Attestation.MAX_BYTES);
   }
 
   /**
    * A governor signed two conflicting genesis attestations for one network and generation. Each
    * still counts for the genesis that it names.
    */
-  record AttestedTwice(DoubleAttestation evidence) implements GenesisEvent {
+  record AttestedTwice(@Field(1) DoubleAttestation evidence) implements GenesisEvent {
     public static final Codec<AttestedTwice> CODEC =
-        Codec.of(
-            "attested twice",
-            DoubleAttestation.MAX_BYTES,
-            Field.of(1, "evidence", DoubleAttestation.CODEC, AttestedTwice::evidence),
-            AttestedTwice::new);
+        Codec.of(AttestedTwice.class, "attested twice", DoubleAttestation.MAX_BYTES);
 
     @Override
     public GenesisPairId pair() {
@@ -94,14 +72,10 @@ public sealed interface GenesisEvent extends Canonical {
    * This node's stored copy of the Alpha and Delta genesis failed verification at start-up and was
    * moved to the quarantine directory. The node fetches the genesis again.
    */
-  record CacheQuarantined(GenesisPairId pair, String reason) implements GenesisEvent {
+  record CacheQuarantined(@Field(1) GenesisPairId pair, @Field(2) String reason)
+      implements GenesisEvent {
     public static final Codec<CacheQuarantined> CODEC =
-        Codec.of(
-            "cache quarantined",
-            Codec.SMALL_BYTES,
-            Field.of(1, "pair", GenesisPairId.CODEC, CacheQuarantined::pair),
-            Field.of(2, "reason", FieldType.TEXT, CacheQuarantined::reason),
-            CacheQuarantined::new);
+        Codec.of(CacheQuarantined.class, "cache quarantined", Codec.SMALL_BYTES);
   }
 
   @Override

@@ -12,7 +12,7 @@ import org.alphadelta.core.codec.Field;
  * The Alpha and Delta genesis blocks of one network and generation. {@link GenesisGenerator}
  * verifies that they belong together.
  */
-public record GenesisPair(Genesis alpha, Genesis delta) implements Canonical {
+public record GenesisPair(@Field(1) Genesis alpha, @Field(2) Genesis delta) implements Canonical {
   /**
    * The size limit for encoding the Alpha and Delta genesis together. It is effectively unlimited,
    * because each genesis has its own limit.
@@ -20,12 +20,7 @@ public record GenesisPair(Genesis alpha, Genesis delta) implements Canonical {
   public static final int MAX_BYTES = Integer.MAX_VALUE;
 
   public static final Codec<GenesisPair> CODEC =
-      Codec.of(
-          "genesis pair",
-          MAX_BYTES,
-          Field.of(1, "alpha", Genesis.CODEC, GenesisPair::alpha),
-          Field.of(2, "delta", Genesis.CODEC, GenesisPair::delta),
-          GenesisPair::new);
+      Codec.of(GenesisPair.class, "genesis pair", MAX_BYTES);
 
   public GenesisPairId id() {
     return new GenesisPairId(

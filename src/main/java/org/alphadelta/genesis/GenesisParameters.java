@@ -20,7 +20,6 @@ import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The content of a chain's parameter file, from which its genesis is generated. The file holds the
@@ -33,15 +32,15 @@ import org.alphadelta.core.codec.FieldType;
  *     upgrade (see {@link Inheritance}); if so, there are neither listed nor stored accounts
  */
 public record GenesisParameters(
-    NetworkId network,
-    int generation,
-    ChainKind kind,
-    ChainParameters chain,
-    long deltaMinAlphaBlocks,
-    Committee committee,
-    List<GenesisAccount> accounts,
-    Optional<AccountsRoot> stored,
-    boolean inherits)
+    @Field(1) NetworkId network,
+    @Field(2) int generation,
+    @Field(3) ChainKind kind,
+    @Field(4) ChainParameters chain,
+    @Field(5) long deltaMinAlphaBlocks,
+    @Field(6) Committee committee,
+    @Field(value = 7, max = MAX_ACCOUNTS) List<GenesisAccount> accounts,
+    @Field(value = 8, name = "stored_accounts") Optional<AccountsRoot> stored,
+    @Field(value = 9, name = "inherits_accounts") boolean inherits)
     implements Canonical {
   /**
    * The maximum size in bytes of a parameter file that adn writes, stores or exchanges. It is also
@@ -53,24 +52,7 @@ public record GenesisParameters(
   public static final int MAX_ACCOUNTS = 200_000;
 
   public static final Codec<GenesisParameters> CODEC =
-      Codec.of(
-          "genesis parameters",
-          Genesis.MAX_BYTES,
-          Field.of(1, "network", NetworkId.TYPE, GenesisParameters::network),
-          Field.of(2, "generation", FieldType.UINT32, GenesisParameters::generation),
-          Field.of(3, "kind", ChainKind.TYPE, GenesisParameters::kind),
-          Field.of(4, "chain", ChainParameters.CODEC, GenesisParameters::chain),
-          Field.of(
-              5,
-              "delta_min_alpha_blocks",
-              FieldType.UINT64,
-              GenesisParameters::deltaMinAlphaBlocks),
-          Field.of(6, "committee", Committee.CODEC, GenesisParameters::committee),
-          Field.list(
-              7, "accounts", MAX_ACCOUNTS, GenesisAccount.CODEC, GenesisParameters::accounts),
-          Field.optional(8, "stored_accounts", AccountsRoot.CODEC, GenesisParameters::stored),
-          Field.of(9, "inherits_accounts", FieldType.BOOL, GenesisParameters::inherits),
-          GenesisParameters::new);
+      Codec.of(GenesisParameters.class, "genesis parameters", Genesis.MAX_BYTES);
 
   public GenesisParameters {
     GenesisHeader.requireNotNegative(generation, deltaMinAlphaBlocks);

@@ -44,16 +44,13 @@ public sealed interface Inheritance extends Canonical {
           + 2 * Codec.SMALL_BYTES;
 
   Codec<Inheritance> CODEC =
-      Codec.of(
+      Codec.oneOf(
           "inheritance",
           MAX_BYTES,
-          Field.<Inheritance, Inheritance>oneOf(
-              Family.of(Inheritance.class)
-                  .with(1, "from_source", FromSource.class, FromSource.codec())
-                  .with(2, "from_first_block", FromFirstBlock.class, FromFirstBlock.codec())
-                  .complete(),
-              proof -> proof),
-          proof -> proof);
+          Family.of(Inheritance.class)
+              .with(1, "from_source", FromSource.class, FromSource.codec())
+              .with(2, "from_first_block", FromFirstBlock.class, FromFirstBlock.codec())
+              .complete());
 
   /**
    * Returns the claimed root of the accounts tree. It means nothing until {@link #check} passes.
@@ -81,11 +78,11 @@ public sealed interface Inheritance extends Canonical {
    *     changes before its closing block, so they prove the signers of both blocks.
    */
   record FromSource(
-      GenesisHeader source,
-      Committee founders,
-      SplitProof activation,
-      Optional<SplitProof> closing,
-      List<CommitteeChange> changes)
+      @Field(1) GenesisHeader source,
+      @Field(2) Committee founders,
+      @Field(3) SplitProof activation,
+      @Field(4) Optional<SplitProof> closing,
+      @Field(value = 5, max = HistoryBudget.MAX_CHANGES) List<CommitteeChange> changes)
       implements Inheritance {
     public FromSource {
       checkArgument(
@@ -104,16 +101,7 @@ public sealed interface Inheritance extends Canonical {
     }
 
     private static Codec<FromSource> codec() {
-      return Codec.of(
-          "inheritance from source",
-          MAX_BYTES,
-          Field.of(1, "source", GenesisHeader.CODEC, FromSource::source),
-          Field.of(2, "founders", Committee.CODEC, FromSource::founders),
-          Field.of(3, "activation", SplitProof.CODEC, FromSource::activation),
-          Field.optional(4, "closing", SplitProof.CODEC, FromSource::closing),
-          Field.list(
-              5, "changes", HistoryBudget.MAX_CHANGES, CommitteeChange.CODEC, FromSource::changes),
-          FromSource::new);
+      return Codec.of(FromSource.class, "inheritance from source", MAX_BYTES);
     }
 
     @Override
@@ -179,7 +167,8 @@ public sealed interface Inheritance extends Canonical {
   }
 
   /** Block 1 of the chain that inherits, certified by that chain's genesis committee. */
-  record FromFirstBlock(Header header, CommitCertificate certificate) implements Inheritance {
+  record FromFirstBlock(@Field(1) Header header, @Field(2) CommitCertificate certificate)
+      implements Inheritance {
     public FromFirstBlock {
       checkArgument(
           header.inherited().isPresent(), "block %s names no inherited accounts", header.height());
@@ -187,11 +176,9 @@ public sealed interface Inheritance extends Canonical {
 
     private static Codec<FromFirstBlock> codec() {
       return Codec.of(
+          FromFirstBlock.class,
           "inheritance from first block",
-          Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES,
-          Field.of(1, "header", Header.CODEC, FromFirstBlock::header),
-          Field.of(2, "certificate", CommitCertificate.CODEC, FromFirstBlock::certificate),
-          FromFirstBlock::new);
+          Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES);
     }
 
     @Override

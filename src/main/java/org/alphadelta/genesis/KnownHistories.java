@@ -22,7 +22,10 @@ import org.alphadelta.ledger.History;
  * @param own the histories that this node has executed, or has relied on to reach its chains
  * @param shown the longest histories that others have proven, at most two for each chain
  */
-public record KnownHistories(List<History> own, List<History> shown) implements Canonical {
+public record KnownHistories(
+    @Field(value = 1, max = MAX_HISTORIES) List<History> own,
+    @Field(value = 2, max = MAX_HISTORIES) List<History> shown)
+    implements Canonical {
   public static final KnownHistories NONE = new KnownHistories(List.of(), List.of());
 
   private static final int MAX_HISTORIES = 4_096;
@@ -31,12 +34,7 @@ public record KnownHistories(List<History> own, List<History> shown) implements 
   public static final int MAX_BYTES = 256 << 20;
 
   public static final Codec<KnownHistories> CODEC =
-      Codec.of(
-          "known histories",
-          MAX_BYTES,
-          Field.list(1, "own", MAX_HISTORIES, History.CODEC, KnownHistories::own),
-          Field.list(2, "shown", MAX_HISTORIES, History.CODEC, KnownHistories::shown),
-          KnownHistories::new);
+      Codec.of(KnownHistories.class, "known histories", MAX_BYTES);
 
   public KnownHistories {
     own = List.copyOf(own);

@@ -10,13 +10,13 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The size of a genesis file in bytes and the hashes of its chunks. Every chunk but the last has
  * {@link #CHUNK_BYTES}.
  */
-public record Manifest(long size, List<Hash> chunks) implements Canonical {
+public record Manifest(@Field(1) long size, @Field(value = 2, max = MAX_CHUNKS) List<Hash> chunks)
+    implements Canonical {
   public static final int CHUNK_BYTES = 256 * 1024;
 
   /**
@@ -28,12 +28,7 @@ public record Manifest(long size, List<Hash> chunks) implements Canonical {
   public static final int MAX_CHUNKS = (int) (MAX_SIZE / CHUNK_BYTES);
 
   public static final Codec<Manifest> CODEC =
-      Codec.of(
-          "manifest",
-          Attestation.MAX_BYTES,
-          Field.of(1, "size", FieldType.UINT64, Manifest::size),
-          Field.list(2, "chunks", MAX_CHUNKS, FieldType.HASH, Manifest::chunks),
-          Manifest::new);
+      Codec.of(Manifest.class, "manifest", Attestation.MAX_BYTES);
 
   public Manifest {
     chunks = List.copyOf(chunks);

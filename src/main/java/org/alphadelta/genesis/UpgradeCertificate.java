@@ -13,7 +13,6 @@ import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CommitteeChange;
@@ -30,54 +29,24 @@ import org.alphadelta.ledger.SignedTransaction;
  *     founders to the {@link #committee} that voted.
  */
 public record UpgradeCertificate(
-    GenesisHeader source,
-    Committee founders,
-    List<SignedAttestation> attestations,
-    Hash proposal,
-    ProposalTerms terms,
-    PublicKey proposer,
-    long sequence,
-    List<SignedTransaction> yesVotes,
-    Committee stayers,
-    Header activation,
-    CommitCertificate commit,
-    List<CommitteeChange> changes)
+    @Field(1) GenesisHeader source,
+    @Field(value = 2, name = "committee") Committee founders,
+    @Field(value = 3, max = Committee.MAX_MEMBERS) List<SignedAttestation> attestations,
+    @Field(4) Hash proposal,
+    @Field(5) ProposalTerms terms,
+    @Field(6) PublicKey proposer,
+    @Field(7) long sequence,
+    @Field(value = 8, max = Committee.MAX_MEMBERS) List<SignedTransaction> yesVotes,
+    @Field(9) Committee stayers,
+    @Field(10) Header activation,
+    @Field(11) CommitCertificate commit,
+    @Field(value = 12, max = HistoryBudget.MAX_CHANGES) List<CommitteeChange> changes)
     implements Canonical {
   /** The size limit of an encoded certificate, in bytes. All but the changes fits in 1 MiB. */
   public static final int MAX_BYTES = HistoryBudget.MAX_BYTES + 1024 * 1024;
 
   public static final Codec<UpgradeCertificate> CODEC =
-      Codec.of(
-          "upgrade certificate",
-          MAX_BYTES,
-          Field.of(1, "source", GenesisHeader.CODEC, UpgradeCertificate::source),
-          Field.of(2, "committee", Committee.CODEC, UpgradeCertificate::founders),
-          Field.list(
-              3,
-              "attestations",
-              Committee.MAX_MEMBERS,
-              SignedAttestation.CODEC,
-              UpgradeCertificate::attestations),
-          Field.of(4, "proposal", FieldType.HASH, UpgradeCertificate::proposal),
-          Field.of(5, "terms", ProposalTerms.CODEC, UpgradeCertificate::terms),
-          Field.of(6, "proposer", FieldType.PUBLIC_KEY, UpgradeCertificate::proposer),
-          Field.of(7, "sequence", FieldType.UINT64, UpgradeCertificate::sequence),
-          Field.list(
-              8,
-              "yes_votes",
-              Committee.MAX_MEMBERS,
-              SignedTransaction.CODEC,
-              UpgradeCertificate::yesVotes),
-          Field.of(9, "stayers", Committee.CODEC, UpgradeCertificate::stayers),
-          Field.of(10, "activation", Header.CODEC, UpgradeCertificate::activation),
-          Field.of(11, "commit", CommitCertificate.CODEC, UpgradeCertificate::commit),
-          Field.list(
-              12,
-              "changes",
-              HistoryBudget.MAX_CHANGES,
-              CommitteeChange.CODEC,
-              UpgradeCertificate::changes),
-          UpgradeCertificate::new);
+      Codec.of(UpgradeCertificate.class, "upgrade certificate", MAX_BYTES);
 
   public UpgradeCertificate {
     Ascending.require(

@@ -17,7 +17,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.crypto.Ed25519;
 
 /**
@@ -30,17 +29,13 @@ import org.alphadelta.crypto.Ed25519;
  *     it.
  */
 public record Application(
-    PublicKey key, Optional<PublicKey> rotates, Signature signature, Optional<DisplayName> name)
+    @Field(1) PublicKey key,
+    @Field(2) Optional<PublicKey> rotates,
+    @Field(3) Signature signature,
+    @Field(4) Optional<DisplayName> name)
     implements Canonical {
   public static final Codec<Application> CODEC =
-      Codec.of(
-          "application",
-          Codec.SMALL_BYTES,
-          Field.of(1, "key", FieldType.PUBLIC_KEY, Application::key),
-          Field.optional(2, "rotates", FieldType.PUBLIC_KEY, Application::rotates),
-          Field.of(3, "signature", FieldType.SIGNATURE, Application::signature),
-          Field.optional(4, "name", DisplayName.TYPE, Application::name),
-          Application::new);
+      Codec.of(Application.class, "application", Codec.SMALL_BYTES);
 
   public Application {
     checkArgument(rotates.isEmpty() || name.isEmpty(), "a rotation cannot change a name");

@@ -16,7 +16,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Evaluates the approval rules for an upgrade proposal from chain state alone ({@code
@@ -53,14 +52,13 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
      * compare {@code need} with {@code have}.
      */
     public static final Codec<Rule> CODEC =
-        Codec.of(
-            "rule",
-            Codec.SMALL_BYTES,
-            Field.of(1, "name", FieldType.TEXT, Rule::name),
-            Field.of(2, "need", FieldType.UINT64, Rule::need),
-            Field.of(3, "have", FieldType.UINT64, Rule::have),
-            Field.of(4, "ok", FieldType.BOOL, Rule::ok),
-            Rule::of);
+        Codec.of(Fields.class, "rule", Codec.SMALL_BYTES)
+            .as(
+                read -> of(read.name, read.need, read.have, read.ok),
+                rule -> new Fields(rule.name, rule.need, rule.have, rule.ok()));
+
+    private record Fields(
+        @Field(1) String name, @Field(2) long need, @Field(3) long have, @Field(4) boolean ok) {}
 
     private static Rule of(String name, long need, long have, boolean ok) {
       Rule rule = new Rule(name, need, have);

@@ -4,21 +4,15 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The numbers of Yes, No and Abstain votes on one upgrade proposal from one group of voters: the
  * governors or the public validators.
  */
-public record BallotCount(int yes, int no, int abstain) implements Canonical {
+public record BallotCount(@Field(1) int yes, @Field(2) int no, @Field(3) int abstain)
+    implements Canonical {
   public static final Codec<BallotCount> CODEC =
-      Codec.of(
-          "ballot count",
-          Codec.SMALL_BYTES,
-          Field.of(1, "yes", FieldType.UINT32, BallotCount::yes),
-          Field.of(2, "no", FieldType.UINT32, BallotCount::no),
-          Field.of(3, "abstain", FieldType.UINT32, BallotCount::abstain),
-          BallotCount::new);
+      Codec.of(BallotCount.class, "ballot count", Codec.SMALL_BYTES);
 
   public static final BallotCount NONE = new BallotCount(0, 0, 0);
 

@@ -5,7 +5,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A vote recorded on chain: the ballot, the height of the block that included it, and its
@@ -13,30 +12,21 @@ import org.alphadelta.core.codec.FieldType;
  *
  * @param changes how many earlier votes of this voter on this proposal were replaced
  */
-public record CastBallot(Ballot ballot, long height, Hash transaction, int changes)
+public record CastBallot(
+    @Field(1) Ballot ballot,
+    @Field(2) long height,
+    @Field(3) Hash transaction,
+    @Field(4) int changes)
     implements Canonical {
   /** How often a validator may change its vote on one proposal to No or Abstain. */
   public static final int MAX_CHANGES = 3;
 
   public static final Codec<CastBallot> CODEC =
-      Codec.of(
-          "cast ballot",
-          Codec.SMALL_BYTES,
-          Field.of(1, "ballot", Ballot.TYPE, CastBallot::ballot),
-          Field.of(2, "height", FieldType.UINT64, CastBallot::height),
-          Field.of(3, "transaction", FieldType.HASH, CastBallot::transaction),
-          Field.of(4, "changes", FieldType.UINT32, CastBallot::changes),
-          CastBallot::new);
+      Codec.of(CastBallot.class, "cast ballot", Codec.SMALL_BYTES);
 
   /** The encoding of a vote in the journal, which does not record {@link #changes}. */
   static final Codec<CastBallot> RECORDED =
-      Codec.of(
-          "recorded ballot",
-          Codec.SMALL_BYTES,
-          Field.of(1, "ballot", Ballot.TYPE, CastBallot::ballot),
-          Field.of(2, "height", FieldType.UINT64, CastBallot::height),
-          Field.of(3, "transaction", FieldType.HASH, CastBallot::transaction),
-          CastBallot::new);
+      Codec.of(CastBallot.class, "recorded ballot", Codec.SMALL_BYTES).without(4, 0);
 
   /** Creates a voter's first vote on a proposal. */
   public CastBallot(Ballot ballot, long height, Hash transaction) {

@@ -11,7 +11,6 @@ import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The events of the journal stream {@code validators}: what this validator has asked for, and what
@@ -68,17 +67,14 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** This validator will send a proposal or a request. {@code height} is Alpha's newest height. */
-  record ChangeRequested(Hash chain, PublicKey sender, ValidatorChange change, long height)
+  record ChangeRequested(
+      @Field(1) Hash chain,
+      @Field(2) PublicKey sender,
+      @Field(3) ValidatorChange change,
+      @Field(4) long height)
       implements Own {
     public static final Codec<ChangeRequested> CODEC =
-        Codec.of(
-            "change requested",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ChangeRequested::chain),
-            Field.of(2, "sender", FieldType.PUBLIC_KEY, ChangeRequested::sender),
-            Field.of(3, "change", ValidatorChange.CODEC, ChangeRequested::change),
-            Field.of(4, "height", FieldType.UINT64, ChangeRequested::height),
-            ChangeRequested::new);
+        Codec.of(ChangeRequested.class, "change requested", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -87,15 +83,11 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** This validator has stopped sending a proposal or a request. */
-  record RequestAbandoned(Hash chain, ValidatorChange change, String reason) implements Own {
+  record RequestAbandoned(
+      @Field(1) Hash chain, @Field(2) ValidatorChange change, @Field(3) String reason)
+      implements Own {
     public static final Codec<RequestAbandoned> CODEC =
-        Codec.of(
-            "request abandoned",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, RequestAbandoned::chain),
-            Field.of(2, "change", ValidatorChange.CODEC, RequestAbandoned::change),
-            Field.of(3, "reason", FieldType.TEXT, RequestAbandoned::reason),
-            RequestAbandoned::new);
+        Codec.of(RequestAbandoned.class, "request abandoned", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -104,16 +96,11 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** This validator will send a vote. */
-  record BallotCast(Hash chain, Hash id, PublicKey voter, Ballot ballot) implements Own {
+  record BallotCast(
+      @Field(1) Hash chain, @Field(2) Hash id, @Field(3) PublicKey voter, @Field(4) Ballot ballot)
+      implements Own {
     public static final Codec<BallotCast> CODEC =
-        Codec.of(
-            "ballot cast",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, BallotCast::chain),
-            Field.of(2, "id", FieldType.HASH, BallotCast::id),
-            Field.of(3, "voter", FieldType.PUBLIC_KEY, BallotCast::voter),
-            Field.of(4, "ballot", Ballot.TYPE, BallotCast::ballot),
-            BallotCast::new);
+        Codec.of(BallotCast.class, "ballot cast", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -122,15 +109,10 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** This validator has stopped sending a vote. */
-  record BallotAbandoned(Hash chain, Hash id, String reason) implements Own {
+  record BallotAbandoned(@Field(1) Hash chain, @Field(2) Hash id, @Field(3) String reason)
+      implements Own {
     public static final Codec<BallotAbandoned> CODEC =
-        Codec.of(
-            "ballot abandoned",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, BallotAbandoned::chain),
-            Field.of(2, "id", FieldType.HASH, BallotAbandoned::id),
-            Field.of(3, "reason", FieldType.TEXT, BallotAbandoned::reason),
-            BallotAbandoned::new);
+        Codec.of(BallotAbandoned.class, "ballot abandoned", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -140,18 +122,14 @@ public sealed interface ChangeEvent extends Canonical {
 
   /** The block at {@code height} holds a new proposal or request. */
   record ChangeProposed(
-      Hash chain, Hash id, long height, PublicKey proposer, ValidatorChange change)
+      @Field(1) Hash chain,
+      @Field(2) Hash id,
+      @Field(3) long height,
+      @Field(4) PublicKey proposer,
+      @Field(5) ValidatorChange change)
       implements Step {
     public static final Codec<ChangeProposed> CODEC =
-        Codec.of(
-            "change proposed",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ChangeProposed::chain),
-            Field.of(2, "id", FieldType.HASH, ChangeProposed::id),
-            Field.of(3, "height", FieldType.UINT64, ChangeProposed::height),
-            Field.of(4, "proposer", FieldType.PUBLIC_KEY, ChangeProposed::proposer),
-            Field.of(5, "change", ValidatorChange.CODEC, ChangeProposed::change),
-            ChangeProposed::new);
+        Codec.of(ChangeProposed.class, "change proposed", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -160,18 +138,15 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** The block at {@code height} holds a governor's vote. */
-  record BallotCounted(Hash chain, Hash id, long height, PublicKey voter, Ballot ballot)
+  record BallotCounted(
+      @Field(1) Hash chain,
+      @Field(2) Hash id,
+      @Field(3) long height,
+      @Field(4) PublicKey voter,
+      @Field(5) Ballot ballot)
       implements Step {
     public static final Codec<BallotCounted> CODEC =
-        Codec.of(
-            "ballot counted",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, BallotCounted::chain),
-            Field.of(2, "id", FieldType.HASH, BallotCounted::id),
-            Field.of(3, "height", FieldType.UINT64, BallotCounted::height),
-            Field.of(4, "voter", FieldType.PUBLIC_KEY, BallotCounted::voter),
-            Field.of(5, "ballot", Ballot.TYPE, BallotCounted::ballot),
-            BallotCounted::new);
+        Codec.of(BallotCounted.class, "ballot counted", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -180,16 +155,11 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** The block at {@code height} holds the incoming key's signature of a recent {@code block}. */
-  record SyncConfirmed(Hash chain, Hash id, long height, Anchor block) implements Step {
+  record SyncConfirmed(
+      @Field(1) Hash chain, @Field(2) Hash id, @Field(3) long height, @Field(4) Anchor block)
+      implements Step {
     public static final Codec<SyncConfirmed> CODEC =
-        Codec.of(
-            "sync confirmed",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, SyncConfirmed::chain),
-            Field.of(2, "id", FieldType.HASH, SyncConfirmed::id),
-            Field.of(3, "height", FieldType.UINT64, SyncConfirmed::height),
-            Field.of(4, "block", Anchor.CODEC, SyncConfirmed::block),
-            SyncConfirmed::new);
+        Codec.of(SyncConfirmed.class, "sync confirmed", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -198,16 +168,14 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** The change was approved at {@code height}. */
-  record ChangeScheduled(Hash chain, Hash id, long height, long effectiveHeight) implements Step {
+  record ChangeScheduled(
+      @Field(1) Hash chain,
+      @Field(2) Hash id,
+      @Field(3) long height,
+      @Field(4) long effectiveHeight)
+      implements Step {
     public static final Codec<ChangeScheduled> CODEC =
-        Codec.of(
-            "change scheduled",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ChangeScheduled::chain),
-            Field.of(2, "id", FieldType.HASH, ChangeScheduled::id),
-            Field.of(3, "height", FieldType.UINT64, ChangeScheduled::height),
-            Field.of(4, "effective_height", FieldType.UINT64, ChangeScheduled::effectiveHeight),
-            ChangeScheduled::new);
+        Codec.of(ChangeScheduled.class, "change scheduled", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -216,16 +184,11 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** The change ended without approval at {@code height}. */
-  record ChangeClosed(Hash chain, Hash id, long height, ChangeStatus status) implements Step {
+  record ChangeClosed(
+      @Field(1) Hash chain, @Field(2) Hash id, @Field(3) long height, @Field(4) ChangeStatus status)
+      implements Step {
     public static final Codec<ChangeClosed> CODEC =
-        Codec.of(
-            "change closed",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ChangeClosed::chain),
-            Field.of(2, "id", FieldType.HASH, ChangeClosed::id),
-            Field.of(3, "height", FieldType.UINT64, ChangeClosed::height),
-            Field.of(4, "status", ChangeStatus.TYPE, ChangeClosed::status),
-            ChangeClosed::new);
+        Codec.of(ChangeClosed.class, "change closed", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -234,18 +197,15 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** A committee of {@code members} validators signs Alpha from {@code height} on. */
-  record ChangeEffective(Hash chain, Hash id, long height, ValidatorChange change, long members)
+  record ChangeEffective(
+      @Field(1) Hash chain,
+      @Field(2) Hash id,
+      @Field(3) long height,
+      @Field(4) ValidatorChange change,
+      @Field(5) long members)
       implements Step {
     public static final Codec<ChangeEffective> CODEC =
-        Codec.of(
-            "change effective",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ChangeEffective::chain),
-            Field.of(2, "id", FieldType.HASH, ChangeEffective::id),
-            Field.of(3, "height", FieldType.UINT64, ChangeEffective::height),
-            Field.of(4, "change", ValidatorChange.CODEC, ChangeEffective::change),
-            Field.of(5, "members", FieldType.UINT64, ChangeEffective::members),
-            ChangeEffective::new);
+        Codec.of(ChangeEffective.class, "change effective", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -254,15 +214,10 @@ public sealed interface ChangeEvent extends Canonical {
   }
 
   /** The old committee has signed its last Delta block, at Delta's {@code closingHeight}. */
-  record DeltaFollowed(Hash chain, Hash id, long closingHeight) implements ChangeEvent {
+  record DeltaFollowed(@Field(1) Hash chain, @Field(2) Hash id, @Field(3) long closingHeight)
+      implements ChangeEvent {
     public static final Codec<DeltaFollowed> CODEC =
-        Codec.of(
-            "delta followed",
-            4 * Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, DeltaFollowed::chain),
-            Field.of(2, "id", FieldType.HASH, DeltaFollowed::id),
-            Field.of(3, "closing_height", FieldType.UINT64, DeltaFollowed::closingHeight),
-            DeltaFollowed::new);
+        Codec.of(DeltaFollowed.class, "delta followed", 4 * Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {

@@ -14,7 +14,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A validator change as stored in chain state. All heights are Alpha's. Its votes were cast by the
@@ -28,34 +27,21 @@ import org.alphadelta.core.codec.FieldType;
  * @param closedAtHeight the height at which the change ceased to be open, or 0
  */
 public record ChangeProposal(
-    Hash id,
-    ValidatorChange change,
-    PublicKey proposer,
-    long createdAtHeight,
-    long votingEndsHeight,
-    List<ChangeVote> votes,
-    List<Anchor> challenges,
-    long confirmedAtHeight,
-    ChangeStatus status,
-    long closedAtHeight)
+    @Field(1) Hash id,
+    @Field(2) ValidatorChange change,
+    @Field(3) PublicKey proposer,
+    @Field(4) long createdAtHeight,
+    @Field(5) long votingEndsHeight,
+    @Field(value = 6, max = Committee.MAX_MEMBERS) List<ChangeVote> votes,
+    @Field(value = 7, max = MAX_CHALLENGES) List<Anchor> challenges,
+    @Field(8) long confirmedAtHeight,
+    @Field(9) ChangeStatus status,
+    @Field(10) long closedAtHeight)
     implements Canonical {
   private static final int MAX_CHALLENGES = 2;
 
   public static final Codec<ChangeProposal> CODEC =
-      Codec.of(
-          "change proposal",
-          Committee.MAX_BYTES,
-          Field.of(1, "id", FieldType.HASH, ChangeProposal::id),
-          Field.of(2, "change", ValidatorChange.CODEC, ChangeProposal::change),
-          Field.of(3, "proposer", FieldType.PUBLIC_KEY, ChangeProposal::proposer),
-          Field.of(4, "created_at_height", FieldType.UINT64, ChangeProposal::createdAtHeight),
-          Field.of(5, "voting_ends_height", FieldType.UINT64, ChangeProposal::votingEndsHeight),
-          Field.list(6, "votes", Committee.MAX_MEMBERS, ChangeVote.CODEC, ChangeProposal::votes),
-          Field.list(7, "challenges", MAX_CHALLENGES, Anchor.CODEC, ChangeProposal::challenges),
-          Field.of(8, "confirmed_at_height", FieldType.UINT64, ChangeProposal::confirmedAtHeight),
-          Field.of(9, "status", ChangeStatus.TYPE, ChangeProposal::status),
-          Field.of(10, "closed_at_height", FieldType.UINT64, ChangeProposal::closedAtHeight),
-          ChangeProposal::new);
+      Codec.of(ChangeProposal.class, "change proposal", Committee.MAX_BYTES);
 
   public ChangeProposal {
     checkArgument(

@@ -6,7 +6,6 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The numbers on which the outcome of an upgrade proposal was based.
@@ -16,18 +15,15 @@ import org.alphadelta.core.codec.FieldType;
  *     required, ready
  * @param rules the result of each {@link Approval} rule
  */
-public record Decision(int committee, int committed, List<Approval.Rule> rules)
+public record Decision(
+    @Field(1) int committee,
+    @Field(2) int committed,
+    @Field(value = 3, max = MAX_RULES) List<Approval.Rule> rules)
     implements Canonical {
   private static final int MAX_RULES = 16;
 
   public static final Codec<Decision> CODEC =
-      Codec.of(
-          "decision",
-          4 * Codec.SMALL_BYTES,
-          Field.of(1, "committee", FieldType.UINT32, Decision::committee),
-          Field.of(2, "committed", FieldType.UINT32, Decision::committed),
-          Field.list(3, "rules", MAX_RULES, Approval.Rule.CODEC, Decision::rules),
-          Decision::new);
+      Codec.of(Decision.class, "decision", 4 * Codec.SMALL_BYTES);
 
   public Decision {
     rules = List.copyOf(rules);

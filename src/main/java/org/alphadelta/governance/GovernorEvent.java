@@ -26,32 +26,26 @@ public sealed interface GovernorEvent extends Canonical {
   sealed interface Own extends GovernorEvent {}
 
   /** An upgrade proposal was included in a block. */
-  record ProposalRecorded(Hash chain, Proposal proposal) implements GovernorEvent {
+  record ProposalRecorded(@Field(1) Hash chain, @Field(2) Proposal proposal)
+      implements GovernorEvent {
     public static final Codec<ProposalRecorded> CODEC =
-        Codec.of(
-            "proposal recorded",
-            Committee.MAX_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ProposalRecorded::chain),
-            Field.of(2, "proposal", Proposal.CODEC, ProposalRecorded::proposal),
-            ProposalRecorded::new);
+        Codec.of(ProposalRecorded.class, "proposal recorded", Committee.MAX_BYTES);
   }
 
   /**
    * A validator's vote on an upgrade proposal was included in a block. A later vote from the same
    * voter replaces it.
    */
-  record VoteRecorded(Hash chain, Hash proposal, PublicKey voter, Role role, CastBallot cast)
+  record VoteRecorded(
+      @Field(1) Hash chain,
+      @Field(2) Hash proposal,
+      @Field(3) PublicKey voter,
+      @Field(4) Role role,
+      @Field(5) CastBallot cast)
       implements GovernorEvent {
     public static final Codec<VoteRecorded> CODEC =
-        Codec.of(
-            "vote recorded",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, VoteRecorded::chain),
-            Field.of(2, "proposal", FieldType.HASH, VoteRecorded::proposal),
-            Field.of(3, "voter", FieldType.PUBLIC_KEY, VoteRecorded::voter),
-            Field.of(4, "role", Role.TYPE, VoteRecorded::role),
-            Field.of(5, "cast", CastBallot.RECORDED, VoteRecorded::cast),
-            VoteRecorded::new);
+        Codec.of(VoteRecorded.class, "vote recorded", Codec.SMALL_BYTES)
+            .with(5, FieldType.message(CastBallot.RECORDED));
 
     public VoteRecorded {
       cast = cast.recorded();
@@ -62,62 +56,47 @@ public sealed interface GovernorEvent extends Canonical {
    * A validator's readiness report for an upgrade was included in a block. The report holds the
    * genesis hashes that the validator computed for the new chains.
    */
-  record ReadinessRecorded(Hash chain, Hash proposal, PublicKey voter, Readiness readiness)
+  record ReadinessRecorded(
+      @Field(1) Hash chain,
+      @Field(2) Hash proposal,
+      @Field(3) PublicKey voter,
+      @Field(4) Readiness readiness)
       implements GovernorEvent {
     public static final Codec<ReadinessRecorded> CODEC =
-        Codec.of(
-            "readiness recorded",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ReadinessRecorded::chain),
-            Field.of(2, "proposal", FieldType.HASH, ReadinessRecorded::proposal),
-            Field.of(3, "voter", FieldType.PUBLIC_KEY, ReadinessRecorded::voter),
-            Field.of(4, "readiness", Readiness.CODEC, ReadinessRecorded::readiness),
-            ReadinessRecorded::new);
+        Codec.of(ReadinessRecorded.class, "readiness recorded", Codec.SMALL_BYTES);
   }
 
   /** A block changed the vote counts of a proposal. */
   record TallyRecorded(
-      Hash chain, Hash proposal, long height, BallotCount governors, BallotCount publics)
+      @Field(1) Hash chain,
+      @Field(2) Hash proposal,
+      @Field(3) long height,
+      @Field(4) BallotCount governors,
+      @Field(5) BallotCount publics)
       implements GovernorEvent {
     public static final Codec<TallyRecorded> CODEC =
-        Codec.of(
-            "tally recorded",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, TallyRecorded::chain),
-            Field.of(2, "proposal", FieldType.HASH, TallyRecorded::proposal),
-            Field.of(3, "height", FieldType.UINT64, TallyRecorded::height),
-            Field.of(4, "governors", BallotCount.CODEC, TallyRecorded::governors),
-            Field.of(5, "publics", BallotCount.CODEC, TallyRecorded::publics),
-            TallyRecorded::new);
+        Codec.of(TallyRecorded.class, "tally recorded", Codec.SMALL_BYTES);
   }
 
   /** A proposal changed its status. */
-  record StatusRecorded(Hash chain, Hash proposal, long height, ProposalStatus status)
+  record StatusRecorded(
+      @Field(1) Hash chain,
+      @Field(2) Hash proposal,
+      @Field(3) long height,
+      @Field(4) ProposalStatus status)
       implements GovernorEvent {
     public static final Codec<StatusRecorded> CODEC =
-        Codec.of(
-            "status recorded",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, StatusRecorded::chain),
-            Field.of(2, "proposal", FieldType.HASH, StatusRecorded::proposal),
-            Field.of(3, "height", FieldType.UINT64, StatusRecorded::height),
-            Field.of(4, "status", ProposalStatus.TYPE, StatusRecorded::status),
-            StatusRecorded::new);
+        Codec.of(StatusRecorded.class, "status recorded", Codec.SMALL_BYTES);
   }
 
   /**
    * This node verified a genesis parameter file against its content id (a hash) and saved the file
    * locally.
    */
-  record ParametersPinned(Hash chain, Cid cid, long size) implements Own {
+  record ParametersPinned(@Field(1) Hash chain, @Field(2) Cid cid, @Field(3) long size)
+      implements Own {
     public static final Codec<ParametersPinned> CODEC =
-        Codec.of(
-            "parameters pinned",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ParametersPinned::chain),
-            Field.of(2, "cid", FieldType.CID, ParametersPinned::cid),
-            Field.of(3, "size", FieldType.UINT64, ParametersPinned::size),
-            ParametersPinned::new);
+        Codec.of(ParametersPinned.class, "parameters pinned", Codec.SMALL_BYTES);
   }
 
   /**
@@ -125,49 +104,36 @@ public sealed interface GovernorEvent extends Canonical {
    * parameter files. {@code matches} is true if the blocks have the hashes that the proposal
    * expects.
    */
-  record GenesisRebuilt(Hash chain, Hash proposal, Hash alpha, Hash delta, boolean matches)
+  record GenesisRebuilt(
+      @Field(1) Hash chain,
+      @Field(2) Hash proposal,
+      @Field(3) Hash alpha,
+      @Field(4) Hash delta,
+      @Field(5) boolean matches)
       implements Own {
     public static final Codec<GenesisRebuilt> CODEC =
-        Codec.of(
-            "genesis rebuilt",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, GenesisRebuilt::chain),
-            Field.of(2, "proposal", FieldType.HASH, GenesisRebuilt::proposal),
-            Field.of(3, "alpha", FieldType.HASH, GenesisRebuilt::alpha),
-            Field.of(4, "delta", FieldType.HASH, GenesisRebuilt::delta),
-            Field.of(5, "matches", FieldType.BOOL, GenesisRebuilt::matches),
-            GenesisRebuilt::new);
+        Codec.of(GenesisRebuilt.class, "genesis rebuilt", Codec.SMALL_BYTES);
   }
 
   /**
    * This validator decided to vote on an upgrade proposal. The vote is sent as a transaction only
    * after this event is in the journal.
    */
-  record VoteCast(Hash chain, Hash proposal, Ballot ballot) implements Own {
+  record VoteCast(@Field(1) Hash chain, @Field(2) Hash proposal, @Field(3) Ballot ballot)
+      implements Own {
     public static final Codec<VoteCast> CODEC =
-        Codec.of(
-            "vote cast",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, VoteCast::chain),
-            Field.of(2, "proposal", FieldType.HASH, VoteCast::proposal),
-            Field.of(3, "ballot", Ballot.TYPE, VoteCast::ballot),
-            VoteCast::new);
+        Codec.of(VoteCast.class, "vote cast", Codec.SMALL_BYTES);
   }
 
   /**
    * This validator decided to report that it is ready for an upgrade, with the genesis hashes that
    * it computed. The report is sent as a transaction only after this event is in the journal.
    */
-  record ReadinessAttested(Hash chain, Hash proposal, Hash alpha, Hash delta) implements Own {
+  record ReadinessAttested(
+      @Field(1) Hash chain, @Field(2) Hash proposal, @Field(3) Hash alpha, @Field(4) Hash delta)
+      implements Own {
     public static final Codec<ReadinessAttested> CODEC =
-        Codec.of(
-            "readiness attested",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", FieldType.HASH, ReadinessAttested::chain),
-            Field.of(2, "proposal", FieldType.HASH, ReadinessAttested::proposal),
-            Field.of(3, "alpha", FieldType.HASH, ReadinessAttested::alpha),
-            Field.of(4, "delta", FieldType.HASH, ReadinessAttested::delta),
-            ReadinessAttested::new);
+        Codec.of(ReadinessAttested.class, "readiness attested", Codec.SMALL_BYTES);
   }
 
   @Override

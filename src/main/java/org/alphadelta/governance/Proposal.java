@@ -8,37 +8,24 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * An upgrade proposal as stored in chain state: its terms, proposer, heights, vote counts and
  * status.
  */
 public record Proposal(
-    Hash id,
-    ProposalTerms terms,
-    PublicKey proposer,
-    long sequence,
-    long createdAtHeight,
-    long votingEndsHeight,
-    BallotCount governors,
-    BallotCount publics,
-    ProposalStatus status)
+    @Field(1) Hash id,
+    @Field(2) ProposalTerms terms,
+    @Field(3) PublicKey proposer,
+    @Field(4) long sequence,
+    @Field(5) long createdAtHeight,
+    @Field(6) long votingEndsHeight,
+    @Field(7) BallotCount governors,
+    @Field(8) BallotCount publics,
+    @Field(9) ProposalStatus status)
     implements Canonical {
   public static final Codec<Proposal> CODEC =
-      Codec.of(
-          "proposal",
-          Committee.MAX_BYTES,
-          Field.of(1, "id", FieldType.HASH, Proposal::id),
-          Field.of(2, "terms", ProposalTerms.CODEC, Proposal::terms),
-          Field.of(3, "proposer", FieldType.PUBLIC_KEY, Proposal::proposer),
-          Field.of(4, "sequence", FieldType.UINT64, Proposal::sequence),
-          Field.of(5, "created_at_height", FieldType.UINT64, Proposal::createdAtHeight),
-          Field.of(6, "voting_ends_height", FieldType.UINT64, Proposal::votingEndsHeight),
-          Field.of(7, "governors", BallotCount.CODEC, Proposal::governors),
-          Field.of(8, "publics", BallotCount.CODEC, Proposal::publics),
-          Field.of(9, "status", ProposalStatus.TYPE, Proposal::status),
-          Proposal::new);
+      Codec.of(Proposal.class, "proposal", Committee.MAX_BYTES);
 
   public Proposal withStatus(ProposalStatus next) {
     return new Proposal(

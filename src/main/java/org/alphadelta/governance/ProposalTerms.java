@@ -17,7 +17,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The immutable terms of a network upgrade proposal, as submitted.
@@ -27,50 +26,25 @@ import org.alphadelta.core.codec.FieldType;
  * @param successor the committee that will run the new chains
  */
 public record ProposalTerms(
-    NetworkId sourceNetwork,
-    NetworkId targetNetwork,
-    int targetGeneration,
-    long activationHeight,
-    Hash alphaExpectedHash,
-    Cid alphaParams,
-    Hash deltaExpectedHash,
-    Cid deltaParams,
-    long deltaMinAlphaBlocks,
-    int minGovernorValidators,
-    int minPublicValidators,
-    boolean readinessRequired,
-    GenesisHeader alphaHeader,
-    GenesisHeader deltaHeader,
-    Committee successor,
-    Optional<Rationale> rationale)
+    @Field(1) NetworkId sourceNetwork,
+    @Field(2) NetworkId targetNetwork,
+    @Field(3) int targetGeneration,
+    @Field(4) long activationHeight,
+    @Field(5) Hash alphaExpectedHash,
+    @Field(6) Cid alphaParams,
+    @Field(7) Hash deltaExpectedHash,
+    @Field(8) Cid deltaParams,
+    @Field(9) long deltaMinAlphaBlocks,
+    @Field(10) int minGovernorValidators,
+    @Field(11) int minPublicValidators,
+    @Field(12) boolean readinessRequired,
+    @Field(13) GenesisHeader alphaHeader,
+    @Field(14) GenesisHeader deltaHeader,
+    @Field(15) Committee successor,
+    @Field(16) Optional<Rationale> rationale)
     implements Canonical {
   public static final Codec<ProposalTerms> CODEC =
-      Codec.of(
-          "proposal terms",
-          Committee.MAX_BYTES,
-          Field.of(1, "source_network", NetworkId.TYPE, ProposalTerms::sourceNetwork),
-          Field.of(2, "target_network", NetworkId.TYPE, ProposalTerms::targetNetwork),
-          Field.of(3, "target_generation", FieldType.UINT32, ProposalTerms::targetGeneration),
-          Field.of(4, "activation_height", FieldType.UINT64, ProposalTerms::activationHeight),
-          Field.of(5, "alpha_expected_hash", FieldType.HASH, ProposalTerms::alphaExpectedHash),
-          Field.of(6, "alpha_params", FieldType.CID, ProposalTerms::alphaParams),
-          Field.of(7, "delta_expected_hash", FieldType.HASH, ProposalTerms::deltaExpectedHash),
-          Field.of(8, "delta_params", FieldType.CID, ProposalTerms::deltaParams),
-          Field.of(
-              9, "delta_min_alpha_blocks", FieldType.UINT64, ProposalTerms::deltaMinAlphaBlocks),
-          Field.of(
-              10,
-              "min_governor_validators",
-              FieldType.UINT32,
-              ProposalTerms::minGovernorValidators),
-          Field.of(
-              11, "min_public_validators", FieldType.UINT32, ProposalTerms::minPublicValidators),
-          Field.of(12, "readiness_required", FieldType.BOOL, ProposalTerms::readinessRequired),
-          Field.of(13, "alpha_header", GenesisHeader.CODEC, ProposalTerms::alphaHeader),
-          Field.of(14, "delta_header", GenesisHeader.CODEC, ProposalTerms::deltaHeader),
-          Field.of(15, "successor", Committee.CODEC, ProposalTerms::successor),
-          Field.optional(16, "rationale", Rationale.CODEC, ProposalTerms::rationale),
-          ProposalTerms::new);
+      Codec.of(ProposalTerms.class, "proposal terms", Committee.MAX_BYTES);
 
   public ProposalTerms {
     checkArgument(

@@ -7,7 +7,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * What a proposer says about an upgrade or a validator change. The proposal's id covers it, but
@@ -16,17 +15,12 @@ import org.alphadelta.core.codec.FieldType;
  * @param title one line of 1 to 80 bytes in UTF-8
  * @param reason one line of at most 500 bytes; may be empty
  */
-public record Rationale(String title, String reason) implements Canonical {
+public record Rationale(@Field(1) String title, @Field(2) String reason) implements Canonical {
   public static final int MAX_TITLE_BYTES = 80;
   public static final int MAX_REASON_BYTES = 500;
 
   public static final Codec<Rationale> CODEC =
-      Codec.of(
-          "rationale",
-          Codec.SMALL_BYTES,
-          Field.of(1, "title", FieldType.TEXT, Rationale::title),
-          Field.of(2, "reason", FieldType.TEXT, Rationale::reason),
-          Rationale::new);
+      Codec.of(Rationale.class, "rationale", Codec.SMALL_BYTES);
 
   /**
    * Controls, invisible and direction-changing characters, and the padding that would make a

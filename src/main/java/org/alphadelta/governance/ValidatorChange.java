@@ -19,7 +19,6 @@ import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A change of one member of the committee. Governors vote on {@link Add}, {@link Remove}, {@link
@@ -28,111 +27,85 @@ import org.alphadelta.core.codec.FieldType;
  */
 public sealed interface ValidatorChange extends Canonical {
   Codec<ValidatorChange> CODEC =
-      Codec.of(
+      Codec.oneOf(
           "validator change",
           Codec.SMALL_BYTES,
-          Field.<ValidatorChange, ValidatorChange>oneOf(
-              Family.of(ValidatorChange.class)
-                  .with(1, "add", Add.class, Add.codec())
-                  .with(2, "remove", Remove.class, Remove.codec())
-                  .with(3, "replace", Replace.class, Replace.codec())
-                  .with(4, "set_role", SetRole.class, SetRole.codec())
-                  .with(5, "rotate", Rotate.class, Rotate.codec())
-                  .with(6, "leave", Leave.class, Leave.codec())
-                  .complete(),
-              change -> change),
-          change -> change);
+          Family.of(ValidatorChange.class)
+              .with(1, "add", Add.class, Add.codec())
+              .with(2, "remove", Remove.class, Remove.codec())
+              .with(3, "replace", Replace.class, Replace.codec())
+              .with(4, "set_role", SetRole.class, SetRole.codec())
+              .with(5, "rotate", Rotate.class, Rotate.codec())
+              .with(6, "leave", Leave.class, Leave.codec())
+              .complete());
 
   /** Adds a new validator. */
-  record Add(Application application, Role role, Optional<Rationale> rationale)
+  record Add(
+      @Field(1) Application application,
+      @Field(2) Role role,
+      @Field(3) Optional<Rationale> rationale)
       implements ValidatorChange {
     public Add(Application application, Role role) {
       this(application, role, Optional.empty());
     }
 
     private static Codec<Add> codec() {
-      return Codec.of(
-          "add validator",
-          Codec.SMALL_BYTES,
-          Field.of(1, "application", Application.CODEC, Add::application),
-          Field.of(2, "role", Role.TYPE, Add::role),
-          Field.optional(3, "rationale", Rationale.CODEC, Add::rationale),
-          Add::new);
+      return Codec.of(Add.class, "add validator", Codec.SMALL_BYTES);
     }
   }
 
   /** Removes a validator. */
-  record Remove(PublicKey validator, Optional<Rationale> rationale) implements ValidatorChange {
+  record Remove(@Field(1) PublicKey validator, @Field(2) Optional<Rationale> rationale)
+      implements ValidatorChange {
     public Remove(PublicKey validator) {
       this(validator, Optional.empty());
     }
 
     private static Codec<Remove> codec() {
-      return Codec.of(
-          "remove validator",
-          Codec.SMALL_BYTES,
-          Field.of(1, "validator", FieldType.PUBLIC_KEY, Remove::validator),
-          Field.optional(2, "rationale", Rationale.CODEC, Remove::rationale),
-          Remove::new);
+      return Codec.of(Remove.class, "remove validator", Codec.SMALL_BYTES);
     }
   }
 
   /** Gives a validator a new key without the consent of its old key. It keeps its role and name. */
-  record Replace(PublicKey validator, Application application, Optional<Rationale> rationale)
+  record Replace(
+      @Field(1) PublicKey validator,
+      @Field(2) Application application,
+      @Field(3) Optional<Rationale> rationale)
       implements ValidatorChange {
     public Replace(PublicKey validator, Application application) {
       this(validator, application, Optional.empty());
     }
 
     private static Codec<Replace> codec() {
-      return Codec.of(
-          "replace validator key",
-          Codec.SMALL_BYTES,
-          Field.of(1, "validator", FieldType.PUBLIC_KEY, Replace::validator),
-          Field.of(2, "application", Application.CODEC, Replace::application),
-          Field.optional(3, "rationale", Rationale.CODEC, Replace::rationale),
-          Replace::new);
+      return Codec.of(Replace.class, "replace validator key", Codec.SMALL_BYTES);
     }
   }
 
   /** Makes a validator a governor or a public validator. */
-  record SetRole(PublicKey validator, Role role, Optional<Rationale> rationale)
+  record SetRole(
+      @Field(1) PublicKey validator, @Field(2) Role role, @Field(3) Optional<Rationale> rationale)
       implements ValidatorChange {
     public SetRole(PublicKey validator, Role role) {
       this(validator, role, Optional.empty());
     }
 
     private static Codec<SetRole> codec() {
-      return Codec.of(
-          "set validator role",
-          Codec.SMALL_BYTES,
-          Field.of(1, "validator", FieldType.PUBLIC_KEY, SetRole::validator),
-          Field.of(2, "role", Role.TYPE, SetRole::role),
-          Field.optional(3, "rationale", Rationale.CODEC, SetRole::rationale),
-          SetRole::new);
+      return Codec.of(SetRole.class, "set validator role", Codec.SMALL_BYTES);
     }
   }
 
   /** Gives the sender a new key. */
-  record Rotate(PublicKey validator, Application application) implements ValidatorChange {
+  record Rotate(@Field(1) PublicKey validator, @Field(2) Application application)
+      implements ValidatorChange {
     private static Codec<Rotate> codec() {
-      return Codec.of(
-          "rotate validator key",
-          Codec.SMALL_BYTES,
-          Field.of(1, "validator", FieldType.PUBLIC_KEY, Rotate::validator),
-          Field.of(2, "application", Application.CODEC, Rotate::application),
-          Rotate::new);
+      return Codec.of(Rotate.class, "rotate validator key", Codec.SMALL_BYTES);
     }
   }
 
   /** Removes the sender. */
-  record Leave(PublicKey validator) implements ValidatorChange {
+  record Leave(@Field(1) PublicKey validator) implements ValidatorChange {
     private static Codec<Leave> codec() {
-      return Codec.of(
-          "leave committee",
-          Codec.SMALL_BYTES,
-          Field.of(1, "validator", FieldType.PUBLIC_KEY, Leave::validator),
-          Leave::new);
+      return Codec.of(Leave.class, "leave committee", Codec.SMALL_BYTES);
     }
   }
 

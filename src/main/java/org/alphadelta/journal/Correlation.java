@@ -16,7 +16,7 @@ import org.alphadelta.core.codec.Numbered;
  * proposal id. For a validator change, it is the change's id. For joining a network, it is the
  * Alpha genesis hash.
  */
-public record Correlation(Subject subject, Hash id) implements Canonical {
+public record Correlation(@Field(1) Subject subject, @Field(2) Hash id) implements Canonical {
   /**
    * What a group of related journal records is about: a governance proposal, an upgrade, a
    * validator change, or this node joining a network. {@code adn journal explain} shows the records
@@ -38,12 +38,7 @@ public record Correlation(Subject subject, Hash id) implements Canonical {
   }
 
   public static final Codec<Correlation> CODEC =
-      Codec.of(
-          "correlation",
-          Codec.SMALL_BYTES,
-          Field.of(1, "subject", Subject.TYPE, Correlation::subject),
-          Field.of(2, "id", FieldType.HASH, Correlation::id),
-          Correlation::new);
+      Codec.of(Correlation.class, "correlation", Codec.SMALL_BYTES);
 
   public static Optional<Correlation> proposal(Hash id) {
     return Optional.of(new Correlation(Subject.PROPOSAL, id));

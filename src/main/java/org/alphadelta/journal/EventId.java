@@ -5,17 +5,10 @@ import org.alphadelta.core.Digits;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /** Identifies a journal record by its stream and sequence number. */
-public record EventId(String stream, long sequence) implements Canonical {
-  public static final Codec<EventId> CODEC =
-      Codec.of(
-          "event id",
-          Codec.SMALL_BYTES,
-          Field.of(1, "stream", FieldType.TEXT, EventId::stream),
-          Field.of(2, "sequence", FieldType.UINT64, EventId::sequence),
-          EventId::new);
+public record EventId(@Field(1) String stream, @Field(2) long sequence) implements Canonical {
+  public static final Codec<EventId> CODEC = Codec.of(EventId.class, "event id", Codec.SMALL_BYTES);
 
   /**
    * Parses the output of {@link #toString}.

@@ -9,7 +9,6 @@ import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The newest record hash of every journal stream, stored outside the journal so that a rollback or
@@ -22,7 +21,10 @@ import org.alphadelta.core.codec.FieldType;
  * @param before if this journal replaces an older one, the last sequence number and hash of each
  *     old stream; cleared once the new journal's first record contains them
  */
-public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List<LinkChain> before)
+public record JournalAnchor(
+    @Field(1) Optional<Hash> journal,
+    @Field(value = 2, max = MAX_STREAMS) List<LinkChain> newest,
+    @Field(value = 3, max = MAX_STREAMS) List<LinkChain> before)
     implements Canonical {
   /** An upper bound on the number of streams in a journal. */
   public static final int MAX_STREAMS = 32;
@@ -34,13 +36,7 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
       new JournalAnchor(Optional.empty(), List.of(), List.of());
 
   public static final Codec<JournalAnchor> CODEC =
-      Codec.of(
-          "journal anchor",
-          MAX_BYTES,
-          Field.optional(1, "journal", FieldType.HASH, JournalAnchor::journal),
-          Field.list(2, "newest", MAX_STREAMS, LinkChain.CODEC, JournalAnchor::newest),
-          Field.list(3, "before", MAX_STREAMS, LinkChain.CODEC, JournalAnchor::before),
-          JournalAnchor::new);
+      Codec.of(JournalAnchor.class, "journal anchor", MAX_BYTES);
 
   public JournalAnchor {
     Ascending.require("an anchor must list each stream once", newest, LinkChain::stream);

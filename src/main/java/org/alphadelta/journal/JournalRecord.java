@@ -12,7 +12,6 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * One event as stored in the journal. Each record contains the hash of the previous record of its
@@ -27,15 +26,15 @@ import org.alphadelta.core.codec.FieldType;
  * @param cause the preceding record about the same subject, if any
  */
 public record JournalRecord(
-    String stream,
-    long sequence,
-    Hash previous,
-    String manifest,
-    Bytes payload,
-    long timeMillis,
-    Hash link,
-    Optional<Correlation> correlation,
-    Optional<EventId> cause)
+    @Field(1) String stream,
+    @Field(2) long sequence,
+    @Field(3) Hash previous,
+    @Field(4) String manifest,
+    @Field(5) Bytes payload,
+    @Field(6) long timeMillis,
+    @Field(7) Hash link,
+    @Field(8) Optional<Correlation> correlation,
+    @Field(9) Optional<EventId> cause)
     implements Canonical {
   /** The value of {@code previous} in a stream's first record: 32 zero bytes. */
   public static final Hash NOTHING_BEFORE = Hash.of(new byte[Hash.LENGTH]);
@@ -44,19 +43,7 @@ public record JournalRecord(
   public static final int MAX_PAYLOAD = 16 * 1024 * 1024;
 
   public static final Codec<JournalRecord> CODEC =
-      Codec.of(
-          "journal record",
-          MAX_PAYLOAD + Codec.SMALL_BYTES,
-          Field.of(1, "stream", FieldType.TEXT, JournalRecord::stream),
-          Field.of(2, "sequence", FieldType.UINT64, JournalRecord::sequence),
-          Field.of(3, "previous", FieldType.HASH, JournalRecord::previous),
-          Field.of(4, "manifest", FieldType.TEXT, JournalRecord::manifest),
-          Field.of(5, "payload", FieldType.BYTES, JournalRecord::payload),
-          Field.of(6, "time_millis", FieldType.UINT64, JournalRecord::timeMillis),
-          Field.of(7, "link", FieldType.HASH, JournalRecord::link),
-          Field.optional(8, "correlation", Correlation.CODEC, JournalRecord::correlation),
-          Field.optional(9, "cause", EventId.CODEC, JournalRecord::cause),
-          JournalRecord::new);
+      Codec.of(JournalRecord.class, "journal record", MAX_PAYLOAD + Codec.SMALL_BYTES);
 
   private static final NamePattern STREAM = new NamePattern("[a-z0-9][a-z0-9._-]{0,99}");
   private static final NamePattern MANIFEST =

@@ -7,21 +7,15 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The position of a journal stream: the sequence number and hash ({@code link}) of its last record.
  * Each event-sourced actor keeps this immutable value in its state.
  */
-public record LinkChain(String stream, long sequence, Hash link) implements Canonical {
+public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field(3) Hash link)
+    implements Canonical {
   public static final Codec<LinkChain> CODEC =
-      Codec.of(
-          "stream position",
-          Codec.SMALL_BYTES,
-          Field.of(1, "stream", FieldType.TEXT, LinkChain::stream),
-          Field.of(2, "sequence", FieldType.UINT64, LinkChain::sequence),
-          Field.of(3, "link", FieldType.HASH, LinkChain::link),
-          LinkChain::new);
+      Codec.of(LinkChain.class, "stream position", Codec.SMALL_BYTES);
 
   /** Returns the position before a stream's first record. */
   public static LinkChain start(String stream) {

@@ -52,14 +52,10 @@ public sealed interface NodeEvent extends Canonical {
    * The journal was created. If it replaces an older journal, {@code before} holds the sequence
    * number and hash of the last readable record of each old stream.
    */
-  record JournalBegan(List<LinkChain> before) implements NodeEvent {
+  record JournalBegan(@Field(value = 1, max = JournalAnchor.MAX_STREAMS) List<LinkChain> before)
+      implements NodeEvent {
     public static final Codec<JournalBegan> CODEC =
-        Codec.of(
-            "journal began",
-            MAX_BYTES,
-            Field.list(
-                1, "before", JournalAnchor.MAX_STREAMS, LinkChain.CODEC, JournalBegan::before),
-            JournalBegan::new);
+        Codec.of(JournalBegan.class, "journal began", MAX_BYTES);
 
     public JournalBegan {
       before = List.copyOf(before);
@@ -71,25 +67,15 @@ public sealed interface NodeEvent extends Canonical {
    * that differ from this machine's previous start.
    */
   record NodeStarted(
-      String build,
-      String version,
-      Hash configuration,
-      String lastEnd,
-      List<String> recovered,
-      List<String> changedSettings)
+      @Field(1) String build,
+      @Field(2) String version,
+      @Field(3) Hash configuration,
+      @Field(4) String lastEnd,
+      @Field(value = 5, max = MAX_LINES) List<String> recovered,
+      @Field(value = 6, max = MAX_LINES) List<String> changedSettings)
       implements NodeEvent {
     public static final Codec<NodeStarted> CODEC =
-        Codec.of(
-            "node started",
-            MAX_BYTES,
-            Field.of(1, "build", FieldType.TEXT, NodeStarted::build),
-            Field.of(2, "version", FieldType.TEXT, NodeStarted::version),
-            Field.of(3, "configuration", FieldType.HASH, NodeStarted::configuration),
-            Field.of(4, "last_end", FieldType.TEXT, NodeStarted::lastEnd),
-            Field.list(5, "recovered", MAX_LINES, FieldType.TEXT, NodeStarted::recovered),
-            Field.list(
-                6, "changed_settings", MAX_LINES, FieldType.TEXT, NodeStarted::changedSettings),
-            NodeStarted::new);
+        Codec.of(NodeStarted.class, "node started", MAX_BYTES);
 
     public NodeStarted {
       lastEnd = cut(lastEnd);
@@ -102,14 +88,9 @@ public sealed interface NodeEvent extends Canonical {
    * The process is about to exit with this code. Code 10 means that the node stopped itself because
    * continuing would be unsafe, for example with a corrupt file.
    */
-  record NodeStopped(int exitCode, String reason) implements NodeEvent {
+  record NodeStopped(@Field(1) int exitCode, @Field(2) String reason) implements NodeEvent {
     public static final Codec<NodeStopped> CODEC =
-        Codec.of(
-            "node stopped",
-            MAX_BYTES,
-            Field.of(1, "exit_code", FieldType.UINT32, NodeStopped::exitCode),
-            Field.of(2, "reason", FieldType.TEXT, NodeStopped::reason),
-            NodeStopped::new);
+        Codec.of(NodeStopped.class, "node stopped", MAX_BYTES);
 
     public NodeStopped {
       reason = cut(reason);
@@ -120,41 +101,25 @@ public sealed interface NodeEvent extends Canonical {
    * The signing state file of this key and chain was created. The file records the key's last
    * signed message to prevent double signing, and the key cannot sign on the chain without it.
    */
-  record SignStateCreated(ChainId chain, ValidatorId key) implements NodeEvent {
+  record SignStateCreated(@Field(1) ChainId chain, @Field(2) ValidatorId key) implements NodeEvent {
     public static final Codec<SignStateCreated> CODEC =
-        Codec.of(
-            "sign state created",
-            MAX_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, SignStateCreated::chain),
-            Field.of(2, "key", FieldType.VALIDATOR_ID, SignStateCreated::key),
-            SignStateCreated::new);
+        Codec.of(SignStateCreated.class, "sign state created", MAX_BYTES);
   }
 
   /** The operator barred the key from signing up to this height. */
-  record SignStateRaised(ChainId chain, ValidatorId key, long height) implements NodeEvent {
+  record SignStateRaised(@Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long height)
+      implements NodeEvent {
     public static final Codec<SignStateRaised> CODEC =
-        Codec.of(
-            "sign state raised",
-            MAX_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, SignStateRaised::chain),
-            Field.of(2, "key", FieldType.VALIDATOR_ID, SignStateRaised::key),
-            Field.of(3, "height", FieldType.UINT64, SignStateRaised::height),
-            SignStateRaised::new);
+        Codec.of(SignStateRaised.class, "sign state raised", MAX_BYTES);
   }
 
   /**
    * This machine became the signer of a validator that runs on several machines. The exclusive
    * right to sign is called the seat. {@code reason} says why the seat was free.
    */
-  record SeatTaken(String machine, long epoch, String reason) implements NodeEvent {
-    public static final Codec<SeatTaken> CODEC =
-        Codec.of(
-            "seat taken",
-            MAX_BYTES,
-            Field.of(1, "machine", FieldType.TEXT, SeatTaken::machine),
-            Field.of(2, "epoch", FieldType.UINT64, SeatTaken::epoch),
-            Field.of(3, "reason", FieldType.TEXT, SeatTaken::reason),
-            SeatTaken::new);
+  record SeatTaken(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
+      implements NodeEvent {
+    public static final Codec<SeatTaken> CODEC = Codec.of(SeatTaken.class, "seat taken", MAX_BYTES);
 
     public SeatTaken {
       reason = cut(reason);
@@ -167,15 +132,9 @@ public sealed interface NodeEvent extends Canonical {
    * journal if that is still possible. It is also written to the machine's local journal if the
    * machine keeps running as a standby.
    */
-  record SeatLost(String machine, long epoch, String reason) implements NodeEvent {
-    public static final Codec<SeatLost> CODEC =
-        Codec.of(
-            "seat lost",
-            MAX_BYTES,
-            Field.of(1, "machine", FieldType.TEXT, SeatLost::machine),
-            Field.of(2, "epoch", FieldType.UINT64, SeatLost::epoch),
-            Field.of(3, "reason", FieldType.TEXT, SeatLost::reason),
-            SeatLost::new);
+  record SeatLost(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
+      implements NodeEvent {
+    public static final Codec<SeatLost> CODEC = Codec.of(SeatLost.class, "seat lost", MAX_BYTES);
 
     public SeatLost {
       reason = cut(reason);
@@ -186,15 +145,11 @@ public sealed interface NodeEvent extends Canonical {
    * This validator's key has left the chain in an upgrade, and will never sign on it above {@code
    * lastHeight}.
    */
-  record SignStateEnded(ChainId chain, ValidatorId key, long lastHeight) implements NodeEvent {
+  record SignStateEnded(
+      @Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long lastHeight)
+      implements NodeEvent {
     public static final Codec<SignStateEnded> CODEC =
-        Codec.of(
-            "sign state ended",
-            MAX_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, SignStateEnded::chain),
-            Field.of(2, "key", FieldType.VALIDATOR_ID, SignStateEnded::key),
-            Field.of(3, "last_height", FieldType.UINT64, SignStateEnded::lastHeight),
-            SignStateEnded::new);
+        Codec.of(SignStateEnded.class, "sign state ended", MAX_BYTES);
   }
 
   /** The kind of certified block that proves an inherited root. The numbers are stored. */
@@ -221,26 +176,16 @@ public sealed interface NodeEvent extends Canonical {
    * @param height the height of the proving block, on that pair's chain of the same kind
    */
   record AccountsInherited(
-      GenesisPairId pair,
-      ChainKind kind,
-      Hash root,
-      InheritanceProof proof,
-      Hash provenOn,
-      long height,
-      Hash block)
+      @Field(1) GenesisPairId pair,
+      @Field(2) ChainKind kind,
+      @Field(3) Hash root,
+      @Field(4) InheritanceProof proof,
+      @Field(5) Hash provenOn,
+      @Field(6) long height,
+      @Field(7) Hash block)
       implements NodeEvent {
     public static final Codec<AccountsInherited> CODEC =
-        Codec.of(
-            "accounts inherited",
-            MAX_BYTES,
-            Field.of(1, "pair", GenesisPairId.CODEC, AccountsInherited::pair),
-            Field.of(2, "kind", ChainKind.TYPE, AccountsInherited::kind),
-            Field.of(3, "root", FieldType.HASH, AccountsInherited::root),
-            Field.of(4, "proof", InheritanceProof.TYPE, AccountsInherited::proof),
-            Field.of(5, "proven_on", FieldType.HASH, AccountsInherited::provenOn),
-            Field.of(6, "height", FieldType.UINT64, AccountsInherited::height),
-            Field.of(7, "block", FieldType.HASH, AccountsInherited::block),
-            AccountsInherited::new);
+        Codec.of(AccountsInherited.class, "accounts inherited", MAX_BYTES);
 
     /** Returns the event for a verified proof. */
     public static AccountsInherited of(GenesisPairId pair, Inheritance proof) {
@@ -297,31 +242,16 @@ public sealed interface NodeEvent extends Canonical {
    * @param skipped how many conditions of this code came and went too quickly to be journaled
    */
   record ConditionStarted(
-      String code,
-      String subject,
-      long sinceMillis,
-      String sentence,
-      List<PublicKey> validators,
-      Optional<Long> height,
-      int skipped)
+      @Field(1) String code,
+      @Field(2) String subject,
+      @Field(3) long sinceMillis,
+      @Field(4) String sentence,
+      @Field(value = 5, max = Committee.MAX_MEMBERS) List<PublicKey> validators,
+      @Field(6) Optional<Long> height,
+      @Field(7) int skipped)
       implements OfCondition {
     public static final Codec<ConditionStarted> CODEC =
-        Codec.of(
-            "condition started",
-            MAX_BYTES,
-            Field.of(1, "code", FieldType.TEXT, ConditionStarted::code),
-            Field.of(2, "subject", FieldType.TEXT, ConditionStarted::subject),
-            Field.of(3, "since_millis", FieldType.UINT64, ConditionStarted::sinceMillis),
-            Field.of(4, "sentence", FieldType.TEXT, ConditionStarted::sentence),
-            Field.list(
-                5,
-                "validators",
-                Committee.MAX_MEMBERS,
-                FieldType.PUBLIC_KEY,
-                ConditionStarted::validators),
-            Field.optional(6, "height", FieldType.UINT64, ConditionStarted::height),
-            Field.of(7, "skipped", FieldType.UINT32, ConditionStarted::skipped),
-            ConditionStarted::new);
+        Codec.of(ConditionStarted.class, "condition started", MAX_BYTES);
 
     public ConditionStarted {
       height = height.filter(some -> some > 0); // the encoding omits a zero
@@ -332,22 +262,14 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /** A condition now names a validator that it did not name before. */
-  record ConditionChanged(String code, String subject, String sentence, List<PublicKey> validators)
+  record ConditionChanged(
+      @Field(1) String code,
+      @Field(2) String subject,
+      @Field(3) String sentence,
+      @Field(value = 4, max = Committee.MAX_MEMBERS) List<PublicKey> validators)
       implements OfCondition {
     public static final Codec<ConditionChanged> CODEC =
-        Codec.of(
-            "condition changed",
-            MAX_BYTES,
-            Field.of(1, "code", FieldType.TEXT, ConditionChanged::code),
-            Field.of(2, "subject", FieldType.TEXT, ConditionChanged::subject),
-            Field.of(3, "sentence", FieldType.TEXT, ConditionChanged::sentence),
-            Field.list(
-                4,
-                "validators",
-                Committee.MAX_MEMBERS,
-                FieldType.PUBLIC_KEY,
-                ConditionChanged::validators),
-            ConditionChanged::new);
+        Codec.of(ConditionChanged.class, "condition changed", MAX_BYTES);
 
     public ConditionChanged {
       subject = cut(subject);
@@ -360,16 +282,11 @@ public sealed interface NodeEvent extends Canonical {
    * A condition has ended. {@code lastedMillis} is empty if the process ended first. The next
    * process then writes this event, and a new start if the cause is still there.
    */
-  record ConditionEnded(String code, String subject, Optional<Long> lastedMillis)
+  record ConditionEnded(
+      @Field(1) String code, @Field(2) String subject, @Field(3) Optional<Long> lastedMillis)
       implements OfCondition {
     public static final Codec<ConditionEnded> CODEC =
-        Codec.of(
-            "condition ended",
-            MAX_BYTES,
-            Field.of(1, "code", FieldType.TEXT, ConditionEnded::code),
-            Field.of(2, "subject", FieldType.TEXT, ConditionEnded::subject),
-            Field.optional(3, "lasted_millis", FieldType.UINT64, ConditionEnded::lastedMillis),
-            ConditionEnded::new);
+        Codec.of(ConditionEnded.class, "condition ended", MAX_BYTES);
 
     public ConditionEnded {
       lastedMillis = lastedMillis.map(millis -> Math.max(1, millis)); // the encoding omits a zero

@@ -1,12 +1,8 @@
 package org.alphadelta.journal;
 
 import java.util.List;
-import org.alphadelta.core.chain.Committee;
+import java.util.Optional;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
-import org.alphadelta.governance.BallotCount;
-import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.RatifierEvent.ProposalApproved;
 import org.alphadelta.governance.RatifierEvent.ProposalClosed;
@@ -41,8 +37,8 @@ final class RatifierCodecs {
           List.of(
               APPROVED,
               CLOSED,
-              APPROVED.earlier("ratifier.proposal-approved.1", approvedBefore()),
-              CLOSED.earlier("ratifier.proposal-closed.1", closedBefore())));
+              APPROVED.earlier("ratifier.proposal-approved.1", withoutDecision(APPROVED)),
+              CLOSED.earlier("ratifier.proposal-closed.1", withoutDecision(CLOSED))));
 
   private RatifierCodecs() {}
 
@@ -61,31 +57,9 @@ final class RatifierCodecs {
         + GovernorCodecs.count(event.publics());
   }
 
-  private static Codec<ProposalApproved> approvedBefore() {
-    return Codec.of(
-        ProposalApproved.CODEC.type(),
-        ProposalApproved.CODEC.cap(),
-        Field.of(1, "chain", FieldType.HASH, ProposalApproved::chain),
-        Field.of(2, "proposal", FieldType.HASH, ProposalApproved::proposal),
-        Field.of(3, "height", FieldType.UINT64, ProposalApproved::height),
-        Field.of(4, "block", FieldType.HASH, ProposalApproved::block),
-        Field.of(5, "governors", BallotCount.CODEC, ProposalApproved::governors),
-        Field.of(6, "publics", BallotCount.CODEC, ProposalApproved::publics),
-        Field.of(7, "stayers", Committee.CODEC, ProposalApproved::stayers),
-        ProposalApproved::new);
-  }
-
-  private static Codec<ProposalClosed> closedBefore() {
-    return Codec.of(
-        ProposalClosed.CODEC.type(),
-        ProposalClosed.CODEC.cap(),
-        Field.of(1, "chain", FieldType.HASH, ProposalClosed::chain),
-        Field.of(2, "proposal", FieldType.HASH, ProposalClosed::proposal),
-        Field.of(3, "height", FieldType.UINT64, ProposalClosed::height),
-        Field.of(4, "block", FieldType.HASH, ProposalClosed::block),
-        Field.of(5, "governors", BallotCount.CODEC, ProposalClosed::governors),
-        Field.of(6, "publics", BallotCount.CODEC, ProposalClosed::publics),
-        Field.of(7, "status", ProposalStatus.TYPE, ProposalClosed::status),
-        ProposalClosed::new);
+  private static <E extends Record & RatifierEvent> Codec<E> withoutDecision(
+      EventCodec<E> current) {
+    return Codec.of(current.type(), current.codec().type(), current.codec().cap())
+        .without(8, Optional.empty());
   }
 }

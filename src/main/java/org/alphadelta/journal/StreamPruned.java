@@ -10,7 +10,6 @@ import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The record that replaces all earlier records of a journal stream when the stream is pruned. It
@@ -25,7 +24,11 @@ import org.alphadelta.core.codec.FieldType;
  * @param deletedAtMillis the time of pruning in Unix milliseconds; for information only
  */
 public record StreamPruned(
-    long size, long kept, Hash first, List<Hash> subtrees, long deletedAtMillis)
+    @Field(1) long size,
+    @Field(2) long kept,
+    @Field(3) Hash first,
+    @Field(value = 4, max = Long.SIZE) List<Hash> subtrees,
+    @Field(5) long deletedAtMillis)
     implements Canonical {
   /**
    * The manifest (event type name) of this event. Only the stream {@code governor} is ever pruned.
@@ -33,15 +36,7 @@ public record StreamPruned(
   public static final String MANIFEST = "governor.stream-pruned.1";
 
   public static final Codec<StreamPruned> CODEC =
-      Codec.of(
-          "stream pruned",
-          Codec.SMALL_BYTES + Long.SIZE * Hash.LENGTH,
-          Field.of(1, "size", FieldType.UINT64, StreamPruned::size),
-          Field.of(2, "kept", FieldType.UINT64, StreamPruned::kept),
-          Field.of(3, "first", FieldType.HASH, StreamPruned::first),
-          Field.list(4, "subtrees", Long.SIZE, FieldType.HASH, StreamPruned::subtrees),
-          Field.of(5, "deleted_at_millis", FieldType.UINT64, StreamPruned::deletedAtMillis),
-          StreamPruned::new);
+      Codec.of(StreamPruned.class, "stream pruned", Codec.SMALL_BYTES + Long.SIZE * Hash.LENGTH);
 
   static final EventCodec<StreamPruned> EVENT =
       new EventCodec<>(

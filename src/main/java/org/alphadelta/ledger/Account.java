@@ -6,19 +6,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * An account's balance in credits, and the sequence number that its next transaction must carry.
  */
-public record Account(long balance, long nextSequence) implements Canonical {
-  public static final Codec<Account> CODEC =
-      Codec.of(
-          "account",
-          Codec.SMALL_BYTES,
-          Field.of(1, "balance", FieldType.UINT64, Account::balance),
-          Field.of(2, "next_sequence", FieldType.UINT64, Account::nextSequence),
-          Account::new);
+public record Account(@Field(1) long balance, @Field(2) long nextSequence) implements Canonical {
+  public static final Codec<Account> CODEC = Codec.of(Account.class, "account", Codec.SMALL_BYTES);
 
   public static final Account EMPTY = new Account(0, 0);
 

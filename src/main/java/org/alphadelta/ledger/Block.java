@@ -25,17 +25,14 @@ public final class Block implements Canonical {
   public static final int MAX_BYTES = 4 * 1024 * 1024;
 
   public static final Codec<Block> CODEC =
-      Codec.of(
-          "block",
-          MAX_BYTES,
-          Field.of(1, "header", Header.CODEC, Block::header),
-          Field.list(
-              2,
-              "transactions",
-              BlockLimits.MAX_TRANSACTIONS,
-              SignedTransaction.CODEC,
-              Block::transactions),
-          Block::new);
+      Codec.of(Fields.class, "block", MAX_BYTES)
+          .as(
+              read -> new Block(read.header, read.transactions),
+              block -> new Fields(block.header, block.transactions));
+
+  private record Fields(
+      @Field(1) Header header,
+      @Field(value = 2, max = BlockLimits.MAX_TRANSACTIONS) List<SignedTransaction> transactions) {}
 
   private final Header header;
   private final List<SignedTransaction> transactions;

@@ -8,16 +8,12 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /** A final block with its commit certificate, as it is stored and served to peers. */
-public record CertifiedBlock(Block block, CommitCertificate certificate) implements Canonical {
+public record CertifiedBlock(@Field(1) Block block, @Field(2) CommitCertificate certificate)
+    implements Canonical {
   public static final int MAX_BYTES = Block.MAX_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
 
   public static final Codec<CertifiedBlock> CODEC =
-      Codec.of(
-          "certified block",
-          MAX_BYTES,
-          Field.of(1, "block", Block.CODEC, CertifiedBlock::block),
-          Field.of(2, "certificate", CommitCertificate.CODEC, CertifiedBlock::certificate),
-          CertifiedBlock::new);
+      Codec.of(CertifiedBlock.class, "certified block", MAX_BYTES);
 
   @Override
   public Bytes canonical() {

@@ -16,19 +16,14 @@ import org.alphadelta.core.codec.Field;
  * of these proofs leads a verifier from the genesis to the committee of any height, like the epoch
  * change proofs of Diem. An upgrade has a {@link SplitProof} instead.
  */
-public record CommitteeChange(Header header, CommitCertificate certificate, Committee next)
+public record CommitteeChange(
+    @Field(1) Header header, @Field(2) CommitCertificate certificate, @Field(3) Committee next)
     implements Canonical {
   public static final int MAX_BYTES =
       Certificates.MAX_BYTES + Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
 
   public static final Codec<CommitteeChange> CODEC =
-      Codec.of(
-          "committee change",
-          MAX_BYTES,
-          Field.of(1, "header", Header.CODEC, CommitteeChange::header),
-          Field.of(2, "certificate", CommitCertificate.CODEC, CommitteeChange::certificate),
-          Field.of(3, "next", Committee.CODEC, CommitteeChange::next),
-          CommitteeChange::new);
+      Codec.of(CommitteeChange.class, "committee change", MAX_BYTES);
 
   /** Returns the proof for a block that ends with a validator change, or empty for any other. */
   public static Optional<CommitteeChange> of(CertifiedBlock block, Committee next) {

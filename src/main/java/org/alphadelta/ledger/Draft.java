@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.codec.Field;
 
 /**
  * A transaction that a node is asked to sign. The node fills in the fields that are empty. A draft
@@ -15,7 +16,10 @@ import org.alphadelta.core.PublicKey;
  * @param sequence empty for the number after the sender's pending transactions
  */
 public record Draft(
-    Optional<Hash> genesis, Optional<PublicKey> sender, Optional<Long> sequence, Payload payload) {
+    @Field(1) Optional<Hash> genesis,
+    @Field(2) Optional<PublicKey> sender,
+    @Field(3) Optional<Long> sequence,
+    @Field(4) Payload payload) {
   public Draft {
     checkArgument(sequence.orElse(0L) >= 0, "a sequence number must not be negative");
   }

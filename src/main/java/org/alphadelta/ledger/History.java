@@ -22,7 +22,10 @@ import org.alphadelta.core.codec.Field;
  * @param changes the blocks of the validator changes, oldest first
  * @param split the block in which an upgrade took validators away. No change follows it.
  */
-public record History(ChainId chain, List<Anchor> changes, Optional<Anchor> split)
+public record History(
+    @Field(1) ChainId chain,
+    @Field(value = 2, max = MAX_CHANGES) List<Anchor> changes,
+    @Field(3) Optional<Anchor> split)
     implements Canonical {
   /** The most changes that a verifier follows: one an hour for more than ten years. */
   public static final int MAX_CHANGES = 100_000;
@@ -30,14 +33,7 @@ public record History(ChainId chain, List<Anchor> changes, Optional<Anchor> spli
   /** The size limit of an encoded history, in bytes. */
   public static final int MAX_BYTES = 48 * MAX_CHANGES + Codec.SMALL_BYTES;
 
-  public static final Codec<History> CODEC =
-      Codec.of(
-          "history",
-          MAX_BYTES,
-          Field.of(1, "chain", ChainId.CODEC, History::chain),
-          Field.list(2, "changes", MAX_CHANGES, Anchor.CODEC, History::changes),
-          Field.optional(3, "split", Anchor.CODEC, History::split),
-          History::new);
+  public static final Codec<History> CODEC = Codec.of(History.class, "history", MAX_BYTES);
 
   public History {
     changes = List.copyOf(changes);

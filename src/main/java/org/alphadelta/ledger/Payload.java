@@ -12,7 +12,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
@@ -43,12 +42,12 @@ public sealed interface Payload extends Canonical {
    *     idempotent transfers with this nonce
    */
   record TransferPublic(
-      PublicKey recipient,
-      long amount,
-      Bytes memo,
-      Bytes nonce,
-      long lastValidHeight,
-      boolean idempotent)
+      @Field(1) PublicKey recipient,
+      @Field(2) long amount,
+      @Field(3) Bytes memo,
+      @Field(4) Bytes nonce,
+      @Field(5) long lastValidHeight,
+      @Field(6) boolean idempotent)
       implements Payload {
     public static final int NONCE_BYTES = 16;
 
@@ -59,16 +58,7 @@ public sealed interface Payload extends Canonical {
     public static final int MAX_MEMO_BYTES = 896;
 
     public static final Codec<TransferPublic> CODEC =
-        Codec.of(
-            "transfer public",
-            Codec.SMALL_BYTES,
-            Field.of(1, "recipient", FieldType.PUBLIC_KEY, TransferPublic::recipient),
-            Field.of(2, "amount", FieldType.UINT64, TransferPublic::amount),
-            Field.of(3, "memo", FieldType.BYTES, TransferPublic::memo),
-            Field.of(4, "nonce", FieldType.BYTES, TransferPublic::nonce),
-            Field.of(5, "last_valid_height", FieldType.UINT64, TransferPublic::lastValidHeight),
-            Field.of(6, "idempotent", FieldType.BOOL, TransferPublic::idempotent),
-            TransferPublic::new);
+        Codec.of(TransferPublic.class, "transfer public", Codec.SMALL_BYTES);
 
     public TransferPublic {
       checkArgument(amount >= 1, "a transfer must move at least 1 credit, found %s", amount);
@@ -118,13 +108,9 @@ public sealed interface Payload extends Canonical {
     }
   }
 
-  record SubmitProposal(ProposalTerms terms) implements Payload {
+  record SubmitProposal(@Field(1) ProposalTerms terms) implements Payload {
     public static final Codec<SubmitProposal> CODEC =
-        Codec.of(
-            "submit proposal",
-            BlockLimits.MAX_TRANSACTION_BYTES,
-            Field.of(1, "terms", ProposalTerms.CODEC, SubmitProposal::terms),
-            SubmitProposal::new);
+        Codec.of(SubmitProposal.class, "submit proposal", BlockLimits.MAX_TRANSACTION_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -132,13 +118,9 @@ public sealed interface Payload extends Canonical {
     }
   }
 
-  record WithdrawProposal(Hash proposal) implements Payload {
+  record WithdrawProposal(@Field(1) Hash proposal) implements Payload {
     public static final Codec<WithdrawProposal> CODEC =
-        Codec.of(
-            "withdraw proposal",
-            Codec.SMALL_BYTES,
-            Field.of(1, "proposal", FieldType.HASH, WithdrawProposal::proposal),
-            WithdrawProposal::new);
+        Codec.of(WithdrawProposal.class, "withdraw proposal", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -146,14 +128,9 @@ public sealed interface Payload extends Canonical {
     }
   }
 
-  record CastVote(Hash proposal, Ballot ballot) implements Payload {
+  record CastVote(@Field(1) Hash proposal, @Field(2) Ballot ballot) implements Payload {
     public static final Codec<CastVote> CODEC =
-        Codec.of(
-            "cast vote",
-            Codec.SMALL_BYTES,
-            Field.of(1, "proposal", FieldType.HASH, CastVote::proposal),
-            Field.of(2, "ballot", Ballot.TYPE, CastVote::ballot),
-            CastVote::new);
+        Codec.of(CastVote.class, "cast vote", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -165,15 +142,10 @@ public sealed interface Payload extends Canonical {
    * Reports that the sender is ready for an upgrade. {@code alpha} and {@code delta} are the new
    * genesis hashes, which the sender computed from the proposal's parameter files.
    */
-  record AttestReadiness(Hash proposal, Hash alpha, Hash delta) implements Payload {
+  record AttestReadiness(@Field(1) Hash proposal, @Field(2) Hash alpha, @Field(3) Hash delta)
+      implements Payload {
     public static final Codec<AttestReadiness> CODEC =
-        Codec.of(
-            "attest readiness",
-            Codec.SMALL_BYTES,
-            Field.of(1, "proposal", FieldType.HASH, AttestReadiness::proposal),
-            Field.of(2, "alpha", FieldType.HASH, AttestReadiness::alpha),
-            Field.of(3, "delta", FieldType.HASH, AttestReadiness::delta),
-            AttestReadiness::new);
+        Codec.of(AttestReadiness.class, "attest readiness", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -182,13 +154,9 @@ public sealed interface Payload extends Canonical {
   }
 
   /** A governor's proposal to change the committee, or a validator's request to rotate or leave. */
-  record ProposeChange(ValidatorChange change) implements Payload {
+  record ProposeChange(@Field(1) ValidatorChange change) implements Payload {
     public static final Codec<ProposeChange> CODEC =
-        Codec.of(
-            "propose change",
-            Codec.SMALL_BYTES,
-            Field.of(1, "change", ValidatorChange.CODEC, ProposeChange::change),
-            ProposeChange::new);
+        Codec.of(ProposeChange.class, "propose change", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -197,14 +165,9 @@ public sealed interface Payload extends Canonical {
   }
 
   /** A governor's Yes or No on the validator change with this id. */
-  record VoteOnChange(Hash change, Ballot ballot) implements Payload {
+  record VoteOnChange(@Field(1) Hash change, @Field(2) Ballot ballot) implements Payload {
     public static final Codec<VoteOnChange> CODEC =
-        Codec.of(
-            "vote on change",
-            Codec.SMALL_BYTES,
-            Field.of(1, "change", FieldType.HASH, VoteOnChange::change),
-            Field.of(2, "ballot", Ballot.TYPE, VoteOnChange::ballot),
-            VoteOnChange::new);
+        Codec.of(VoteOnChange.class, "vote on change", Codec.SMALL_BYTES);
 
     public VoteOnChange {
       checkArgument(ballot != Ballot.ABSTAIN, "a vote on a validator change must be yes or no");
@@ -217,14 +180,9 @@ public sealed interface Payload extends Canonical {
   }
 
   /** Shows that the node of a change's incoming key, the sender, has seen a recent Alpha block. */
-  record ConfirmSync(Hash change, Anchor block) implements Payload {
+  record ConfirmSync(@Field(1) Hash change, @Field(2) Anchor block) implements Payload {
     public static final Codec<ConfirmSync> CODEC =
-        Codec.of(
-            "confirm sync",
-            Codec.SMALL_BYTES,
-            Field.of(1, "change", FieldType.HASH, ConfirmSync::change),
-            Field.of(2, "block", Anchor.CODEC, ConfirmSync::block),
-            ConfirmSync::new);
+        Codec.of(ConfirmSync.class, "confirm sync", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {

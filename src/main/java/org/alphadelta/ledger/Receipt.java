@@ -11,7 +11,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.Payload.TransferPublic;
 
 /**
@@ -28,18 +27,14 @@ import org.alphadelta.ledger.Payload.TransferPublic;
  * @param height the height of its block on {@code chain}
  * @param terms a hash of its recipient, amount and memo; see {@link #matches}
  */
-public record Receipt(Hash transaction, ChainId chain, long height, long sequence, Hash terms)
+public record Receipt(
+    @Field(1) Hash transaction,
+    @Field(2) ChainId chain,
+    @Field(3) long height,
+    @Field(4) long sequence,
+    @Field(5) Hash terms)
     implements Canonical {
-  public static final Codec<Receipt> CODEC =
-      Codec.of(
-          "receipt",
-          Codec.SMALL_BYTES,
-          Field.of(1, "transaction", FieldType.HASH, Receipt::transaction),
-          Field.of(2, "chain", ChainId.CODEC, Receipt::chain),
-          Field.of(3, "height", FieldType.UINT64, Receipt::height),
-          Field.of(4, "sequence", FieldType.UINT64, Receipt::sequence),
-          Field.of(5, "terms", FieldType.HASH, Receipt::terms),
-          Receipt::new);
+  public static final Codec<Receipt> CODEC = Codec.of(Receipt.class, "receipt", Codec.SMALL_BYTES);
 
   public Receipt {
     checkArgument(

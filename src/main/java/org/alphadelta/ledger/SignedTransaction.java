@@ -8,7 +8,6 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.ValidatorChange;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignedTransaction implements Canonical {
   public static final Codec<SignedTransaction> CODEC =
-      Codec.of(
-          "signed transaction",
-          BlockLimits.MAX_TRANSACTION_BYTES,
-          Field.of(1, "transaction", Transaction.CODEC, SignedTransaction::transaction),
-          Field.of(2, "signature", FieldType.SIGNATURE, SignedTransaction::signature),
-          SignedTransaction::new);
+      Codec.of(Fields.class, "signed transaction", BlockLimits.MAX_TRANSACTION_BYTES)
+          .as(
+              read -> new SignedTransaction(read.transaction, read.signature),
+              signed -> new Fields(signed.transaction, signed.signature));
+
+  private record Fields(@Field(1) Transaction transaction, @Field(2) Signature signature) {}
 
   private final Transaction transaction;
   private final Signature signature;

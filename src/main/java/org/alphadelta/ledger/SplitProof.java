@@ -11,7 +11,6 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Proves that an upgrade changed a chain's committee, for verifiers of a later state snapshot or
@@ -20,20 +19,16 @@ import org.alphadelta.core.codec.FieldType;
  * remain.
  */
 public record SplitProof(
-    Header header, CommitCertificate certificate, Committee stayers, List<Hash> trees)
+    @Field(1) Header header,
+    @Field(2) CommitCertificate certificate,
+    @Field(3) Committee stayers,
+    @Field(value = 4, max = StateSnapshot.MAX_TREES) List<Hash> trees)
     implements Canonical {
   public static final int MAX_BYTES =
       Certificates.MAX_BYTES + Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
 
   public static final Codec<SplitProof> CODEC =
-      Codec.of(
-          "split proof",
-          MAX_BYTES,
-          Field.of(1, "header", Header.CODEC, SplitProof::header),
-          Field.of(2, "certificate", CommitCertificate.CODEC, SplitProof::certificate),
-          Field.of(3, "stayers", Committee.CODEC, SplitProof::stayers),
-          Field.list(4, "trees", StateSnapshot.MAX_TREES, FieldType.HASH, SplitProof::trees),
-          SplitProof::new);
+      Codec.of(SplitProof.class, "split proof", MAX_BYTES);
 
   public SplitProof {
     trees = List.copyOf(trees);

@@ -10,7 +10,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
@@ -32,17 +31,25 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
   private static final int PATH_BYTES = 16 * Codec.SMALL_BYTES;
 
   public static final Codec<StateProof> CODEC =
-      Codec.of(
-          "state proof",
-          Committee.MAX_BYTES + PATH_BYTES,
-          Field.of(1, "program", FieldType.TEXT, p -> p.at().program()),
-          Field.of(2, "mapping", FieldType.TEXT, p -> p.at().mapping()),
-          Field.of(3, "key", FieldType.TEXT, p -> p.at().key()),
-          Field.oneOf(End.FAMILY, StateProof::end),
-          Field.list(7, "siblings", MOST_SIBLINGS, FieldType.HASH, StateProof::siblings),
-          Field.list(8, "mappings", MOST_MAPPINGS, FieldType.HASH, StateProof::mappings),
-          (program, mapping, key, end, siblings, mappings) ->
-              new StateProof(new StateKey(program, mapping, key), end, siblings, mappings));
+      Codec.of(Fields.class, "state proof", Committee.MAX_BYTES + PATH_BYTES)
+          .as(
+              read ->
+                  new StateProof(
+                      new StateKey(read.program, read.mapping, read.key),
+                      read.end,
+                      read.siblings,
+                      read.mappings),
+              p ->
+                  new Fields(
+                      p.at.program(), p.at.mapping(), p.at.key(), p.end, p.siblings, p.mappings));
+
+  private record Fields(
+      @Field(1) String program,
+      @Field(2) String mapping,
+      @Field(3) String key,
+      @Field(4) End end,
+      @Field(value = 7, max = MOST_SIBLINGS) List<Hash> siblings,
+      @Field(value = 8, max = MOST_MAPPINGS) List<Hash> mappings) {}
 
   /**
    * The node at which the search for a key ends in the Merkle tree: the key's own leaf, another
@@ -61,13 +68,9 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
    * The search through the Merkle tree ends at the requested key's own leaf. {@code value} is the
    * canonical encoding of the key's value.
    */
-  public record Entry(Bytes value) implements End {
+  public record Entry(@Field(1) Bytes value) implements End {
     static final Codec<Entry> CODEC =
-        Codec.of(
-            "state proof entry",
-            Committee.MAX_BYTES + Codec.SMALL_BYTES,
-            Field.of(1, "value", FieldType.BYTES, Entry::value),
-            Entry::new);
+        Codec.of(Entry.class, "state proof entry", Committee.MAX_BYTES + Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -79,14 +82,8 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
    * The search through the Merkle tree ends at another key's leaf, which proves that the requested
    * key has no value. {@code key} and {@code value} are the hashes of that leaf's key and value.
    */
-  public record Other(Hash key, Hash value) implements End {
-    static final Codec<Other> CODEC =
-        Codec.of(
-            "state proof other",
-            Codec.SMALL_BYTES,
-            Field.of(1, "key", FieldType.HASH, Other::key),
-            Field.of(2, "value", FieldType.HASH, Other::value),
-            Other::new);
+  public record Other(@Field(1) Hash key, @Field(2) Hash value) implements End {
+    static final Codec<Other> CODEC = Codec.of(Other.class, "state proof other", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -100,7 +97,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
    */
   public record Nothing() implements End {
     static final Codec<Nothing> CODEC =
-        Codec.of("state proof nothing", Codec.SMALL_BYTES, Nothing::new);
+        Codec.of(Nothing.class, "state proof nothing", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {

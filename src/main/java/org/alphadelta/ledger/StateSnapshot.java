@@ -10,7 +10,6 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A certified block and the state tree roots after it, from which a node can start without the
@@ -18,7 +17,10 @@ import org.alphadelta.core.codec.FieldType;
  * chain's committee, {@code split} proves that change. Validator changes travel separately, because
  * their number has no limit.
  */
-public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<SplitProof> split)
+public record StateSnapshot(
+    @Field(1) CertifiedBlock block,
+    @Field(value = 2, max = MAX_TREES) List<Hash> trees,
+    @Field(3) Optional<SplitProof> split)
     implements Canonical {
   public static final int MAX_BYTES =
       CertifiedBlock.MAX_BYTES + SplitProof.MAX_BYTES + 2 * Codec.SMALL_BYTES;
@@ -26,13 +28,7 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
   static final int MAX_TREES = 16;
 
   public static final Codec<StateSnapshot> CODEC =
-      Codec.of(
-          "state snapshot",
-          MAX_BYTES,
-          Field.of(1, "block", CertifiedBlock.CODEC, StateSnapshot::block),
-          Field.list(2, "trees", MAX_TREES, FieldType.HASH, StateSnapshot::trees),
-          Field.optional(3, "split", SplitProof.CODEC, StateSnapshot::split),
-          StateSnapshot::new);
+      Codec.of(StateSnapshot.class, "state snapshot", MAX_BYTES);
 
   public StateSnapshot {
     trees = List.copyOf(trees);

@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transaction implements Canonical {
   private static final Codec<Transaction> FIELDS =
-      Codec.of(
-          "transaction",
-          BlockLimits.MAX_TRANSACTION_BYTES,
-          Field.of(1, "chain", ChainId.CODEC, Transaction::chain),
-          Field.of(2, "sender", FieldType.PUBLIC_KEY, Transaction::sender),
-          Field.of(3, "sequence", FieldType.UINT64, Transaction::sequence),
-          Field.oneOf(Payload.FAMILY, Transaction::payload),
-          Transaction::new);
+      Codec.of(Fields.class, "transaction", BlockLimits.MAX_TRANSACTION_BYTES)
+          .as(
+              read -> new Transaction(read.chain, read.sender, read.sequence, read.payload),
+              one -> new Fields(one.chain, one.sender, one.sequence, one.payload));
+
+  private record Fields(
+      @Field(1) ChainId chain,
+      @Field(2) PublicKey sender,
+      @Field(3) long sequence,
+      @Field(4) Payload payload) {}
 
   public static final Codec<Transaction> CODEC =
       FIELDS.keeping((decoded, bytes) -> decoded.canonical = bytes, Transaction::canonical);

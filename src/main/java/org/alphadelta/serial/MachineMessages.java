@@ -8,12 +8,10 @@ import org.alphadelta.actor.machine.SeatCoordinator;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.Draft;
-import org.alphadelta.ledger.Payload;
 import org.alphadelta.serial.proto.MachineReport;
 import org.alphadelta.serial.proto.MachineRetry;
 import org.alphadelta.serial.proto.MachineRoster;
@@ -26,6 +24,7 @@ import org.alphadelta.serial.proto.MachineVote;
  * signs.
  */
 final class MachineMessages {
+  private static final Codec<Draft> DRAFT = draft();
 
   static final List<MessageCodec<?, ?>> ALL =
       List.of(
@@ -70,11 +69,11 @@ final class MachineMessages {
               (m, refs) ->
                   MachineSubmit.newBuilder()
                       .setChain(MachineSubmit.Chain.valueOf(m.kind().name()))
-                      .setPayload(ProtoFields.of(draft().encode(m.draft())))
+                      .setPayload(ProtoFields.of(DRAFT.encode(m.draft())))
                       .setReplyTo(refs.write(m.replyTo()))
                       .build(),
               (p, refs) -> {
-                Draft draft = ProtoFields.value(draft(), p.getPayload());
+                Draft draft = ProtoFields.value(DRAFT, p.getPayload());
                 return new MachineAgent.Submit(
                     ChainKind.valueOf(p.getChain().name()), draft, refs.read(p.getReplyTo()));
               }),
@@ -113,17 +112,10 @@ final class MachineMessages {
 
   /** Returns the codec of a draft. Its sequence number is text, because 0 differs from none. */
   private static Codec<Draft> draft() {
-    return Codec.of(
-        "payload",
-        BlockLimits.MAX_TRANSACTION_BYTES,
-        Field.optional(1, "genesis", FieldType.HASH, Draft::genesis),
-        Field.optional(2, "sender", FieldType.PUBLIC_KEY, Draft::sender),
-        Field.optional(
-            3,
-            "sequence",
-            FieldType.TEXT.<Long>as(Digits::toLong, Object::toString),
-            Draft::sequence),
-        Field.oneOf(Payload.FAMILY, Draft::payload),
-        Draft::new);
+    FieldType<Optional<Long>> sequence =
+        FieldType.TEXT.as(
+            text -> text.isEmpty() ? Optional.empty() : Optional.of(Digits.toLong(text)),
+            number -> number.map(Object::toString).orElse(""));
+    return Codec.of(Draft.class, "payload", BlockLimits.MAX_TRANSACTION_BYTES).with(3, sequence);
   }
 }

@@ -9,14 +9,13 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /** A block's header with its commit certificate. */
-public record CertifiedHeader(Header header, CommitCertificate certificate) implements Canonical {
+public record CertifiedHeader(@Field(1) Header header, @Field(2) CommitCertificate certificate)
+    implements Canonical {
   public static final Codec<CertifiedHeader> CODEC =
       Codec.of(
+          CertifiedHeader.class,
           "certified header",
-          Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES,
-          Field.of(1, "header", Header.CODEC, CertifiedHeader::header),
-          Field.of(2, "certificate", CommitCertificate.CODEC, CertifiedHeader::certificate),
-          CertifiedHeader::new);
+          Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES);
 
   @Override
   public Bytes canonical() {

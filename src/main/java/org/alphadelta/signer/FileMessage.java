@@ -8,7 +8,6 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.UpgradeCertificate;
 
@@ -29,7 +28,7 @@ public sealed interface FileMessage extends SignerMessage {
 
   /** Asks for the {@link Inventory}. */
   record Poll() implements FileMessage, Canonical {
-    public static final Codec<Poll> CODEC = Codec.of("signer poll", Codec.SMALL_BYTES, Poll::new);
+    public static final Codec<Poll> CODEC = Codec.of(Poll.class, "signer poll", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -44,16 +43,13 @@ public sealed interface FileMessage extends SignerMessage {
    * @param lacking those of them whose genesis it wants
    * @param proposed the headers of further genesis blocks, which it wants to show to its operator
    */
-  record Inventory(List<ChainId> served, List<ChainId> lacking, List<GenesisHeader> proposed)
+  record Inventory(
+      @Field(value = 1, max = MAX_CHAINS) List<ChainId> served,
+      @Field(value = 2, max = MAX_CHAINS) List<ChainId> lacking,
+      @Field(value = 3, max = MAX_CHAINS) List<GenesisHeader> proposed)
       implements FileMessage, Canonical {
     public static final Codec<Inventory> CODEC =
-        Codec.of(
-            "signer inventory",
-            SignerFrame.MAX_BYTES,
-            Field.list(1, "served", MAX_CHAINS, ChainId.CODEC, Inventory::served),
-            Field.list(2, "lacking", MAX_CHAINS, ChainId.CODEC, Inventory::lacking),
-            Field.list(3, "proposed", MAX_CHAINS, GenesisHeader.CODEC, Inventory::proposed),
-            Inventory::new);
+        Codec.of(Inventory.class, "signer inventory", SignerFrame.MAX_BYTES);
 
     public Inventory {
       served = List.copyOf(served);
@@ -75,17 +71,14 @@ public sealed interface FileMessage extends SignerMessage {
    *     chain
    * @param offset in bytes; 0 begins a new file
    */
-  record Piece(boolean isCertificate, int offset, Bytes content, boolean isLast)
+  record Piece(
+      @Field(1) boolean isCertificate,
+      @Field(2) int offset,
+      @Field(3) Bytes content,
+      @Field(4) boolean isLast)
       implements FileMessage, Canonical {
     public static final Codec<Piece> CODEC =
-        Codec.of(
-            "signer piece",
-            SignerFrame.MAX_BYTES,
-            Field.of(1, "is_certificate", FieldType.BOOL, Piece::isCertificate),
-            Field.of(2, "offset", FieldType.UINT32, Piece::offset),
-            Field.of(3, "content", FieldType.BYTES, Piece::content),
-            Field.of(4, "is_last", FieldType.BOOL, Piece::isLast),
-            Piece::new);
+        Codec.of(Piece.class, "signer piece", SignerFrame.MAX_BYTES);
 
     public static List<Piece> of(UpgradeCertificate certificate) {
       return cut(true, certificate.canonical());
@@ -113,7 +106,7 @@ public sealed interface FileMessage extends SignerMessage {
   /** The signer has accepted a piece. */
   record Taken() implements FileMessage, Canonical {
     public static final Codec<Taken> CODEC =
-        Codec.of("signer taken", Codec.SMALL_BYTES, Taken::new);
+        Codec.of(Taken.class, "signer taken", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {

@@ -17,7 +17,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.CommitteeChange;
 
 /**
@@ -67,14 +66,10 @@ public sealed interface SignerMessage
    *
    * @param keys the validator's keys, oldest first; the first is its identity
    */
-  record Hello(int version, List<PublicKey> keys) implements SignerMessage, Canonical {
+  record Hello(@Field(1) int version, @Field(value = 2, max = MAX_KEYS) List<PublicKey> keys)
+      implements SignerMessage, Canonical {
     public static final Codec<Hello> CODEC =
-        Codec.of(
-            "signer hello",
-            SignerFrame.MAX_BYTES,
-            Field.of(1, "version", FieldType.UINT32, Hello::version),
-            Field.list(2, "keys", MAX_KEYS, FieldType.PUBLIC_KEY, Hello::keys),
-            Hello::new);
+        Codec.of(Hello.class, "signer hello", SignerFrame.MAX_BYTES);
 
     public Hello {
       keys = List.copyOf(keys);
@@ -93,16 +88,10 @@ public sealed interface SignerMessage
    * @param context for a vote: the canonical unsigned {@code Transaction} that submitted the
    *     proposal, from which the signer recomputes the proposal's id. A Yes on an upgrade needs it.
    */
-  record Sign(PublicKey key, Bytes message, Optional<Bytes> context)
+  record Sign(@Field(1) PublicKey key, @Field(2) Bytes message, @Field(3) Optional<Bytes> context)
       implements SignerMessage, Canonical {
     public static final Codec<Sign> CODEC =
-        Codec.of(
-            "signer sign",
-            SignerFrame.MAX_BYTES,
-            Field.of(1, "key", FieldType.PUBLIC_KEY, Sign::key),
-            Field.of(2, "message", FieldType.BYTES, Sign::message),
-            Field.of(3, "context", FieldType.BYTES, sign -> sign.context().orElse(Bytes.EMPTY)),
-            (key, message, context) -> new Sign(key, message, Optional.of(context)));
+        Codec.of(Sign.class, "signer sign", SignerFrame.MAX_BYTES);
 
     public Sign {
       context = context.filter(bytes -> !bytes.isEmpty());
@@ -115,13 +104,9 @@ public sealed interface SignerMessage
   }
 
   /** A signature. The signer's record of it is already durable. */
-  record Signed(Signature signature) implements SignerMessage, Canonical {
+  record Signed(@Field(1) Signature signature) implements SignerMessage, Canonical {
     public static final Codec<Signed> CODEC =
-        Codec.of(
-            "signer signed",
-            Codec.SMALL_BYTES,
-            Field.of(1, "signature", FieldType.SIGNATURE, Signed::signature),
-            Signed::new);
+        Codec.of(Signed.class, "signer signed", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -134,16 +119,13 @@ public sealed interface SignerMessage
    *
    * @param parent the block before; needed in the first request of each height above 1
    */
-  record SignConsensus(ChainId chain, SignRequest request, Optional<CertifiedHeader> parent)
+  record SignConsensus(
+      @Field(1) ChainId chain,
+      @Field(2) SignRequest request,
+      @Field(3) Optional<CertifiedHeader> parent)
       implements SignerMessage, Canonical {
     public static final Codec<SignConsensus> CODEC =
-        Codec.of(
-            "signer sign consensus",
-            SignerFrame.MAX_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, SignConsensus::chain),
-            Field.of(2, "request", SignRequest.CODEC, SignConsensus::request),
-            Field.optional(3, "parent", CertifiedHeader.CODEC, SignConsensus::parent),
-            SignConsensus::new);
+        Codec.of(SignConsensus.class, "signer sign consensus", SignerFrame.MAX_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -159,23 +141,16 @@ public sealed interface SignerMessage
    * @param seen a signed message of this validator that the signer may not know
    */
   record Recall(
-      GenesisHeader genesis,
-      Committee founders,
-      List<CommitteeChange> changes,
-      Optional<OwnMessage> seen)
+      @Field(1) GenesisHeader genesis,
+      @Field(2) Committee founders,
+      @Field(value = 3, max = MAX_CHANGES) List<CommitteeChange> changes,
+      @Field(4) Optional<OwnMessage> seen)
       implements SignerMessage, Canonical {
     /** The most changes in one request. Those of the largest committee fit into a frame. */
     public static final int MAX_CHANGES = 4;
 
     public static final Codec<Recall> CODEC =
-        Codec.of(
-            "signer recall",
-            SignerFrame.MAX_BYTES,
-            Field.of(1, "genesis", GenesisHeader.CODEC, Recall::genesis),
-            Field.of(2, "founders", Committee.CODEC, Recall::founders),
-            Field.list(3, "changes", MAX_CHANGES, CommitteeChange.CODEC, Recall::changes),
-            Field.optional(4, "seen", OwnMessage.CODEC, Recall::seen),
-            Recall::new);
+        Codec.of(Recall.class, "signer recall", SignerFrame.MAX_BYTES);
 
     public Recall {
       changes = List.copyOf(changes);
@@ -191,14 +166,10 @@ public sealed interface SignerMessage
    * The signer's durable signing state on one chain, and the number of committee changes that it
    * has followed there.
    */
-  record State(SignRecord record, int epoch) implements SignerMessage, Canonical {
+  record State(@Field(1) SignRecord record, @Field(2) int epoch)
+      implements SignerMessage, Canonical {
     public static final Codec<State> CODEC =
-        Codec.of(
-            "signer state",
-            SignerFrame.MAX_BYTES,
-            Field.of(1, "record", SignRecord.CODEC, State::record),
-            Field.of(2, "epoch", FieldType.UINT32, State::epoch),
-            State::new);
+        Codec.of(State.class, "signer state", SignerFrame.MAX_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -211,7 +182,7 @@ public sealed interface SignerMessage
    * see {@link SignerConnection#SILENCE}.
    */
   record Ping() implements SignerMessage, Canonical {
-    public static final Codec<Ping> CODEC = Codec.of("signer ping", Codec.SMALL_BYTES, Ping::new);
+    public static final Codec<Ping> CODEC = Codec.of(Ping.class, "signer ping", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -220,13 +191,10 @@ public sealed interface SignerMessage
   }
 
   /** Shows that the signer is alive, with one sentence for each request that awaits approval. */
-  record Pong(List<String> awaiting) implements SignerMessage, Canonical {
+  record Pong(@Field(value = 1, max = MAX_AWAITING) List<String> awaiting)
+      implements SignerMessage, Canonical {
     public static final Codec<Pong> CODEC =
-        Codec.of(
-            "signer pong",
-            SignerFrame.MAX_BYTES,
-            Field.list(1, "awaiting", MAX_AWAITING, FieldType.TEXT, Pong::awaiting),
-            Pong::new);
+        Codec.of(Pong.class, "signer pong", SignerFrame.MAX_BYTES);
 
     public Pong {
       awaiting = List.copyOf(awaiting);
@@ -239,7 +207,7 @@ public sealed interface SignerMessage
   }
 
   /** The signer will not do what was asked. */
-  record Refused(String code, String text) implements SignerMessage, Canonical {
+  record Refused(@Field(1) String code, @Field(2) String text) implements SignerMessage, Canonical {
     /** The code of a request that succeeds once the signer's operator has approved it. */
     public static final String NEEDS_APPROVAL = SignerRefused.NEEDS_APPROVAL;
 
@@ -247,12 +215,7 @@ public sealed interface SignerMessage
     public static final String BUSY = "signer-busy";
 
     public static final Codec<Refused> CODEC =
-        Codec.of(
-            "signer refused",
-            SignerFrame.MAX_BYTES,
-            Field.of(1, "code", FieldType.TEXT, Refused::code),
-            Field.of(2, "text", FieldType.TEXT, Refused::text),
-            Refused::new);
+        Codec.of(Refused.class, "signer refused", SignerFrame.MAX_BYTES);
 
     public static Refused of(Rejection rejection) {
       return new Refused(rejection.code(), rejection.message());

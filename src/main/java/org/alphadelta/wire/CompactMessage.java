@@ -7,7 +7,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.CompactBlock;
@@ -16,14 +15,10 @@ import org.alphadelta.ledger.pool.PartialBlock;
 /** The messages with which members pass a proposed block without the transactions they share. */
 public sealed interface CompactMessage extends PeerMessage.OfChain {
   /** Precedes a proposal that has no body, on the same connection. */
-  record CompactBody(ChainKind chain, CompactBlock block) implements CompactMessage {
+  record CompactBody(@Field(1) ChainKind chain, @Field(2) CompactBlock block)
+      implements CompactMessage {
     public static final Codec<CompactBody> CODEC =
-        Codec.of(
-            "compact body",
-            CompactBlock.MAX_BYTES,
-            Field.of(1, "chain", ChainKind.TYPE, CompactBody::chain),
-            Field.of(2, "block", CompactBlock.CODEC, CompactBody::block),
-            CompactBody::new);
+        Codec.of(CompactBody.class, "compact body", CompactBlock.MAX_BYTES);
   }
 
   /**
@@ -31,15 +26,10 @@ public sealed interface CompactMessage extends PeerMessage.OfChain {
    *
    * @param positions a bitmap; the lowest bit of the first byte stands for the first transaction
    */
-  record MissingRequest(ChainKind chain, Hash value, Bytes positions) implements CompactMessage {
+  record MissingRequest(@Field(1) ChainKind chain, @Field(2) Hash value, @Field(3) Bytes positions)
+      implements CompactMessage {
     public static final Codec<MissingRequest> CODEC =
-        Codec.of(
-            "missing request",
-            Limits.MISSING_REQUEST_BYTES,
-            Field.of(1, "chain", ChainKind.TYPE, MissingRequest::chain),
-            Field.of(2, "value", FieldType.HASH, MissingRequest::value),
-            Field.of(3, "positions", FieldType.BYTES, MissingRequest::positions),
-            MissingRequest::new);
+        Codec.of(MissingRequest.class, "missing request", Limits.MISSING_REQUEST_BYTES);
 
     public static MissingRequest of(ChainKind chain, PartialBlock block) {
       return new MissingRequest(
@@ -54,21 +44,13 @@ public sealed interface CompactMessage extends PeerMessage.OfChain {
   }
 
   /** Answers a {@link MissingRequest}. It is empty if the sender does not serve that block. */
-  record MissingResponse(ChainKind chain, Hash value, List<SignedTransaction> transactions)
+  record MissingResponse(
+      @Field(1) ChainKind chain,
+      @Field(2) Hash value,
+      @Field(value = 3, max = BlockLimits.MAX_TRANSACTIONS) List<SignedTransaction> transactions)
       implements CompactMessage {
     public static final Codec<MissingResponse> CODEC =
-        Codec.of(
-            "missing response",
-            Limits.PROPOSAL_MESSAGE_BYTES,
-            Field.of(1, "chain", ChainKind.TYPE, MissingResponse::chain),
-            Field.of(2, "value", FieldType.HASH, MissingResponse::value),
-            Field.list(
-                3,
-                "transactions",
-                BlockLimits.MAX_TRANSACTIONS,
-                SignedTransaction.CODEC,
-                MissingResponse::transactions),
-            MissingResponse::new);
+        Codec.of(MissingResponse.class, "missing response", Limits.PROPOSAL_MESSAGE_BYTES);
 
     public MissingResponse {
       transactions = Bounds.limited(transactions, BlockLimits.MAX_TRANSACTIONS);

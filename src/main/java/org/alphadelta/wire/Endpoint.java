@@ -13,7 +13,6 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A validator's announcement of its node key and address. Its signature is bound to the network and
@@ -24,12 +23,12 @@ import org.alphadelta.core.codec.FieldType;
  * @param sentries the nodes to dial in its place, which share its budget
  */
 public record Endpoint(
-    NetworkId network,
-    PublicKey validator,
-    PublicKey nodeKey,
-    Optional<ListenAddress> address,
-    long serial,
-    List<Sentry> sentries)
+    @Field(1) NetworkId network,
+    @Field(2) PublicKey validator,
+    @Field(3) PublicKey nodeKey,
+    @Field(4) Optional<ListenAddress> address,
+    @Field(5) long serial,
+    @Field(value = 6, max = MAX_SENTRIES) List<Sentry> sentries)
     implements Canonical {
 
   public static final int MAX_SENTRIES = 4;
@@ -38,14 +37,9 @@ public record Endpoint(
   static final int MAX_BYTES = 2 * Codec.SMALL_BYTES;
 
   /** A sentry's node key, and the address that it advertises. */
-  public record Sentry(PublicKey nodeKey, ListenAddress address) implements Canonical {
-    public static final Codec<Sentry> CODEC =
-        Codec.of(
-            "sentry",
-            Codec.SMALL_BYTES,
-            Field.of(1, "node_key", FieldType.PUBLIC_KEY, Sentry::nodeKey),
-            Field.of(2, "address", ListenAddress.CODEC, Sentry::address),
-            Sentry::new);
+  public record Sentry(@Field(1) PublicKey nodeKey, @Field(2) ListenAddress address)
+      implements Canonical {
+    public static final Codec<Sentry> CODEC = Codec.of(Sentry.class, "sentry", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -53,17 +47,7 @@ public record Endpoint(
     }
   }
 
-  public static final Codec<Endpoint> CODEC =
-      Codec.of(
-          "endpoint",
-          MAX_BYTES,
-          Field.of(1, "network", NetworkId.TYPE, Endpoint::network),
-          Field.of(2, "validator", FieldType.PUBLIC_KEY, Endpoint::validator),
-          Field.of(3, "node_key", FieldType.PUBLIC_KEY, Endpoint::nodeKey),
-          Field.optional(4, "address", ListenAddress.CODEC, Endpoint::address),
-          Field.of(5, "serial", FieldType.UINT64, Endpoint::serial),
-          Field.list(6, "sentries", MAX_SENTRIES, Sentry.CODEC, Endpoint::sentries),
-          Endpoint::new);
+  public static final Codec<Endpoint> CODEC = Codec.of(Endpoint.class, "endpoint", MAX_BYTES);
 
   public Endpoint {
     checkArgument(serial >= 0, "a serial number must not be negative, found %s", serial);

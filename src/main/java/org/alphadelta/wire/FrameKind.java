@@ -8,8 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.wire.CompactMessage.CompactBody;
 import org.alphadelta.wire.CompactMessage.MissingRequest;
 import org.alphadelta.wire.CompactMessage.MissingResponse;
@@ -55,44 +53,37 @@ public enum FrameKind {
   PROPOSAL(
       5,
       FrameHandling.PROPOSAL,
-      PeerMessage.ConsensusFrame.codec(
-          ConsensusMessage.ProposalMessage.CODEC, ConsensusMessage.ProposalMessage.class),
+      PeerMessage.ConsensusFrame.codec(ConsensusMessage.ProposalMessage.CODEC),
       PeerMessage.ConsensusFrame.class),
   VOTE(
       6,
       FrameHandling.VOTE,
-      PeerMessage.ConsensusFrame.codec(
-          ConsensusMessage.VoteMessage.CODEC, ConsensusMessage.VoteMessage.class),
+      PeerMessage.ConsensusFrame.codec(ConsensusMessage.VoteMessage.CODEC),
       PeerMessage.ConsensusFrame.class),
   POLKA(
       7,
       FrameHandling.POLKA,
-      PeerMessage.ConsensusFrame.codec(
-          ConsensusMessage.PolkaMessage.CODEC, ConsensusMessage.PolkaMessage.class),
+      PeerMessage.ConsensusFrame.codec(ConsensusMessage.PolkaMessage.CODEC),
       PeerMessage.ConsensusFrame.class),
   VALUE_REQUEST(
       8,
       FrameHandling.VALUE_REQUEST,
-      PeerMessage.ConsensusFrame.codec(
-          ConsensusMessage.ValueRequest.CODEC, ConsensusMessage.ValueRequest.class),
+      PeerMessage.ConsensusFrame.codec(ConsensusMessage.ValueRequest.CODEC),
       PeerMessage.ConsensusFrame.class),
   VALUE_RESPONSE(
       9,
       FrameHandling.VALUE_RESPONSE,
-      PeerMessage.ConsensusFrame.codec(
-          ConsensusMessage.ValueResponse.CODEC, ConsensusMessage.ValueResponse.class),
+      PeerMessage.ConsensusFrame.codec(ConsensusMessage.ValueResponse.CODEC),
       PeerMessage.ConsensusFrame.class),
   HEIGHT_QUERY(
       10,
       FrameHandling.HEIGHT_QUERY,
-      PeerMessage.ConsensusFrame.codec(
-          ConsensusMessage.HeightQuery.CODEC, ConsensusMessage.HeightQuery.class),
+      PeerMessage.ConsensusFrame.codec(ConsensusMessage.HeightQuery.CODEC),
       PeerMessage.ConsensusFrame.class),
   HEIGHT_ANSWER(
       11,
       FrameHandling.HEIGHT_ANSWER,
-      PeerMessage.ConsensusFrame.codec(
-          ConsensusMessage.HeightAnswer.CODEC, ConsensusMessage.HeightAnswer.class),
+      PeerMessage.ConsensusFrame.codec(ConsensusMessage.HeightAnswer.CODEC),
       PeerMessage.ConsensusFrame.class),
   TRANSACTIONS(12, FrameHandling.TRANSACTIONS, TransactionGossip.CODEC, TransactionGossip.class),
   CHAIN_STATUS(
@@ -194,15 +185,9 @@ public enum FrameKind {
     this.type = type;
     this.message = message.as(m -> m, type::cast);
     this.envelope =
-        Codec.of(
-            "message",
-            handling.size().cap(),
-            Field.of(
-                number,
-                name().toLowerCase(Locale.ROOT),
-                FieldType.message(this.message),
-                Envelope::message),
-            Envelope::new);
+        this.message
+            .wrapped("message", handling.size().cap(), number, name().toLowerCase(Locale.ROOT))
+            .as(Envelope::new, Envelope::message);
   }
 
   /** Returns this kind's field number in the envelope. */

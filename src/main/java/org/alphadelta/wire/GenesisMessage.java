@@ -9,7 +9,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -40,14 +39,10 @@ public sealed interface GenesisMessage extends PeerMessage
           StateMessage.HeadersRequest,
           StateMessage.InheritanceRequest {}
 
-  record AttestationsRequest(NetworkId network, int generation) implements Request {
+  record AttestationsRequest(@Field(1) NetworkId network, @Field(2) int generation)
+      implements Request {
     public static final Codec<AttestationsRequest> CODEC =
-        Codec.of(
-            "attestations request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "network", NetworkId.TYPE, AttestationsRequest::network),
-            Field.of(2, "generation", FieldType.UINT32, AttestationsRequest::generation),
-            AttestationsRequest::new);
+        Codec.of(AttestationsRequest.class, "attestations request", Codec.SMALL_BYTES);
 
     public AttestationsRequest {
       Bounds.require(generation >= 0, "a generation", generation);
@@ -58,18 +53,11 @@ public sealed interface GenesisMessage extends PeerMessage
    * Carries attestations, which are validators' signatures over the genesis hashes. The sender
    * includes its own attestation and those that it has collected from others.
    */
-  record Attestations(List<SignedAttestation> attestations) implements GenesisMessage {
+  record Attestations(
+      @Field(value = 1, max = Limits.MAX_ATTESTATIONS) List<SignedAttestation> attestations)
+      implements GenesisMessage {
     public static final Codec<Attestations> CODEC =
-        Codec.of(
-            "attestations",
-            Limits.ATTESTATIONS_BYTES,
-            Field.list(
-                1,
-                "attestations",
-                Limits.MAX_ATTESTATIONS,
-                SignedAttestation.CODEC,
-                Attestations::attestations),
-            Attestations::new);
+        Codec.of(Attestations.class, "attestations", Limits.ATTESTATIONS_BYTES);
 
     public Attestations {
       attestations = Bounds.limited(attestations, Limits.MAX_ATTESTATIONS);
@@ -94,15 +82,11 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /** Requests chunk {@code index} (from 0) of one genesis; see {@link Manifest}. */
-  record GenesisChunkRequest(GenesisPairId pair, ChainKind chain, int index) implements Request {
+  record GenesisChunkRequest(
+      @Field(1) GenesisPairId pair, @Field(2) ChainKind chain, @Field(3) int index)
+      implements Request {
     public static final Codec<GenesisChunkRequest> CODEC =
-        Codec.of(
-            "genesis chunk request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "pair", GenesisPairId.CODEC, GenesisChunkRequest::pair),
-            Field.of(2, "chain", ChainKind.TYPE, GenesisChunkRequest::chain),
-            Field.of(3, "index", FieldType.UINT32, GenesisChunkRequest::index),
-            GenesisChunkRequest::new);
+        Codec.of(GenesisChunkRequest.class, "genesis chunk request", Codec.SMALL_BYTES);
 
     public GenesisChunkRequest {
       Bounds.require(index >= 0 && index < Limits.MAX_CHUNKS, "a chunk index", index);
@@ -113,17 +97,11 @@ public sealed interface GenesisMessage extends PeerMessage
    * Carries one chunk of an Alpha or Delta genesis. {@code alpha} is the Alpha genesis hash, which
    * identifies both chains. Empty {@code content} means that the sender does not have the chunk.
    */
-  record GenesisChunk(Hash alpha, ChainKind chain, int index, Bytes content)
+  record GenesisChunk(
+      @Field(1) Hash alpha, @Field(2) ChainKind chain, @Field(3) int index, @Field(4) Bytes content)
       implements GenesisMessage {
     public static final Codec<GenesisChunk> CODEC =
-        Codec.of(
-            "genesis chunk",
-            Limits.GENESIS_CHUNK_BYTES,
-            Field.of(1, "alpha", FieldType.HASH, GenesisChunk::alpha),
-            Field.of(2, "chain", ChainKind.TYPE, GenesisChunk::chain),
-            Field.of(3, "index", FieldType.UINT32, GenesisChunk::index),
-            Field.of(4, "content", FieldType.BYTES, GenesisChunk::content),
-            GenesisChunk::new);
+        Codec.of(GenesisChunk.class, "genesis chunk", Limits.GENESIS_CHUNK_BYTES);
 
     public GenesisChunk {
       Bounds.require(index >= 0 && index < Limits.MAX_CHUNKS, "a chunk index", index);
@@ -131,13 +109,9 @@ public sealed interface GenesisMessage extends PeerMessage
     }
   }
 
-  record ParametersRequest(Cid cid) implements Request {
+  record ParametersRequest(@Field(1) Cid cid) implements Request {
     public static final Codec<ParametersRequest> CODEC =
-        Codec.of(
-            "parameters request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "cid", FieldType.CID, ParametersRequest::cid),
-            ParametersRequest::new);
+        Codec.of(ParametersRequest.class, "parameters request", Codec.SMALL_BYTES);
   }
 
   /**
@@ -145,14 +119,12 @@ public sealed interface GenesisMessage extends PeerMessage
    * the sender does not have the file. Before decoding the file, the receiver checks that it hashes
    * to {@code cid}.
    */
-  record ParametersResponse(Cid cid, Bytes content) implements GenesisMessage {
+  record ParametersResponse(@Field(1) Cid cid, @Field(2) Bytes content) implements GenesisMessage {
     public static final Codec<ParametersResponse> CODEC =
         Codec.of(
+            ParametersResponse.class,
             "parameters response",
-            Limits.PARAMETERS_BYTES + Codec.SMALL_BYTES,
-            Field.of(1, "cid", FieldType.CID, ParametersResponse::cid),
-            Field.of(2, "content", FieldType.BYTES, ParametersResponse::content),
-            ParametersResponse::new);
+            Limits.PARAMETERS_BYTES + Codec.SMALL_BYTES);
 
     public ParametersResponse {
       Bounds.require(
@@ -165,16 +137,11 @@ public sealed interface GenesisMessage extends PeerMessage
    * number of times that the network has received a new genesis). The request contains no genesis
    * hash, because a joining node does not know any yet.
    */
-  record CertificatesRequest(NetworkId network, int generation, boolean asTarget)
+  record CertificatesRequest(
+      @Field(1) NetworkId network, @Field(2) int generation, @Field(3) boolean asTarget)
       implements Request {
     public static final Codec<CertificatesRequest> CODEC =
-        Codec.of(
-            "certificates request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "network", NetworkId.TYPE, CertificatesRequest::network),
-            Field.of(2, "generation", FieldType.UINT32, CertificatesRequest::generation),
-            Field.of(3, "as_target", FieldType.BOOL, CertificatesRequest::asTarget),
-            CertificatesRequest::new);
+        Codec.of(CertificatesRequest.class, "certificates request", Codec.SMALL_BYTES);
 
     public CertificatesRequest {
       Bounds.require(generation >= 0, "a generation", generation);
@@ -196,18 +163,11 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /** Carries upgrade certificates, in response to a {@link CertificatesRequest}. */
-  record Certificates(List<UpgradeCertificate> certificates) implements GenesisMessage {
+  record Certificates(
+      @Field(value = 1, max = Limits.MAX_CERTIFICATES) List<UpgradeCertificate> certificates)
+      implements GenesisMessage {
     public static final Codec<Certificates> CODEC =
-        Codec.of(
-            "certificates",
-            Limits.UPGRADE_CERTIFICATES_BYTES,
-            Field.list(
-                1,
-                "certificates",
-                Limits.MAX_CERTIFICATES,
-                UpgradeCertificate.CODEC,
-                Certificates::certificates),
-            Certificates::new);
+        Codec.of(Certificates.class, "certificates", Limits.UPGRADE_CERTIFICATES_BYTES);
 
     public Certificates {
       certificates = Bounds.limited(certificates, Limits.MAX_CERTIFICATES);
@@ -223,14 +183,10 @@ public sealed interface GenesisMessage extends PeerMessage
     }
   }
 
-  record Endpoints(List<SignedEndpoint> endpoints) implements GenesisMessage {
+  record Endpoints(@Field(value = 1, max = Limits.MAX_ENDPOINTS) List<SignedEndpoint> endpoints)
+      implements GenesisMessage {
     public static final Codec<Endpoints> CODEC =
-        Codec.of(
-            "endpoints",
-            Limits.ENDPOINTS_BYTES,
-            Field.list(
-                1, "endpoints", Limits.MAX_ENDPOINTS, SignedEndpoint.CODEC, Endpoints::endpoints),
-            Endpoints::new);
+        Codec.of(Endpoints.class, "endpoints", Limits.ENDPOINTS_BYTES);
 
     public Endpoints {
       endpoints = Bounds.limited(endpoints, Limits.MAX_ENDPOINTS);

@@ -11,7 +11,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
@@ -28,19 +27,11 @@ public sealed interface HandshakeMessage extends WireMessage
    * @param validators at most {@link Limits#MAX_PROVEN_KEYS} validator keys. More may follow after
    *     the handshake.
    */
-  record Proof(Signature node, List<PeerMessage.KeyProof> validators) implements HandshakeMessage {
-    public static final Codec<Proof> CODEC =
-        Codec.of(
-            "proof",
-            Codec.SMALL_BYTES,
-            Field.of(1, "node", FieldType.SIGNATURE, Proof::node),
-            Field.list(
-                2,
-                "validators",
-                Limits.MAX_PROVEN_KEYS,
-                PeerMessage.KeyProof.CODEC,
-                Proof::validators),
-            Proof::new);
+  record Proof(
+      @Field(1) Signature node,
+      @Field(value = 2, max = Limits.MAX_PROVEN_KEYS) List<PeerMessage.KeyProof> validators)
+      implements HandshakeMessage {
+    public static final Codec<Proof> CODEC = Codec.of(Proof.class, "proof", Codec.SMALL_BYTES);
 
     public Proof {
       validators = Bounds.limited(validators, Limits.MAX_PROVEN_KEYS);
@@ -51,13 +42,9 @@ public sealed interface HandshakeMessage extends WireMessage
    * The last message of a successful handshake. The listener has verified the dialer's keys, and
    * {@code scope} says which messages the connection may carry.
    */
-  record Welcome(Scope scope) implements HandshakeMessage {
+  record Welcome(@Field(1) Scope scope) implements HandshakeMessage {
     public static final Codec<Welcome> CODEC =
-        Codec.of(
-            "welcome",
-            Codec.SMALL_BYTES,
-            Field.of(1, "scope", Scope.TYPE, Welcome::scope),
-            Welcome::new);
+        Codec.of(Welcome.class, "welcome", Codec.SMALL_BYTES);
   }
 
   /**
@@ -68,27 +55,14 @@ public sealed interface HandshakeMessage extends WireMessage
    * @param certificates upgrade certificates that may show how the requested chains were replaced
    */
   record Refusal(
-      RefusalCode code,
-      String found,
-      String expected,
-      Optional<GenesisPairId> held,
-      List<UpgradeCertificate> certificates)
+      @Field(1) RefusalCode code,
+      @Field(2) String found,
+      @Field(3) String expected,
+      @Field(4) Optional<GenesisPairId> held,
+      @Field(value = 5, max = Limits.MAX_CERTIFICATES) List<UpgradeCertificate> certificates)
       implements HandshakeMessage {
     public static final Codec<Refusal> CODEC =
-        Codec.of(
-            "refusal",
-            Limits.REFUSAL_BYTES,
-            Field.of(1, "code", RefusalCode.TYPE, Refusal::code),
-            Field.of(2, "found", FieldType.TEXT, Refusal::found),
-            Field.of(3, "expected", FieldType.TEXT, Refusal::expected),
-            Field.optional(4, "held", GenesisPairId.CODEC, Refusal::held),
-            Field.list(
-                5,
-                "certificates",
-                Limits.MAX_CERTIFICATES,
-                UpgradeCertificate.CODEC,
-                Refusal::certificates),
-            Refusal::new);
+        Codec.of(Refusal.class, "refusal", Limits.REFUSAL_BYTES);
 
     public Refusal {
       Text.require("refusal", found, Text.MAX_SENTENCE);

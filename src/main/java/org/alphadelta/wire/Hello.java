@@ -7,7 +7,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The first message that each side sends in a handshake. Its node key is unproven until the
@@ -21,28 +20,16 @@ import org.alphadelta.core.codec.FieldType;
  * @param software the sender's software version, for display
  */
 public record Hello(
-    int protocolMin,
-    int protocolMax,
-    Wanted wanted,
-    Bytes nonce,
-    PublicKey nodeKey,
-    Optional<ListenAddress> listen,
-    Optional<Long> activation,
-    String software)
+    @Field(1) int protocolMin,
+    @Field(2) int protocolMax,
+    @Field(3) Wanted wanted,
+    @Field(4) Bytes nonce,
+    @Field(5) PublicKey nodeKey,
+    @Field(7) Optional<ListenAddress> listen,
+    @Field(value = 8, name = "activation_height") Optional<Long> activation,
+    @Field(9) String software)
     implements HandshakeMessage {
-  public static final Codec<Hello> CODEC =
-      Codec.of(
-          "hello",
-          Codec.SMALL_BYTES,
-          Field.of(1, "protocol_min", FieldType.UINT32, Hello::protocolMin),
-          Field.of(2, "protocol_max", FieldType.UINT32, Hello::protocolMax),
-          Field.of(3, "wanted", Wanted.CODEC, Hello::wanted),
-          Field.of(4, "nonce", FieldType.BYTES, Hello::nonce),
-          Field.of(5, "node_key", FieldType.PUBLIC_KEY, Hello::nodeKey),
-          Field.optional(7, "listen", ListenAddress.CODEC, Hello::listen),
-          Field.optional(8, "activation_height", FieldType.UINT64, Hello::activation),
-          Field.of(9, "software", FieldType.TEXT, Hello::software),
-          Hello::new);
+  public static final Codec<Hello> CODEC = Codec.of(Hello.class, "hello", Codec.SMALL_BYTES);
 
   public static final int NONCE_BYTES = 32;
 

@@ -13,7 +13,6 @@ import org.alphadelta.core.Digits;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A host and a TCP port to listen on or to dial. Configuration, peer messages and output all use
@@ -22,14 +21,9 @@ import org.alphadelta.core.codec.FieldType;
  * @param host a lower-case host name or a normalized IP address (RFC 5952), without brackets; names
  *     are not resolved
  */
-public record ListenAddress(String host, int port) implements Canonical {
+public record ListenAddress(@Field(1) String host, @Field(2) int port) implements Canonical {
   public static final Codec<ListenAddress> CODEC =
-      Codec.of(
-          "listen address",
-          Codec.SMALL_BYTES,
-          Field.of(1, "host", FieldType.TEXT, ListenAddress::host),
-          Field.of(2, "port", FieldType.UINT32, ListenAddress::port),
-          ListenAddress::new);
+      Codec.of(ListenAddress.class, "listen address", Codec.SMALL_BYTES);
 
   /** Describes the accepted format, to follow "expected" in an error message. */
   public static final String EXPECTED = "host:port, with an IPv6 address in brackets";

@@ -39,16 +39,13 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /** Carries one consensus message for a chain. */
-  record ConsensusFrame(ChainKind chain, ConsensusMessage message) implements OfChain {
+  record ConsensusFrame(@Field(1) ChainKind chain, @Field(2) ConsensusMessage message)
+      implements OfChain {
     /** Returns the codec for frames that carry one type of consensus message. */
-    static <M extends ConsensusMessage> Codec<ConsensusFrame> codec(
-        Codec<M> message, Class<M> type) {
-      return Codec.of(
-          message.type().replace(" message", "") + " frame",
-          message.cap(),
-          Field.of(1, "chain", ChainKind.TYPE, ConsensusFrame::chain),
-          Field.of(2, "message", message, frame -> type.cast(frame.message())),
-          ConsensusFrame::new);
+    static Codec<ConsensusFrame> codec(Codec<? extends ConsensusMessage> message) {
+      String name = message.type().replace(" message", "") + " frame";
+      return Codec.of(ConsensusFrame.class, name, message.cap())
+          .with(2, FieldType.message(message));
     }
 
     /**
@@ -82,18 +79,12 @@ public sealed interface PeerMessage extends WireMessage
     }
   }
 
-  record TransactionGossip(List<SignedTransaction> transactions) implements PeerMessage {
+  record TransactionGossip(
+      @Field(value = 1, max = Limits.MAX_GOSSIPED_TRANSACTIONS)
+          List<SignedTransaction> transactions)
+      implements PeerMessage {
     public static final Codec<TransactionGossip> CODEC =
-        Codec.of(
-            "transaction gossip",
-            Limits.GOSSIP_BYTES,
-            Field.list(
-                1,
-                "transactions",
-                Limits.MAX_GOSSIPED_TRANSACTIONS,
-                SignedTransaction.CODEC,
-                TransactionGossip::transactions),
-            TransactionGossip::new);
+        Codec.of(TransactionGossip.class, "transaction gossip", Limits.GOSSIP_BYTES);
 
     public TransactionGossip {
       transactions = Bounds.limited(transactions, Limits.MAX_GOSSIPED_TRANSACTIONS);
@@ -122,16 +113,14 @@ public sealed interface PeerMessage extends WireMessage
    *
    * @param clockMillis the sender's wall clock in Unix time, or 0 if it announces none
    */
-  record ChainStatus(ChainKind chain, long height, Hash head, long clockMillis) implements OfChain {
+  record ChainStatus(
+      @Field(1) ChainKind chain,
+      @Field(2) long height,
+      @Field(3) Hash head,
+      @Field(4) long clockMillis)
+      implements OfChain {
     public static final Codec<ChainStatus> CODEC =
-        Codec.of(
-            "chain status",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", ChainKind.TYPE, ChainStatus::chain),
-            Field.of(2, "height", FieldType.UINT64, ChainStatus::height),
-            Field.of(3, "head", FieldType.HASH, ChainStatus::head),
-            Field.of(4, "clock_millis", FieldType.UINT64, ChainStatus::clockMillis),
-            ChainStatus::new);
+        Codec.of(ChainStatus.class, "chain status", Codec.SMALL_BYTES);
 
     public ChainStatus {
       Bounds.require(height >= 0, "a height", height);
@@ -139,13 +128,8 @@ public sealed interface PeerMessage extends WireMessage
     }
   }
 
-  record Ping(long nonce) implements PeerMessage {
-    public static final Codec<Ping> CODEC =
-        Codec.of(
-            "ping",
-            Codec.SMALL_BYTES,
-            Field.of(1, "nonce", FieldType.UINT64, Ping::nonce),
-            Ping::new);
+  record Ping(@Field(1) long nonce) implements PeerMessage {
+    public static final Codec<Ping> CODEC = Codec.of(Ping.class, "ping", Codec.SMALL_BYTES);
 
     public Ping {
       Bounds.require(nonce >= 0, "a nonce", nonce);
@@ -153,13 +137,8 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /** Responds to the ping with the same nonce. */
-  record Pong(long nonce) implements PeerMessage {
-    public static final Codec<Pong> CODEC =
-        Codec.of(
-            "pong",
-            Codec.SMALL_BYTES,
-            Field.of(1, "nonce", FieldType.UINT64, Pong::nonce),
-            Pong::new);
+  record Pong(@Field(1) long nonce) implements PeerMessage {
+    public static final Codec<Pong> CODEC = Codec.of(Pong.class, "pong", Codec.SMALL_BYTES);
 
     public Pong {
       Bounds.require(nonce >= 0, "a nonce", nonce);
@@ -170,13 +149,10 @@ public sealed interface PeerMessage extends WireMessage
    * Announces that the sender's Alpha chain will activate an upgrade at this height. It is needed
    * for connections that are already open; the handshake of a new connection includes the height.
    */
-  record UpgradeScheduled(long activation) implements PeerMessage {
+  record UpgradeScheduled(@Field(value = 1, name = "activation_height") long activation)
+      implements PeerMessage {
     public static final Codec<UpgradeScheduled> CODEC =
-        Codec.of(
-            "upgrade scheduled",
-            Codec.SMALL_BYTES,
-            Field.of(1, "activation_height", FieldType.UINT64, UpgradeScheduled::activation),
-            UpgradeScheduled::new);
+        Codec.of(UpgradeScheduled.class, "upgrade scheduled", Codec.SMALL_BYTES);
 
     public UpgradeScheduled {
       Bounds.require(activation >= 1, "an activation height", activation);
@@ -188,27 +164,18 @@ public sealed interface PeerMessage extends WireMessage
    * connection, so it is valid on no other ({@link Handshake#prove}). It is part of the handshake's
    * proof, or follows later if the key is new or its signer was away.
    */
-  record KeyProof(PublicKey key, Signature signature) implements PeerMessage {
+  record KeyProof(@Field(1) PublicKey key, @Field(2) Signature signature) implements PeerMessage {
     public static final Codec<KeyProof> CODEC =
-        Codec.of(
-            "key proof",
-            Codec.SMALL_BYTES,
-            Field.of(1, "key", FieldType.PUBLIC_KEY, KeyProof::key),
-            Field.of(2, "signature", FieldType.SIGNATURE, KeyProof::signature),
-            KeyProof::new);
+        Codec.of(KeyProof.class, "key proof", Codec.SMALL_BYTES);
   }
 
   /**
    * Says whether the sender counts the receiver as a committee member. A node that is behind does
    * not know the newer members. It would drop their votes, and disconnect them for a large block.
    */
-  record Recognition(Verdict verdict) implements PeerMessage {
+  record Recognition(@Field(1) Verdict verdict) implements PeerMessage {
     public static final Codec<Recognition> CODEC =
-        Codec.of(
-            "recognition",
-            Codec.SMALL_BYTES,
-            Field.of(1, "verdict", Verdict.TYPE, Recognition::verdict),
-            Recognition::new);
+        Codec.of(Recognition.class, "recognition", Codec.SMALL_BYTES);
 
     /** The receiver's standing with the sender. */
     public enum Verdict implements Numbered {
@@ -231,15 +198,10 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /** Requests up to {@code count} consecutive committed blocks, starting at height {@code from}. */
-  record BlocksRequest(ChainKind chain, long from, int count) implements OfChain {
+  record BlocksRequest(@Field(1) ChainKind chain, @Field(2) long from, @Field(3) int count)
+      implements OfChain {
     public static final Codec<BlocksRequest> CODEC =
-        Codec.of(
-            "blocks request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", ChainKind.TYPE, BlocksRequest::chain),
-            Field.of(2, "from", FieldType.UINT64, BlocksRequest::from),
-            Field.of(3, "count", FieldType.UINT32, BlocksRequest::count),
-            BlocksRequest::new);
+        Codec.of(BlocksRequest.class, "blocks request", Codec.SMALL_BYTES);
 
     public BlocksRequest {
       Bounds.require(from >= 1, "a first height", from);
@@ -258,14 +220,11 @@ public sealed interface PeerMessage extends WireMessage
    * is empty if the sender lacks the first block. Each element is an encoded {@link
    * CertifiedBlock}, so the sender can serve it from its store without decoding.
    */
-  record BlocksResponse(ChainKind chain, List<Bytes> blocks) implements OfChain {
+  record BlocksResponse(
+      @Field(1) ChainKind chain, @Field(value = 2, max = Limits.MAX_BLOCKS) List<Bytes> blocks)
+      implements OfChain {
     public static final Codec<BlocksResponse> CODEC =
-        Codec.of(
-            "blocks response",
-            Limits.BLOCKS_RESPONSE_BYTES,
-            Field.of(1, "chain", ChainKind.TYPE, BlocksResponse::chain),
-            Field.list(2, "blocks", Limits.MAX_BLOCKS, FieldType.BYTES, BlocksResponse::blocks),
-            BlocksResponse::new);
+        Codec.of(BlocksResponse.class, "blocks response", Limits.BLOCKS_RESPONSE_BYTES);
 
     public BlocksResponse {
       blocks = Bounds.limited(blocks, Limits.MAX_BLOCKS);
@@ -290,14 +249,9 @@ public sealed interface PeerMessage extends WireMessage
    * The sender's last message before it closes the connection. {@code text} is an explanation for
    * logs.
    */
-  record Goodbye(GoodbyeReason reason, String text) implements PeerMessage {
+  record Goodbye(@Field(1) GoodbyeReason reason, @Field(2) String text) implements PeerMessage {
     public static final Codec<Goodbye> CODEC =
-        Codec.of(
-            "goodbye",
-            Codec.SMALL_BYTES,
-            Field.of(1, "reason", GoodbyeReason.TYPE, Goodbye::reason),
-            Field.of(2, "text", FieldType.TEXT, Goodbye::text),
-            Goodbye::new);
+        Codec.of(Goodbye.class, "goodbye", Codec.SMALL_BYTES);
 
     public Goodbye {
       Text.require("goodbye", text, Text.MAX_SENTENCE);

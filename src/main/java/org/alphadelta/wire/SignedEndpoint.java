@@ -7,19 +7,14 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * An endpoint with its validator's signature. Creating this record does not verify the signature.
  */
-public record SignedEndpoint(Endpoint endpoint, Signature signature) implements Canonical {
+public record SignedEndpoint(@Field(1) Endpoint endpoint, @Field(2) Signature signature)
+    implements Canonical {
   public static final Codec<SignedEndpoint> CODEC =
-      Codec.of(
-          "signed endpoint",
-          Endpoint.MAX_BYTES,
-          Field.of(1, "endpoint", Endpoint.CODEC, SignedEndpoint::endpoint),
-          Field.of(2, "signature", FieldType.SIGNATURE, SignedEndpoint::signature),
-          SignedEndpoint::new);
+      Codec.of(SignedEndpoint.class, "signed endpoint", Endpoint.MAX_BYTES);
 
   public static SignedEndpoint sign(Endpoint endpoint, Signer validator) {
     return new SignedEndpoint(endpoint, validator.sign(endpoint.signingBytes()));

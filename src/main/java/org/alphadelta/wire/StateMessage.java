@@ -8,7 +8,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.sync.ChangePage;
 import org.alphadelta.ledger.sync.HeaderRange;
@@ -22,24 +21,15 @@ import org.alphadelta.ledger.tree.StateOutline;
  * sender does not have the data.
  */
 public sealed interface StateMessage extends GenesisMessage {
-  record OutlineRequest(Hash tree) implements StateMessage, Request {
+  record OutlineRequest(@Field(1) Hash tree) implements StateMessage, Request {
     public static final Codec<OutlineRequest> CODEC =
-        Codec.of(
-            "state outline request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "tree", FieldType.HASH, OutlineRequest::tree),
-            OutlineRequest::new);
+        Codec.of(OutlineRequest.class, "state outline request", Codec.SMALL_BYTES);
   }
 
   /** Carries an encoded {@link StateOutline}. */
-  record OutlineResponse(Hash tree, Bytes content) implements StateMessage {
+  record OutlineResponse(@Field(1) Hash tree, @Field(2) Bytes content) implements StateMessage {
     public static final Codec<OutlineResponse> CODEC =
-        Codec.of(
-            "state outline response",
-            Limits.STATE_OUTLINE_BYTES,
-            Field.of(1, "tree", FieldType.HASH, OutlineResponse::tree),
-            Field.of(2, "content", FieldType.BYTES, OutlineResponse::content),
-            OutlineResponse::new);
+        Codec.of(OutlineResponse.class, "state outline response", Limits.STATE_OUTLINE_BYTES);
 
     public OutlineResponse {
       Bounds.require(
@@ -51,26 +41,16 @@ public sealed interface StateMessage extends GenesisMessage {
    * Requests one chunk of a state tree. {@code tree} is the tree's root hash. {@code part} is the
    * hash of the part whose entries are wanted, as listed in the tree's {@link StateOutline}.
    */
-  record ChunkRequest(Hash tree, Hash part) implements StateMessage, Request {
+  record ChunkRequest(@Field(1) Hash tree, @Field(2) Hash part) implements StateMessage, Request {
     public static final Codec<ChunkRequest> CODEC =
-        Codec.of(
-            "state chunk request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "tree", FieldType.HASH, ChunkRequest::tree),
-            Field.of(2, "part", FieldType.HASH, ChunkRequest::part),
-            ChunkRequest::new);
+        Codec.of(ChunkRequest.class, "state chunk request", Codec.SMALL_BYTES);
   }
 
   /** Carries an encoded {@link StateChunk}. */
-  record ChunkResponse(Hash tree, Hash part, Bytes content) implements StateMessage {
+  record ChunkResponse(@Field(1) Hash tree, @Field(2) Hash part, @Field(3) Bytes content)
+      implements StateMessage {
     public static final Codec<ChunkResponse> CODEC =
-        Codec.of(
-            "state chunk response",
-            Limits.STATE_CHUNK_BYTES,
-            Field.of(1, "tree", FieldType.HASH, ChunkResponse::tree),
-            Field.of(2, "part", FieldType.HASH, ChunkResponse::part),
-            Field.of(3, "content", FieldType.BYTES, ChunkResponse::content),
-            ChunkResponse::new);
+        Codec.of(ChunkResponse.class, "state chunk response", Limits.STATE_CHUNK_BYTES);
 
     public ChunkResponse {
       Bounds.require(content.length() <= StateChunk.MAX_BYTES, "a chunk's size", content.length());
@@ -80,26 +60,18 @@ public sealed interface StateMessage extends GenesisMessage {
   /**
    * Requests the newest state snapshot of the Alpha and Delta chains that {@code pair} identifies.
    */
-  record SnapshotRequest(GenesisPairId pair) implements StateMessage, Request {
+  record SnapshotRequest(@Field(1) GenesisPairId pair) implements StateMessage, Request {
     public static final Codec<SnapshotRequest> CODEC =
-        Codec.of(
-            "snapshot request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "pair", GenesisPairId.CODEC, SnapshotRequest::pair),
-            SnapshotRequest::new);
+        Codec.of(SnapshotRequest.class, "snapshot request", Codec.SMALL_BYTES);
   }
 
   /**
    * Carries an encoded {@link PairSnapshot}, and the number of validator changes that the sender
    * can prove for each chain. Those may be newer than the snapshot, and are stated without one too.
    */
-  record SnapshotResponse(Bytes content) implements StateMessage {
+  record SnapshotResponse(@Field(1) Bytes content) implements StateMessage {
     public static final Codec<SnapshotResponse> CODEC =
-        Codec.of(
-            "snapshot response",
-            Limits.SNAPSHOT_BYTES,
-            Field.of(1, "content", FieldType.BYTES, SnapshotResponse::content),
-            SnapshotResponse::new);
+        Codec.of(SnapshotResponse.class, "snapshot response", Limits.SNAPSHOT_BYTES);
 
     public SnapshotResponse {
       Bounds.require(
@@ -108,14 +80,10 @@ public sealed interface StateMessage extends GenesisMessage {
   }
 
   /** Requests a {@link ChangePage} of a chain's validator changes. The first page is 0. */
-  record ChangesRequest(ChainId chain, int page) implements StateMessage, Request {
+  record ChangesRequest(@Field(1) ChainId chain, @Field(2) int page)
+      implements StateMessage, Request {
     public static final Codec<ChangesRequest> CODEC =
-        Codec.of(
-            "changes request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, ChangesRequest::chain),
-            Field.of(2, "page", FieldType.UINT32, ChangesRequest::page),
-            ChangesRequest::new);
+        Codec.of(ChangesRequest.class, "changes request", Codec.SMALL_BYTES);
 
     public ChangesRequest {
       Bounds.require(page >= 0, "a page number", page);
@@ -127,15 +95,11 @@ public sealed interface StateMessage extends GenesisMessage {
    *
    * @param blocksFrom the height from which the sender has every block, or 0 if it has none
    */
-  record ChangesResponse(ChainId chain, Bytes content, long blocksFrom) implements StateMessage {
+  record ChangesResponse(
+      @Field(1) ChainId chain, @Field(2) Bytes content, @Field(3) long blocksFrom)
+      implements StateMessage {
     public static final Codec<ChangesResponse> CODEC =
-        Codec.of(
-            "changes response",
-            Limits.CHANGES_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, ChangesResponse::chain),
-            Field.of(2, "content", FieldType.BYTES, ChangesResponse::content),
-            Field.of(3, "blocks_from", FieldType.UINT64, ChangesResponse::blocksFrom),
-            ChangesResponse::new);
+        Codec.of(ChangesResponse.class, "changes response", Limits.CHANGES_BYTES);
 
     public ChangesResponse {
       Bounds.require(content.length() <= ChangePage.MAX_BYTES, "a page's size", content.length());
@@ -144,24 +108,16 @@ public sealed interface StateMessage extends GenesisMessage {
   }
 
   /** Requests the proof of the accounts that a chain inherits from its predecessor. */
-  record InheritanceRequest(ChainId chain) implements StateMessage, Request {
+  record InheritanceRequest(@Field(1) ChainId chain) implements StateMessage, Request {
     public static final Codec<InheritanceRequest> CODEC =
-        Codec.of(
-            "inheritance request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, InheritanceRequest::chain),
-            InheritanceRequest::new);
+        Codec.of(InheritanceRequest.class, "inheritance request", Codec.SMALL_BYTES);
   }
 
   /** Carries an encoded {@link Inheritance}. Its sender also serves the tree that it proves. */
-  record InheritanceResponse(ChainId chain, Bytes content) implements StateMessage {
+  record InheritanceResponse(@Field(1) ChainId chain, @Field(2) Bytes content)
+      implements StateMessage {
     public static final Codec<InheritanceResponse> CODEC =
-        Codec.of(
-            "inheritance response",
-            Limits.INHERITANCE_BYTES,
-            Field.of(1, "chain", ChainId.CODEC, InheritanceResponse::chain),
-            Field.of(2, "content", FieldType.BYTES, InheritanceResponse::content),
-            InheritanceResponse::new);
+        Codec.of(InheritanceResponse.class, "inheritance response", Limits.INHERITANCE_BYTES);
 
     public InheritanceResponse {
       Bounds.require(
@@ -170,24 +126,18 @@ public sealed interface StateMessage extends GenesisMessage {
   }
 
   /** Requests block headers, which nodes never prune. */
-  record HeadersRequest(HeaderRange range) implements StateMessage, Request {
+  record HeadersRequest(@Field(1) HeaderRange range) implements StateMessage, Request {
     public static final Codec<HeadersRequest> CODEC =
-        Codec.of(
-            "headers request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "range", HeaderRange.CODEC, HeadersRequest::range),
-            HeadersRequest::new);
+        Codec.of(HeadersRequest.class, "headers request", Codec.SMALL_BYTES);
   }
 
   /** Carries all headers of the requested range, newest first, or none. */
-  record HeadersResponse(HeaderRange range, List<Header> headers) implements StateMessage {
+  record HeadersResponse(
+      @Field(1) HeaderRange range,
+      @Field(value = 2, max = HeaderRange.MAX_COUNT) List<Header> headers)
+      implements StateMessage {
     public static final Codec<HeadersResponse> CODEC =
-        Codec.of(
-            "headers response",
-            Limits.HEADERS_BYTES,
-            Field.of(1, "range", HeaderRange.CODEC, HeadersResponse::range),
-            Field.list(2, "headers", HeaderRange.MAX_COUNT, Header.CODEC, HeadersResponse::headers),
-            HeadersResponse::new);
+        Codec.of(HeadersResponse.class, "headers response", Limits.HEADERS_BYTES);
 
     public HeadersResponse {
       Bounds.require(

@@ -6,7 +6,6 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The hello messages of both sides of a handshake. Each side signs them to prove its keys. The
@@ -14,6 +13,19 @@ import org.alphadelta.core.codec.FieldType;
  * signature cannot be reused anywhere else.
  */
 public record Transcript(Hello dialer, Hello listener) {
+  /** The fields that {@link #signingBytes} writes. */
+  private record Content(
+      @Field(1) int side,
+      @Field(2) int key,
+      @Field(3) Bytes dialerKey,
+      @Field(4) Bytes listenerKey,
+      @Field(5) Bytes dialerNonce,
+      @Field(6) Bytes listenerNonce,
+      @Field(7) Hello dialer,
+      @Field(8) Hello listener) {
+    static final Codec<Content> CODEC = Codec.of(Content.class, "transcript", Codec.SMALL_BYTES);
+  }
+
   /** The key with which a node signs the handshake: its node key or its validator key. */
   enum Key {
     NODE(1),
@@ -45,20 +57,8 @@ public record Transcript(Hello dialer, Hello listener) {
    */
   public static boolean isValidatorProof(Bytes content, Bytes message) {
     // Only the hellos are kept. Comparing with the message checks the other fields.
-    Codec<Transcript> hellos =
-        Codec.of(
-            "transcript",
-            content.length(),
-            Field.of(1, "side", FieldType.UINT32, (Transcript any) -> 0),
-            Field.of(2, "key", FieldType.UINT32, any -> 0),
-            Field.of(3, "dialer_key", FieldType.BYTES, any -> Bytes.EMPTY),
-            Field.of(4, "listener_key", FieldType.BYTES, any -> Bytes.EMPTY),
-            Field.of(5, "dialer_nonce", FieldType.BYTES, any -> Bytes.EMPTY),
-            Field.of(6, "listener_nonce", FieldType.BYTES, any -> Bytes.EMPTY),
-            Field.of(7, "dialer", Hello.CODEC, Transcript::dialer),
-            Field.of(8, "listener", Hello.CODEC, Transcript::listener),
-            (a, b, c, d, e, f, dialer, listener) -> new Transcript(dialer, listener));
-    return hellos.decode(content).toOptional().stream()
+    return Content.CODEC.decode(content, content.length()).toOptional().stream()
+        .map(found -> new Transcript(found.dialer, found.listener))
         .flatMap(
             found -> Stream.of(Side.values()).map(side -> found.signingBytes(side, Key.VALIDATOR)))
         .anyMatch(message::equals);

@@ -32,7 +32,10 @@ public sealed interface TunnelMessage extends PeerMessage {
    * @param far the members that the sender reaches over further relays
    */
   record Routes(
-      List<PublicKey> guarded, List<PublicKey> wanted, List<PublicKey> near, List<PublicKey> far)
+      @Field(value = 1, max = MAX_KEYS) List<PublicKey> guarded,
+      @Field(value = 2, max = MAX_KEYS) List<PublicKey> wanted,
+      @Field(value = 3, max = MAX_KEYS) List<PublicKey> near,
+      @Field(value = 4, max = MAX_KEYS) List<PublicKey> far)
       implements TunnelMessage {
     /** Leaves room for the keys that are members only during a change or an upgrade. */
     public static final int MAX_KEYS = 2 * Committee.MAX_MEMBERS;
@@ -41,14 +44,7 @@ public sealed interface TunnelMessage extends PeerMessage {
     public static final Routes NONE = new Routes(List.of(), List.of(), List.of(), List.of());
 
     public static final Codec<Routes> CODEC =
-        Codec.of(
-            "routes",
-            Limits.UNASKED_BYTES,
-            Field.list(1, "guarded", MAX_KEYS, FieldType.PUBLIC_KEY, Routes::guarded),
-            Field.list(2, "wanted", MAX_KEYS, FieldType.PUBLIC_KEY, Routes::wanted),
-            Field.list(3, "near", MAX_KEYS, FieldType.PUBLIC_KEY, Routes::near),
-            Field.list(4, "far", MAX_KEYS, FieldType.PUBLIC_KEY, Routes::far),
-            Routes::new);
+        Codec.of(Routes.class, "routes", Limits.UNASKED_BYTES);
 
     public Routes {
       guarded = Bounds.limited(guarded, MAX_KEYS);
@@ -63,31 +59,21 @@ public sealed interface TunnelMessage extends PeerMessage {
    *
    * @param anyRoute asks the sender's own sentry to try detours too, because earlier tunnels failed
    */
-  record TunnelOpen(long id, PublicKey target, boolean anyRoute) implements TunnelMessage {
+  record TunnelOpen(@Field(1) long id, @Field(2) PublicKey target, @Field(3) boolean anyRoute)
+      implements TunnelMessage {
     public static final Codec<TunnelOpen> CODEC =
-        Codec.of(
-            "tunnel open",
-            Codec.SMALL_BYTES,
-            Field.of(1, "id", FieldType.UINT64, TunnelOpen::id),
-            Field.of(2, "target", FieldType.PUBLIC_KEY, TunnelOpen::target),
-            Field.of(3, "any_route", FieldType.BOOL, TunnelOpen::anyRoute),
-            TunnelOpen::new);
+        Codec.of(TunnelOpen.class, "tunnel open", Codec.SMALL_BYTES);
   }
 
   /** Carries the next bytes of a tunnel. */
-  record TunnelData(long id, Bytes content) implements TunnelMessage {
+  record TunnelData(@Field(1) long id, @Field(2) Bytes content) implements TunnelMessage {
     /** Enough for one TLS record. */
     public static final int MAX_BYTES = 17 * 1024;
 
     private static final int FRAME_WEIGHT = 256;
 
     public static final Codec<TunnelData> CODEC =
-        Codec.of(
-            "tunnel data",
-            MAX_BYTES + Codec.SMALL_BYTES,
-            Field.of(1, "id", FieldType.UINT64, TunnelData::id),
-            Field.of(2, "content", FieldType.BYTES, TunnelData::content),
-            TunnelData::new);
+        Codec.of(TunnelData.class, "tunnel data", MAX_BYTES + Codec.SMALL_BYTES);
 
     public TunnelData {
       Bounds.require(content.length() <= MAX_BYTES, "the size of tunnel data", content.length());
@@ -102,14 +88,9 @@ public sealed interface TunnelMessage extends PeerMessage {
   }
 
   /** Gives back a part of the window, because the sender has passed on data of this weight. */
-  record TunnelCredit(long id, int bytes) implements TunnelMessage {
+  record TunnelCredit(@Field(1) long id, @Field(2) int bytes) implements TunnelMessage {
     public static final Codec<TunnelCredit> CODEC =
-        Codec.of(
-            "tunnel credit",
-            Codec.SMALL_BYTES,
-            Field.of(1, "id", FieldType.UINT64, TunnelCredit::id),
-            Field.of(2, "bytes", FieldType.UINT32, TunnelCredit::bytes),
-            TunnelCredit::new);
+        Codec.of(TunnelCredit.class, "tunnel credit", Codec.SMALL_BYTES);
 
     public TunnelCredit {
       Bounds.require(bytes >= 0, "a credit", bytes);
@@ -117,14 +98,9 @@ public sealed interface TunnelMessage extends PeerMessage {
   }
 
   /** Refuses or ends a tunnel. It gets no response. */
-  record TunnelClose(long id, Cause cause) implements TunnelMessage {
+  record TunnelClose(@Field(1) long id, @Field(2) Cause cause) implements TunnelMessage {
     public static final Codec<TunnelClose> CODEC =
-        Codec.of(
-            "tunnel close",
-            Codec.SMALL_BYTES,
-            Field.of(1, "id", FieldType.UINT64, TunnelClose::id),
-            Field.of(2, "cause", Cause.TYPE, TunnelClose::cause),
-            TunnelClose::new);
+        Codec.of(TunnelClose.class, "tunnel close", Codec.SMALL_BYTES);
   }
 
   /** Why a tunnel ends. */

@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * What a dialer asks for in the handshake. A {@link Pair} names specific Alpha and Delta chains by
@@ -21,14 +20,22 @@ import org.alphadelta.core.codec.FieldType;
 public sealed interface Wanted extends Canonical {
   /** Encodes a {@link Pair} with both genesis hashes, and {@link Unknown} with neither. */
   Codec<Wanted> CODEC =
-      Codec.of(
-          "wanted",
-          Codec.SMALL_BYTES,
-          Field.of(1, "network", NetworkId.TYPE, Wanted::network),
-          Field.of(2, "generation", FieldType.UINT32, Wanted::generation),
-          Field.optional(3, "alpha", FieldType.HASH, w -> w.pairId().map(GenesisPairId::alpha)),
-          Field.optional(4, "delta", FieldType.HASH, w -> w.pairId().map(GenesisPairId::delta)),
-          Wanted::of);
+      Codec.of(Fields.class, "wanted", Codec.SMALL_BYTES)
+          .as(
+              read -> of(read.network, read.generation, read.alpha, read.delta),
+              wanted ->
+                  new Fields(
+                      wanted.network(),
+                      wanted.generation(),
+                      wanted.pairId().map(GenesisPairId::alpha),
+                      wanted.pairId().map(GenesisPairId::delta)));
+
+  /** The encoded form of both kinds. */
+  record Fields(
+      @Field(1) NetworkId network,
+      @Field(2) int generation,
+      @Field(3) Optional<Hash> alpha,
+      @Field(4) Optional<Hash> delta) {}
 
   private static Wanted of(
       NetworkId network, int generation, Optional<Hash> alpha, Optional<Hash> delta) {

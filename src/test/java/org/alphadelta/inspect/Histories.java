@@ -249,11 +249,11 @@ public final class Histories {
   public static RatifierEvent approved(
       Hash id, long height, BallotCount governors, Committee stayers) {
     return new RatifierEvent.ProposalApproved(
-        CHAIN, id, height, hash("block " + height), governors, PUBLICS, stayers);
+        CHAIN, id, height, hash("block " + height), governors, PUBLICS, stayers, Optional.empty());
   }
 
   public static RatifierEvent closed(Hash id, long height, ProposalStatus status) {
     return new RatifierEvent.ProposalClosed(
-        CHAIN, id, height, hash("block " + height), GOVERNORS, PUBLICS, status);
+        CHAIN, id, height, hash("block " + height), GOVERNORS, PUBLICS, status, Optional.empty());
   }
 }

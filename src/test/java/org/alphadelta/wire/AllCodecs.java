@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
@@ -33,6 +34,10 @@ import org.alphadelta.governance.CastBallot;
 record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descriptor) {
   private static final Map<String, Descriptor> SCHEMA = schema();
 
+  /** These decode bytes that the published schema does not describe. */
+  private static final Set<String> UNPUBLISHED =
+      Set.of("org.alphadelta.serial.MachineMessages", "org.alphadelta.wire.Transcript$Content");
+
   /** Returns every message of the published schema, by name. */
   static Map<String, Descriptor> messages() {
     return SCHEMA;
@@ -43,7 +48,9 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     List<AllCodecs> found = new ArrayList<>();
     for (Class<?> holder : classes()) {
       for (Field field : holder.getDeclaredFields()) {
-        if (Modifier.isStatic(field.getModifiers()) && field.getType() == Codec.class) {
+        if (Modifier.isStatic(field.getModifiers())
+            && Codec.class.isAssignableFrom(field.getType())
+            && !UNPUBLISHED.contains(holder.getName())) {
           found.add(of(holder, field));
         }
       }

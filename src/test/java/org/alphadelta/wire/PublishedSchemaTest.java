@@ -20,15 +20,14 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
-import org.alphadelta.core.codec.Field;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that the published .proto files match the codecs, and that a parser generated from them
- * reads and writes the same bytes.
+ * Tests that the published .proto files match the records' fields, and that a parser generated from
+ * them reads and writes the same bytes.
  */
 class PublishedSchemaTest {
   private static final int ROUNDS = 40;
@@ -52,7 +51,7 @@ class PublishedSchemaTest {
         .as("%s, message %s", codec, message.getName())
         .containsExactlyElementsOf(
             message.getFields().stream().map(PublishedSchemaTest::line).toList());
-    for (Field.Line line : codec.lines()) {
+    for (Codec.Line line : codec.lines()) {
       line.message()
           .ifPresent(
               inner ->
@@ -60,7 +59,7 @@ class PublishedSchemaTest {
     }
   }
 
-  private static String line(Field.Line line) {
+  private static String line(Codec.Line line) {
     String message = line.message().map(AllCodecs::message).orElse("");
     return line(line.most() > 0, line.schema(), message, line.name(), line.number());
   }
@@ -161,7 +160,7 @@ class PublishedSchemaTest {
   void everyListHasACapAndEveryCapIsTight() {
     for (AllCodecs codec : AllCodecs.list()) {
       assertThat(codec.codec().cap()).as("%s", codec).isPositive();
-      for (Field.Line line : codec.codec().lines()) {
+      for (Codec.Line line : codec.codec().lines()) {
         FieldDescriptor field = codec.descriptor().findFieldByNumber(line.number());
         assertThat(line.most() > 0).as("%s.%s", codec, line.name()).isEqualTo(field.isRepeated());
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -112,7 +113,8 @@ class ForgedJournalTest {
                         Hash.of(new byte[Hash.LENGTH]),
                         e.governors(),
                         e.publics(),
-                        e.stayers()))),
+                        e.stayers(),
+                        Optional.empty()))),
         told(
             "succession",
             "certificate is invalid",

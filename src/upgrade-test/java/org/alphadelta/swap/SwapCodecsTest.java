@@ -141,7 +141,8 @@ class SwapCodecsTest {
                         a.block(),
                         BallotCount.NONE,
                         BallotCount.NONE,
-                        a.certificate().stayers())))
+                        a.certificate().stayers(),
+                        Optional.empty())))
         .toList();
   }
 }

@@ -29,7 +29,11 @@ import org.alphadelta.swap.ChainSwapEvent.Blocked;
  *
  * @param subject the affected field, file or operation, such as {@code alpha state_root}
  */
-public record Obstacle(Kind kind, String subject, String found, String expected)
+public record Obstacle(
+    @Field(1) Kind kind,
+    @Field(2) String subject,
+    @Field(3) String found,
+    @Field(4) String expected)
     implements Canonical, Rejection {
   /**
    * The maximum length in characters of {@code subject}, {@code found} and {@code expected}. {@link
@@ -76,14 +80,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   public static final Codec<Obstacle> CODEC =
-      Codec.of(
-          "obstacle",
-          Blocked.MAX_BYTES,
-          Field.of(1, "kind", Kind.TYPE, Obstacle::kind),
-          Field.of(2, "subject", FieldType.TEXT, Obstacle::subject),
-          Field.of(3, "found", FieldType.TEXT, Obstacle::found),
-          Field.of(4, "expected", FieldType.TEXT, Obstacle::expected),
-          Obstacle::new);
+      Codec.of(Obstacle.class, "obstacle", Blocked.MAX_BYTES);
 
   public Obstacle {
     for (String text : List.of(subject, found, expected)) {

@@ -13,7 +13,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * One entry of the consensus write-ahead log: an input to the consensus state machine, or a message
@@ -23,8 +22,7 @@ public sealed interface LogEntry extends Canonical {
   /** The size limit of an entry in bytes. The largest entry holds a block body. */
   int MAX_BYTES = ConsensusMessage.MAX_BODY_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
 
-  Codec<LogEntry> CODEC =
-      Codec.of("log entry", MAX_BYTES, Field.oneOf(family(), entry -> entry), entry -> entry);
+  Codec<LogEntry> CODEC = Codec.oneOf("log entry", MAX_BYTES, family());
 
   private static Family<LogEntry> family() {
     return Family.of(LogEntry.class)
@@ -61,7 +59,7 @@ public sealed interface LogEntry extends Canonical {
    * Records whether the node takes part in consensus ({@code true}) or only listens after a restart
    * ({@code false}). The first entry with {@code true} starts the height's first round.
    */
-  record Acting(boolean acting) implements LogEntry {}
+  record Acting(@Field(1) boolean acting) implements LogEntry {}
 
   record VoteReceived(SignedVote vote) implements LogEntry {}
 
@@ -69,9 +67,9 @@ public sealed interface LogEntry extends Canonical {
 
   record PolkaReceived(PolkaCertificate certificate) implements LogEntry {}
 
-  record BodyReceived(Hash value, Bytes body) implements LogEntry {}
+  record BodyReceived(@Field(1) Hash value, @Field(2) Bytes body) implements LogEntry {}
 
-  record Judged(Hash value, boolean valid) implements LogEntry {}
+  record Judged(@Field(1) Hash value, @Field(2) boolean valid) implements LogEntry {}
 
   record Elapsed(Timeout timeout) implements LogEntry {}
 
@@ -79,43 +77,24 @@ public sealed interface LogEntry extends Canonical {
    * Records that this node built a block to propose. This log entry is synced to disk before the
    * proposal is signed (consensus rule 23).
    */
-  record Built(int round, Hash value, Bytes body) implements LogEntry {}
+  record Built(@Field(1) int round, @Field(2) Hash value, @Field(3) Bytes body)
+      implements LogEntry {}
 
   record Own(OwnMessage message) implements LogEntry {}
 
   private static Codec<Acting> acting() {
-    return Codec.of(
-        "acting",
-        Codec.SMALL_BYTES,
-        Field.of(1, "acting", FieldType.BOOL, Acting::acting),
-        Acting::new);
+    return Codec.of(Acting.class, "acting", Codec.SMALL_BYTES);
   }
 
   private static Codec<BodyReceived> bodyReceived() {
-    return Codec.of(
-        "body received",
-        MAX_BYTES,
-        Field.of(1, "value", FieldType.HASH, BodyReceived::value),
-        Field.of(2, "body", FieldType.BYTES, BodyReceived::body),
-        BodyReceived::new);
+    return Codec.of(BodyReceived.class, "body received", MAX_BYTES);
   }
 
   private static Codec<Judged> judged() {
-    return Codec.of(
-        "judged",
-        Codec.SMALL_BYTES,
-        Field.of(1, "value", FieldType.HASH, Judged::value),
-        Field.of(2, "valid", FieldType.BOOL, Judged::valid),
-        Judged::new);
+    return Codec.of(Judged.class, "judged", Codec.SMALL_BYTES);
   }
 
   private static Codec<Built> built() {
-    return Codec.of(
-        "built",
-        MAX_BYTES,
-        Field.of(1, "round", FieldType.UINT32, Built::round),
-        Field.of(2, "value", FieldType.HASH, Built::value),
-        Field.of(3, "body", FieldType.BYTES, Built::body),
-        Built::new);
+    return Codec.of(Built.class, "built", MAX_BYTES);
   }
 }

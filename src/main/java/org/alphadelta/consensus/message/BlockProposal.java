@@ -16,7 +16,11 @@ import org.alphadelta.core.codec.FieldType;
  * present only if the block is proposed again after a polka in that round.
  */
 public record BlockProposal(
-    long height, int round, Hash value, Optional<Integer> validRound, PublicKey proposer)
+    @Field(1) long height,
+    @Field(2) int round,
+    @Field(3) Hash value,
+    @Field(value = 4, name = "valid_round_plus_one") Optional<Integer> validRound,
+    @Field(5) PublicKey proposer)
     implements Canonical {
   /** The valid round is encoded as the round plus one, so that zero means "none". */
   private static final FieldType<Optional<Integer>> VALID_ROUND =
@@ -25,15 +29,7 @@ public record BlockProposal(
           round -> round.map(r -> r + 1L).orElse(0L));
 
   public static final Codec<BlockProposal> CODEC =
-      Codec.of(
-          "round proposal",
-          Codec.SMALL_BYTES,
-          Field.of(1, "height", FieldType.UINT64, BlockProposal::height),
-          Field.of(2, "round", FieldType.UINT32, BlockProposal::round),
-          Field.of(3, "value", FieldType.HASH, BlockProposal::value),
-          Field.of(4, "valid_round_plus_one", VALID_ROUND, BlockProposal::validRound),
-          Field.of(5, "proposer", FieldType.PUBLIC_KEY, BlockProposal::proposer),
-          BlockProposal::new);
+      Codec.of(BlockProposal.class, "round proposal", Codec.SMALL_BYTES).with(4, VALID_ROUND);
 
   public BlockProposal {
     if (height < 1 || round < 0 || validRound.filter(r -> r < 0).isPresent()) {

@@ -11,28 +11,19 @@ import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Proof that more than two thirds of a committee precommitted one block in one round. Signatures
  * are sorted by key. Different nodes may hold different signer sets for the same block.
  */
-public record CommitCertificate(long height, int round, Hash value, List<VoteSignature> signatures)
+public record CommitCertificate(
+    @Field(1) long height,
+    @Field(2) int round,
+    @Field(3) Hash value,
+    @Field(value = 4, max = Committee.MAX_MEMBERS) List<VoteSignature> signatures)
     implements Canonical {
   public static final Codec<CommitCertificate> CODEC =
-      Codec.of(
-          "commit certificate",
-          Certificates.MAX_BYTES,
-          Field.of(1, "height", FieldType.UINT64, CommitCertificate::height),
-          Field.of(2, "round", FieldType.UINT32, CommitCertificate::round),
-          Field.of(3, "value", FieldType.HASH, CommitCertificate::value),
-          Field.list(
-              4,
-              "signatures",
-              Committee.MAX_MEMBERS,
-              FieldType.message(VoteSignature.CODEC),
-              CommitCertificate::signatures),
-          CommitCertificate::new);
+      Codec.of(CommitCertificate.class, "commit certificate", Certificates.MAX_BYTES);
 
   public CommitCertificate {
     if (height < 1 || round < 0) {

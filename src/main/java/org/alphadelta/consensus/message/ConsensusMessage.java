@@ -7,7 +7,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A consensus message between the validators of one chain. Block bodies are opaque bytes at this
@@ -32,14 +31,14 @@ public sealed interface ConsensusMessage extends Canonical {
   record ProposalMessage(SignedProposal proposal, Optional<Bytes> body)
       implements ConsensusMessage {
     public static final Codec<ProposalMessage> CODEC =
-        Codec.of(
-            "proposal message",
-            MAX_PROPOSAL_BYTES,
-            Field.of(
-                1, "proposal", FieldType.message(SignedProposal.CODEC), ProposalMessage::proposal),
-            // The body is encoded as a list, so that an empty body differs from an absent body.
-            Field.list(2, "body", 1, FieldType.BYTES, m -> m.body().stream().toList()),
-            (proposal, body) -> new ProposalMessage(proposal, body.stream().findFirst()));
+        Codec.of(Fields.class, "proposal message", MAX_PROPOSAL_BYTES)
+            .as(
+                read -> new ProposalMessage(read.proposal, read.body.stream().findFirst()),
+                message -> new Fields(message.proposal, message.body.stream().toList()));
+
+    /** The body is encoded as a list, so that an empty body differs from an absent body. */
+    private record Fields(
+        @Field(1) SignedProposal proposal, @Field(value = 2, max = 1) List<Bytes> body) {}
 
     public ProposalMessage withoutBody() {
       return new ProposalMessage(proposal, Optional.empty());
@@ -56,13 +55,9 @@ public sealed interface ConsensusMessage extends Canonical {
     }
   }
 
-  record VoteMessage(SignedVote vote) implements ConsensusMessage {
+  record VoteMessage(@Field(1) SignedVote vote) implements ConsensusMessage {
     public static final Codec<VoteMessage> CODEC =
-        Codec.of(
-            "vote message",
-            Codec.SMALL_BYTES,
-            Field.of(1, "vote", FieldType.message(SignedVote.CODEC), VoteMessage::vote),
-            VoteMessage::new);
+        Codec.of(VoteMessage.class, "vote message", Codec.SMALL_BYTES);
 
     @Override
     public long height() {
@@ -79,17 +74,9 @@ public sealed interface ConsensusMessage extends Canonical {
    * Carries a polka certificate to validators that may have missed its prevotes. This message is
    * addition (b) to the Tendermint paper; see {@code docs/consensus-rules.md}.
    */
-  record PolkaMessage(PolkaCertificate certificate) implements ConsensusMessage {
+  record PolkaMessage(@Field(1) PolkaCertificate certificate) implements ConsensusMessage {
     public static final Codec<PolkaMessage> CODEC =
-        Codec.of(
-            "polka message",
-            Certificates.MAX_BYTES,
-            Field.of(
-                1,
-                "certificate",
-                FieldType.message(PolkaCertificate.CODEC),
-                PolkaMessage::certificate),
-            PolkaMessage::new);
+        Codec.of(PolkaMessage.class, "polka message", Certificates.MAX_BYTES);
 
     @Override
     public long height() {
@@ -102,14 +89,9 @@ public sealed interface ConsensusMessage extends Canonical {
     }
   }
 
-  record ValueRequest(long height, Hash value) implements ConsensusMessage {
+  record ValueRequest(@Field(1) long height, @Field(2) Hash value) implements ConsensusMessage {
     public static final Codec<ValueRequest> CODEC =
-        Codec.of(
-            "value request",
-            Codec.SMALL_BYTES,
-            Field.of(1, "height", FieldType.UINT64, ValueRequest::height),
-            Field.of(2, "value", FieldType.HASH, ValueRequest::value),
-            ValueRequest::new);
+        Codec.of(ValueRequest.class, "value request", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -117,15 +99,10 @@ public sealed interface ConsensusMessage extends Canonical {
     }
   }
 
-  record ValueResponse(long height, Hash value, Bytes body) implements ConsensusMessage {
+  record ValueResponse(@Field(1) long height, @Field(2) Hash value, @Field(3) Bytes body)
+      implements ConsensusMessage {
     public static final Codec<ValueResponse> CODEC =
-        Codec.of(
-            "value response",
-            MAX_PROPOSAL_BYTES,
-            Field.of(1, "height", FieldType.UINT64, ValueResponse::height),
-            Field.of(2, "value", FieldType.HASH, ValueResponse::value),
-            Field.of(3, "body", FieldType.BYTES, ValueResponse::body),
-            ValueResponse::new);
+        Codec.of(ValueResponse.class, "value response", MAX_PROPOSAL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -137,13 +114,9 @@ public sealed interface ConsensusMessage extends Canonical {
    * Requests all proposals and votes that the receiver has for a height. The receiver responds
    * immediately, from memory.
    */
-  record HeightQuery(long height) implements ConsensusMessage {
+  record HeightQuery(@Field(1) long height) implements ConsensusMessage {
     public static final Codec<HeightQuery> CODEC =
-        Codec.of(
-            "height query",
-            Codec.SMALL_BYTES,
-            Field.of(1, "height", FieldType.UINT64, HeightQuery::height),
-            HeightQuery::new);
+        Codec.of(HeightQuery.class, "height query", Codec.SMALL_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -156,10 +129,10 @@ public sealed interface ConsensusMessage extends Canonical {
    * that height.
    */
   record HeightAnswer(
-      long height,
-      List<SignedProposal> proposals,
-      List<SignedVote> votes,
-      List<PolkaCertificate> polkas)
+      @Field(1) long height,
+      @Field(value = 2, max = MAX_PROPOSALS) List<SignedProposal> proposals,
+      @Field(value = 3, max = MAX_VOTES) List<SignedVote> votes,
+      @Field(value = 4, max = MAX_POLKAS) List<PolkaCertificate> polkas)
       implements ConsensusMessage {
     /** The maximum number of proposals in one response to a {@link HeightQuery}. */
     public static final int MAX_PROPOSALS = 64;
@@ -168,25 +141,7 @@ public sealed interface ConsensusMessage extends Canonical {
     public static final int MAX_POLKAS = 64;
 
     public static final Codec<HeightAnswer> CODEC =
-        Codec.of(
-            "height answer",
-            MAX_ANSWER_BYTES,
-            Field.of(1, "height", FieldType.UINT64, HeightAnswer::height),
-            Field.list(
-                2,
-                "proposals",
-                MAX_PROPOSALS,
-                FieldType.message(SignedProposal.CODEC),
-                HeightAnswer::proposals),
-            Field.list(
-                3, "votes", MAX_VOTES, FieldType.message(SignedVote.CODEC), HeightAnswer::votes),
-            Field.list(
-                4,
-                "polkas",
-                MAX_POLKAS,
-                FieldType.message(PolkaCertificate.CODEC),
-                HeightAnswer::polkas),
-            HeightAnswer::new);
+        Codec.of(HeightAnswer.class, "height answer", MAX_ANSWER_BYTES);
 
     public HeightAnswer {
       proposals = List.copyOf(proposals);

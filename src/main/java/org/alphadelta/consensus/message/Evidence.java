@@ -8,7 +8,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Proof of misbehaviour: two conflicting messages that one key signed for the same step, or a vote
@@ -53,7 +52,10 @@ public sealed interface Evidence extends Canonical {
    */
   boolean proves(ChainId chain, SignatureVerifier verifier);
 
-  record DoubleVote(SignedVote first, SignedVote second) implements Evidence {
+  record DoubleVote(
+      @Field(value = 1, name = "first_vote") SignedVote first,
+      @Field(value = 2, name = "second_vote") SignedVote second)
+      implements Evidence {
     @Override
     public PublicKey offender() {
       return first.vote().validator();
@@ -88,7 +90,10 @@ public sealed interface Evidence extends Canonical {
     }
   }
 
-  record DoubleProposal(SignedProposal first, SignedProposal second) implements Evidence {
+  record DoubleProposal(
+      @Field(value = 3, name = "first_proposal") SignedProposal first,
+      @Field(value = 4, name = "second_proposal") SignedProposal second)
+      implements Evidence {
     @Override
     public PublicKey offender() {
       return first.proposal().proposer();
@@ -126,7 +131,11 @@ public sealed interface Evidence extends Canonical {
    * Evidence that a validator voted on a chain after leaving it in an upgrade. The vote's height is
    * above {@code lastHeight}, the last height at which the validator was allowed to sign.
    */
-  record DepartedSignature(ChainId chain, SignedVote vote, long lastHeight) implements Evidence {
+  record DepartedSignature(
+      @Field(value = 5, name = "departed_chain") ChainId chain,
+      @Field(value = 6, name = "departed_vote") SignedVote vote,
+      @Field(7) long lastHeight)
+      implements Evidence {
     @Override
     public PublicKey offender() {
       return vote.vote().validator();
@@ -160,7 +169,10 @@ public sealed interface Evidence extends Canonical {
    * proposal's height is above {@code lastHeight}, the last height at which the validator was
    * allowed to sign.
    */
-  record DepartedProposal(ChainId chain, SignedProposal proposal, long lastHeight)
+  record DepartedProposal(
+      @Field(value = 8, name = "departed_proposal_chain") ChainId chain,
+      @Field(value = 9, name = "departed_proposal") SignedProposal proposal,
+      @Field(value = 10, name = "last_proposal_height") long lastHeight)
       implements Evidence {
     @Override
     public PublicKey offender() {
@@ -212,50 +224,18 @@ public sealed interface Evidence extends Canonical {
   }
 
   private static Codec<DoubleVote> doubleVote() {
-    return Codec.of(
-        "double vote",
-        MAX_BYTES,
-        Field.of(1, "first_vote", FieldType.message(SignedVote.CODEC), DoubleVote::first),
-        Field.of(2, "second_vote", FieldType.message(SignedVote.CODEC), DoubleVote::second),
-        DoubleVote::new);
+    return Codec.of(DoubleVote.class, "double vote", MAX_BYTES);
   }
 
   private static Codec<DoubleProposal> doubleProposal() {
-    return Codec.of(
-        "double proposal",
-        MAX_BYTES,
-        Field.of(
-            3, "first_proposal", FieldType.message(SignedProposal.CODEC), DoubleProposal::first),
-        Field.of(
-            4, "second_proposal", FieldType.message(SignedProposal.CODEC), DoubleProposal::second),
-        DoubleProposal::new);
+    return Codec.of(DoubleProposal.class, "double proposal", MAX_BYTES);
   }
 
   private static Codec<DepartedSignature> departedSignature() {
-    return Codec.of(
-        "departed signature",
-        MAX_BYTES,
-        Field.of(5, "departed_chain", FieldType.message(ChainId.CODEC), DepartedSignature::chain),
-        Field.of(6, "departed_vote", FieldType.message(SignedVote.CODEC), DepartedSignature::vote),
-        Field.of(7, "last_height", FieldType.UINT64, DepartedSignature::lastHeight),
-        DepartedSignature::new);
+    return Codec.of(DepartedSignature.class, "departed signature", MAX_BYTES);
   }
 
   private static Codec<DepartedProposal> departedProposal() {
-    return Codec.of(
-        "departed proposal",
-        MAX_BYTES,
-        Field.of(
-            8,
-            "departed_proposal_chain",
-            FieldType.message(ChainId.CODEC),
-            DepartedProposal::chain),
-        Field.of(
-            9,
-            "departed_proposal",
-            FieldType.message(SignedProposal.CODEC),
-            DepartedProposal::proposal),
-        Field.of(10, "last_proposal_height", FieldType.UINT64, DepartedProposal::lastHeight),
-        DepartedProposal::new);
+    return Codec.of(DepartedProposal.class, "departed proposal", MAX_BYTES);
   }
 }

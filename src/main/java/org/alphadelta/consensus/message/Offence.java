@@ -6,20 +6,15 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Evidence together with the id of its chain, which is needed to verify the signatures. Records
  * written by earlier versions have no chain id.
  */
-public record Offence(Optional<ChainId> chain, Evidence evidence) implements Canonical {
+public record Offence(@Field(1) Optional<ChainId> chain, @Field(2) Evidence evidence)
+    implements Canonical {
   public static final Codec<Offence> CODEC =
-      Codec.of(
-          "offence",
-          Evidence.MAX_BYTES + Codec.SMALL_BYTES,
-          Field.optional(1, "chain", FieldType.message(ChainId.CODEC), Offence::chain),
-          Field.of(2, "evidence", FieldType.message(Evidence.CODEC), Offence::evidence),
-          Offence::new);
+      Codec.of(Offence.class, "offence", Evidence.MAX_BYTES + Codec.SMALL_BYTES);
 
   /**
    * Returns the codec for the format of earlier adn versions, which stored the evidence without a

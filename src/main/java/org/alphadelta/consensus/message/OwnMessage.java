@@ -7,7 +7,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A vote or proposal that this validator signed, as stored in the write-ahead log and the signing
@@ -38,7 +37,8 @@ public sealed interface OwnMessage extends Canonical {
   /** Returns whether the other message has the same content, ignoring signatures. */
   boolean saysTheSameAs(OwnMessage other);
 
-  record OfProposal(BlockProposal proposal, Signature signature) implements OwnMessage {
+  record OfProposal(@Field(1) BlockProposal proposal, @Field(2) Signature signature)
+      implements OwnMessage {
     @Override
     public Position position() {
       return new Position(proposal.height(), proposal.round(), SigningStep.PROPOSAL);
@@ -60,7 +60,7 @@ public sealed interface OwnMessage extends Canonical {
     }
   }
 
-  record OfVote(SignedVote signed) implements OwnMessage {
+  record OfVote(@Field(value = 3, name = "vote") SignedVote signed) implements OwnMessage {
     @Override
     public Position position() {
       Vote vote = signed.vote();
@@ -89,19 +89,10 @@ public sealed interface OwnMessage extends Canonical {
   }
 
   private static Codec<OfProposal> ofProposal() {
-    return Codec.of(
-        "own proposal",
-        Codec.SMALL_BYTES,
-        Field.of(1, "proposal", FieldType.message(BlockProposal.CODEC), OfProposal::proposal),
-        Field.of(2, "signature", FieldType.SIGNATURE, OfProposal::signature),
-        OfProposal::new);
+    return Codec.of(OfProposal.class, "own proposal", Codec.SMALL_BYTES);
   }
 
   private static Codec<OfVote> ofVote() {
-    return Codec.of(
-        "own vote",
-        Codec.SMALL_BYTES,
-        Field.of(3, "vote", FieldType.message(SignedVote.CODEC), OfVote::signed),
-        OfVote::new);
+    return Codec.of(OfVote.class, "own vote", Codec.SMALL_BYTES);
   }
 }

@@ -11,28 +11,19 @@ import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Proof of a polka: more than two thirds of a committee prevoted one value in one round. Signatures
  * are sorted by key.
  */
-public record PolkaCertificate(long height, int round, Hash value, List<VoteSignature> signatures)
+public record PolkaCertificate(
+    @Field(1) long height,
+    @Field(2) int round,
+    @Field(3) Hash value,
+    @Field(value = 4, max = Committee.MAX_MEMBERS) List<VoteSignature> signatures)
     implements Canonical {
   public static final Codec<PolkaCertificate> CODEC =
-      Codec.of(
-          "polka certificate",
-          Certificates.MAX_BYTES,
-          Field.of(1, "height", FieldType.UINT64, PolkaCertificate::height),
-          Field.of(2, "round", FieldType.UINT32, PolkaCertificate::round),
-          Field.of(3, "value", FieldType.HASH, PolkaCertificate::value),
-          Field.list(
-              4,
-              "signatures",
-              Committee.MAX_MEMBERS,
-              FieldType.message(VoteSignature.CODEC),
-              PolkaCertificate::signatures),
-          PolkaCertificate::new);
+      Codec.of(PolkaCertificate.class, "polka certificate", Certificates.MAX_BYTES);
 
   public PolkaCertificate {
     if (height < 1 || round < 0) {

@@ -5,22 +5,16 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * A position in a validator's signing order: height, then round, then step. {@link #NONE} is before
  * all other positions.
  */
-public record Position(long height, int round, SigningStep step)
+public record Position(
+    @Field(1) long height, @Field(2) int round, @Field(value = 3, name = "phase") SigningStep step)
     implements Comparable<Position>, Canonical {
   public static final Codec<Position> CODEC =
-      Codec.of(
-          "position",
-          Codec.SMALL_BYTES,
-          Field.of(1, "height", FieldType.UINT64, Position::height),
-          Field.of(2, "round", FieldType.UINT32, Position::round),
-          Field.of(3, "phase", SigningStep.TYPE, Position::step),
-          Position::new);
+      Codec.of(Position.class, "position", Codec.SMALL_BYTES);
 
   public static final Position NONE = new Position(0, 0, SigningStep.NONE);
 

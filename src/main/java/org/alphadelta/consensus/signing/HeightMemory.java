@@ -26,10 +26,10 @@ import org.alphadelta.core.codec.Field;
  *     had all of those precommits.
  */
 public record HeightMemory(
-    List<OwnMessage> messages,
-    Optional<PolkaCertificate> lock,
-    List<SignedVote> roundVotes,
-    Optional<CommitCertificate> commit)
+    @Field(value = 1, max = MAX_MESSAGES) List<OwnMessage> messages,
+    @Field(2) Optional<PolkaCertificate> lock,
+    @Field(value = 3, max = Committee.MAX_MEMBERS) List<SignedVote> roundVotes,
+    @Field(4) Optional<CommitCertificate> commit)
     implements Canonical {
   /** The most messages that are kept, which is enough for 100 rounds. */
   static final int MAX_MESSAGES = 300;
@@ -41,15 +41,7 @@ public record HeightMemory(
       new HeightMemory(List.of(), Optional.empty(), List.of(), Optional.empty());
 
   public static final Codec<HeightMemory> CODEC =
-      Codec.of(
-          "height memory",
-          MAX_BYTES,
-          Field.list(1, "messages", MAX_MESSAGES, OwnMessage.CODEC, HeightMemory::messages),
-          Field.optional(2, "lock", PolkaCertificate.CODEC, HeightMemory::lock),
-          Field.list(
-              3, "round_votes", Committee.MAX_MEMBERS, SignedVote.CODEC, HeightMemory::roundVotes),
-          Field.optional(4, "commit", CommitCertificate.CODEC, HeightMemory::commit),
-          HeightMemory::new);
+      Codec.of(HeightMemory.class, "height memory", MAX_BYTES);
 
   public HeightMemory {
     messages = List.copyOf(messages);

@@ -38,13 +38,13 @@ import org.alphadelta.core.codec.FieldType;
  * @param memory empty unless this is the record of a remote signer
  */
 public record SignRecord(
-    ChainId chain,
-    ValidatorId validator,
-    Position watermark,
-    Optional<OwnMessage> last,
-    long ordinal,
-    Optional<Long> lastHeight,
-    HeightMemory memory)
+    @Field(1) ChainId chain,
+    @Field(2) ValidatorId validator,
+    @Field(3) Position watermark,
+    @Field(4) Optional<OwnMessage> last,
+    @Field(5) long ordinal,
+    @Field(value = 6, name = "last_height_plus_one") Optional<Long> lastHeight,
+    @Field(7) HeightMemory memory)
     implements Canonical {
   /** The size limit in bytes. Only the record of a remote signer comes near it. */
   public static final int MAX_BYTES = HeightMemory.MAX_BYTES + 4 * Codec.SMALL_BYTES;
@@ -58,17 +58,7 @@ public record SignRecord(
           mark -> mark.map(height -> height + 1).orElse(0L));
 
   public static final Codec<SignRecord> CODEC =
-      Codec.of(
-          "sign record",
-          MAX_BYTES,
-          Field.of(1, "chain", FieldType.message(ChainId.CODEC), SignRecord::chain),
-          Field.of(2, "validator", FieldType.VALIDATOR_ID, SignRecord::validator),
-          Field.of(3, "watermark", FieldType.message(Position.CODEC), SignRecord::watermark),
-          Field.optional(4, "last", FieldType.message(OwnMessage.CODEC), SignRecord::last),
-          Field.of(5, "ordinal", FieldType.UINT64, SignRecord::ordinal),
-          Field.of(6, "last_height_plus_one", MARK, SignRecord::lastHeight),
-          Field.of(7, "memory", HeightMemory.CODEC, SignRecord::memory),
-          SignRecord::new);
+      Codec.of(SignRecord.class, "sign record", MAX_BYTES).with(6, MARK);
 
   /** Creates a record without a memory of its height. */
   public SignRecord(

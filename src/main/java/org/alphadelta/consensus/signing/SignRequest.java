@@ -23,19 +23,14 @@ import org.alphadelta.core.codec.Field;
  * @param roundVotes after round 0: the votes that have begun the round
  */
 public record SignRequest(
-    OwnMessage message, Optional<PolkaCertificate> polka, List<SignedVote> roundVotes)
+    @Field(1) OwnMessage message,
+    @Field(2) Optional<PolkaCertificate> polka,
+    @Field(value = 3, max = Committee.MAX_MEMBERS) List<SignedVote> roundVotes)
     implements Canonical {
   private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
 
   public static final Codec<SignRequest> CODEC =
-      Codec.of(
-          "sign request",
-          HeightMemory.MAX_BYTES,
-          Field.of(1, "message", OwnMessage.CODEC, SignRequest::message),
-          Field.optional(2, "polka", PolkaCertificate.CODEC, SignRequest::polka),
-          Field.list(
-              3, "round_votes", Committee.MAX_MEMBERS, SignedVote.CODEC, SignRequest::roundVotes),
-          SignRequest::new);
+      Codec.of(SignRequest.class, "sign request", HeightMemory.MAX_BYTES);
 
   public SignRequest {
     roundVotes = List.copyOf(roundVotes);

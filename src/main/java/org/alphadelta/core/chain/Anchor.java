@@ -5,20 +5,13 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The height and hash of a final block. Each Delta block refers to an Alpha block in this way.
  * Delta's genesis refers to Alpha's genesis, at height 0.
  */
-public record Anchor(long height, Hash hash) implements Canonical {
-  public static final Codec<Anchor> CODEC =
-      Codec.of(
-          "anchor",
-          Codec.SMALL_BYTES,
-          Field.of(1, "height", FieldType.UINT64, Anchor::height),
-          Field.of(2, "hash", FieldType.HASH, Anchor::hash),
-          Anchor::new);
+public record Anchor(@Field(1) long height, @Field(2) Hash hash) implements Canonical {
+  public static final Codec<Anchor> CODEC = Codec.of(Anchor.class, "anchor", Codec.SMALL_BYTES);
 
   public Anchor {
     if (height < 0) {

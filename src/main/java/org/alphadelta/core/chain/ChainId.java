@@ -6,24 +6,19 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Identifies a chain by its network, its generation (how often that network has received a new
  * genesis), its kind (Alpha or Delta) and its genesis hash. Every signature covers a chain id, so a
  * signature is valid on one chain only.
  */
-public record ChainId(NetworkId network, int generation, ChainKind kind, Hash genesis)
+public record ChainId(
+    @Field(1) NetworkId network,
+    @Field(2) int generation,
+    @Field(3) ChainKind kind,
+    @Field(4) Hash genesis)
     implements Canonical {
-  public static final Codec<ChainId> CODEC =
-      Codec.of(
-          "chain id",
-          Codec.SMALL_BYTES,
-          Field.of(1, "network", NetworkId.TYPE, ChainId::network),
-          Field.of(2, "generation", FieldType.UINT32, ChainId::generation),
-          Field.of(3, "kind", ChainKind.TYPE, ChainId::kind),
-          Field.of(4, "genesis", FieldType.HASH, ChainId::genesis),
-          ChainId::new);
+  public static final Codec<ChainId> CODEC = Codec.of(ChainId.class, "chain id", Codec.SMALL_BYTES);
 
   /** Sorts chains like {@link GenesisPairId#BY_SUCCESSION}. */
   public static final Comparator<ChainId> BY_SUCCESSION =

@@ -4,7 +4,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The parameters of a chain, fixed by its genesis. Most of them set the timing of upgrade
@@ -26,37 +25,19 @@ import org.alphadelta.core.codec.FieldType;
  *     of an idempotent transfer's receipt, in credits
  */
 public record ChainParameters(
-    long blockIntervalMillis,
-    long votingPeriod,
-    long notice,
-    long freeze,
-    long horizon,
-    long resubmissionPause,
-    long transferFee,
-    long minBlockIntervalMillis,
-    long memoByteFee,
-    long newAccountFee)
+    @Field(1) long blockIntervalMillis,
+    @Field(2) long votingPeriod,
+    @Field(3) long notice,
+    @Field(4) long freeze,
+    @Field(5) long horizon,
+    @Field(6) long resubmissionPause,
+    @Field(7) long transferFee,
+    @Field(8) long minBlockIntervalMillis,
+    @Field(9) long memoByteFee,
+    @Field(10) long newAccountFee)
     implements Canonical {
   public static final Codec<ChainParameters> CODEC =
-      Codec.of(
-          "chain parameters",
-          Codec.SMALL_BYTES,
-          Field.of(
-              1, "block_interval_millis", FieldType.UINT64, ChainParameters::blockIntervalMillis),
-          Field.of(2, "voting_period", FieldType.UINT64, ChainParameters::votingPeriod),
-          Field.of(3, "notice", FieldType.UINT64, ChainParameters::notice),
-          Field.of(4, "freeze", FieldType.UINT64, ChainParameters::freeze),
-          Field.of(5, "horizon", FieldType.UINT64, ChainParameters::horizon),
-          Field.of(6, "resubmission_pause", FieldType.UINT64, ChainParameters::resubmissionPause),
-          Field.of(7, "transfer_fee", FieldType.UINT64, ChainParameters::transferFee),
-          Field.of(
-              8,
-              "min_block_interval_millis",
-              FieldType.UINT64,
-              ChainParameters::minBlockIntervalMillis),
-          Field.of(9, "memo_byte_fee", FieldType.UINT64, ChainParameters::memoByteFee),
-          Field.of(10, "new_account_fee", FieldType.UINT64, ChainParameters::newAccountFee),
-          ChainParameters::new);
+      Codec.of(ChainParameters.class, "chain parameters", Codec.SMALL_BYTES);
 
   public ChainParameters {
     if (blockIntervalMillis < 1

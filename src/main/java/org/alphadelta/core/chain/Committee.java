@@ -25,19 +25,15 @@ import org.alphadelta.core.codec.Field;
  * all validators leave a chain in an upgrade, its committee becomes empty and it produces no more
  * blocks.
  */
-public record Committee(List<Member> members) implements Canonical {
+public record Committee(@Field(value = 1, max = MAX_MEMBERS) List<Member> members)
+    implements Canonical {
   /** The maximum committee size. A genesis or an upgrade proposal with more members is rejected. */
   public static final int MAX_MEMBERS = 200;
 
   /** The size limit in bytes for a committee, or for a value that contains one committee. */
   public static final int MAX_BYTES = 32 * 1024;
 
-  public static final Codec<Committee> CODEC =
-      Codec.of(
-          "committee",
-          MAX_BYTES,
-          Field.list(1, "members", MAX_MEMBERS, Member.CODEC, Committee::members),
-          Committee::new);
+  public static final Codec<Committee> CODEC = Codec.of(Committee.class, "committee", MAX_BYTES);
 
   public static final Committee EMPTY = new Committee(List.of());
 

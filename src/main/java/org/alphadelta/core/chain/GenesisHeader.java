@@ -7,7 +7,6 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The header of a chain's genesis block. Its hash identifies the chain.
@@ -19,15 +18,15 @@ import org.alphadelta.core.codec.FieldType;
  * @param anchor a reference to Alpha's genesis at height 0; present only for Delta
  */
 public record GenesisHeader(
-    NetworkId network,
-    int generation,
-    ChainKind kind,
-    Optional<Hash> predecessor,
-    Hash parameters,
-    Hash committee,
-    Hash stateRoot,
-    long deltaMinAlphaBlocks,
-    Optional<Anchor> anchor)
+    @Field(1) NetworkId network,
+    @Field(2) int generation,
+    @Field(3) ChainKind kind,
+    @Field(4) Optional<Hash> predecessor,
+    @Field(5) Hash parameters,
+    @Field(6) Hash committee,
+    @Field(7) Hash stateRoot,
+    @Field(8) long deltaMinAlphaBlocks,
+    @Field(9) Optional<Anchor> anchor)
     implements Canonical {
   /**
    * Stands in for the state root of a genesis that inherits its accounts, because that root is not
@@ -36,20 +35,7 @@ public record GenesisHeader(
   public static final Hash INHERITED = Sha256.tagged("adn/inherited-state", Bytes.EMPTY);
 
   public static final Codec<GenesisHeader> CODEC =
-      Codec.of(
-          "genesis header",
-          Codec.SMALL_BYTES,
-          Field.of(1, "network", NetworkId.TYPE, GenesisHeader::network),
-          Field.of(2, "generation", FieldType.UINT32, GenesisHeader::generation),
-          Field.of(3, "kind", ChainKind.TYPE, GenesisHeader::kind),
-          Field.optional(4, "predecessor", FieldType.HASH, GenesisHeader::predecessor),
-          Field.of(5, "parameters", FieldType.HASH, GenesisHeader::parameters),
-          Field.of(6, "committee", FieldType.HASH, GenesisHeader::committee),
-          Field.of(7, "state_root", FieldType.HASH, GenesisHeader::stateRoot),
-          Field.of(
-              8, "delta_min_alpha_blocks", FieldType.UINT64, GenesisHeader::deltaMinAlphaBlocks),
-          Field.optional(9, "anchor", Anchor.CODEC, GenesisHeader::anchor),
-          GenesisHeader::new);
+      Codec.of(GenesisHeader.class, "genesis header", Codec.SMALL_BYTES);
 
   public GenesisHeader {
     requireNotNegative(generation, deltaMinAlphaBlocks);

@@ -6,23 +6,19 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * Identifies a chain pair, which is the Alpha and Delta chains of one network and generation, by
  * the two genesis hashes.
  */
-public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash delta)
+public record GenesisPairId(
+    @Field(1) NetworkId network,
+    @Field(2) int generation,
+    @Field(3) Hash alpha,
+    @Field(4) Hash delta)
     implements Canonical {
   public static final Codec<GenesisPairId> CODEC =
-      Codec.of(
-          "genesis pair id",
-          Codec.SMALL_BYTES,
-          Field.of(1, "network", NetworkId.TYPE, GenesisPairId::network),
-          Field.of(2, "generation", FieldType.UINT32, GenesisPairId::generation),
-          Field.of(3, "alpha", FieldType.HASH, GenesisPairId::alpha),
-          Field.of(4, "delta", FieldType.HASH, GenesisPairId::delta),
-          GenesisPairId::new);
+      Codec.of(GenesisPairId.class, "genesis pair id", Codec.SMALL_BYTES);
 
   /**
    * Sorts ids in the order in which upgrades can create their chains: devnet, then testnet, then

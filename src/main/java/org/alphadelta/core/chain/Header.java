@@ -8,7 +8,6 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The header of a block.
@@ -25,38 +24,22 @@ import org.alphadelta.core.codec.FieldType;
  *     omitting a change from a history, or inserting one.
  */
 public record Header(
-    ChainId chain,
-    long height,
-    long timeMillis,
-    Hash previous,
-    Hash transactionRoot,
-    Hash stateRoot,
-    Hash committee,
-    Hash nextCommittee,
-    PublicKey proposer,
-    Optional<Hash> upgrade,
-    Optional<Anchor> anchor,
-    Optional<Hash> inherited,
-    int epoch)
+    @Field(1) ChainId chain,
+    @Field(2) long height,
+    @Field(3) long timeMillis,
+    @Field(4) Hash previous,
+    @Field(5) Hash transactionRoot,
+    @Field(6) Hash stateRoot,
+    @Field(7) Hash committee,
+    @Field(8) Hash nextCommittee,
+    @Field(9) PublicKey proposer,
+    @Field(10) Optional<Hash> upgrade,
+    @Field(11) Optional<Anchor> anchor,
+    @Field(12) Optional<Hash> inherited,
+    @Field(13) int epoch)
     implements Canonical {
   public static final Codec<Header> CODEC =
-      Codec.of(
-          "block header",
-          Codec.SMALL_BYTES,
-          Field.of(1, "chain", ChainId.CODEC, Header::chain),
-          Field.of(2, "height", FieldType.UINT64, Header::height),
-          Field.of(3, "time_millis", FieldType.UINT64, Header::timeMillis),
-          Field.of(4, "previous", FieldType.HASH, Header::previous),
-          Field.of(5, "transaction_root", FieldType.HASH, Header::transactionRoot),
-          Field.of(6, "state_root", FieldType.HASH, Header::stateRoot),
-          Field.of(7, "committee", FieldType.HASH, Header::committee),
-          Field.of(8, "next_committee", FieldType.HASH, Header::nextCommittee),
-          Field.of(9, "proposer", FieldType.PUBLIC_KEY, Header::proposer),
-          Field.optional(10, "upgrade", FieldType.HASH, Header::upgrade),
-          Field.optional(11, "anchor", Anchor.CODEC, Header::anchor),
-          Field.optional(12, "inherited", FieldType.HASH, Header::inherited),
-          Field.of(13, "epoch", FieldType.UINT32, Header::epoch),
-          Header::new);
+      Codec.of(Header.class, "block header", Codec.SMALL_BYTES);
 
   public Header {
     if (height < 1 || timeMillis < 0) {

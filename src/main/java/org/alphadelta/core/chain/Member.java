@@ -8,7 +8,6 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * One validator of a committee: its key there, its role in governance, its identity and its name.
@@ -17,14 +16,16 @@ import org.alphadelta.core.codec.FieldType;
 public record Member(PublicKey key, Role role, ValidatorId id, Optional<DisplayName> name)
     implements Canonical {
   public static final Codec<Member> CODEC =
-      Codec.of(
-          "member",
-          Codec.SMALL_BYTES,
-          Field.of(1, "key", FieldType.PUBLIC_KEY, Member::key),
-          Field.of(2, "role", Role.TYPE, Member::role),
-          Field.optional(3, "first_key", FieldType.PUBLIC_KEY, Member::retiredFirstKey),
-          Field.optional(4, "name", DisplayName.TYPE, Member::name),
-          Member::decoded);
+      Codec.of(Fields.class, "member", Codec.SMALL_BYTES)
+          .as(
+              read -> decoded(read.key, read.role, read.firstKey, read.name),
+              member -> new Fields(member.key, member.role, member.retiredFirstKey(), member.name));
+
+  private record Fields(
+      @Field(1) PublicKey key,
+      @Field(2) Role role,
+      @Field(3) Optional<PublicKey> firstKey,
+      @Field(4) Optional<DisplayName> name) {}
 
   /** Creates a member that still has its first key. */
   public Member(PublicKey key, Role role) {

@@ -1,6 +1,8 @@
 package org.alphadelta.core.codec;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
@@ -12,12 +14,20 @@ import org.alphadelta.core.Bytes;
  * <p>Decoding never throws. It returns a value if the input is exactly that value's canonical
  * encoding, and a rejection otherwise. It does not verify signatures or hashes.
  *
- * <p>Create a codec with {@link #of} for a record, or with {@link #union} for a sealed type whose
- * subtypes use different field numbers.
+ * <p>Create a codec with {@link #of} for a record, and with {@link #oneOf} or {@link #union} for a
+ * sealed type. If a type is no record, or its components are not its fields, describe the fields in
+ * a private record and convert with {@link #as}.
  */
 public abstract class Codec<T> {
   /** The size limit in bytes for values without lists, such as headers, votes and transfers. */
   public static final int SMALL_BYTES = 1024;
+
+  /**
+   * One field declaration of the published protobuf schema. {@code most} is the maximum length of a
+   * repeated field, and 0 for other fields.
+   */
+  public record Line(
+      int number, String name, FieldType.Schema schema, int most, Optional<Codec<?>> message) {}
 
   private final String type;
   private final int cap;
@@ -68,7 +78,7 @@ public abstract class Codec<T> {
   /**
    * Returns this type's fields as the published protobuf schema declares them, by ascending number.
    */
-  public abstract List<Field.Line> lines();
+  public abstract List<Line> lines();
 
   abstract void write(CanonicalWriter out, T value);
 
@@ -116,282 +126,32 @@ public abstract class Codec<T> {
     return new UnionCodec.Members<>(type, cap, sealed);
   }
 
-  /** Creates a codec for a type without fields. */
-  public static <T> Codec<T> of(String type, int cap, Constructors.Of0<T> make) {
-    return made(type, cap, read -> make.of(), List.of());
+  /**
+   * Returns the codec of a record whose components have {@link Field} numbers.
+   *
+   * @param type the name in rejections. In camel case, it names the message in the published
+   *     schema.
+   * @param cap the size limit of an encoded value, in bytes
+   */
+  public static <T extends Record> RecordCodec<T> of(Class<T> record, String type, int cap) {
+    return new RecordCodec<>(record, type, cap, Map.of(), Map.of());
   }
 
-  /** Creates a codec for a type with 1 field. */
-  public static <T, A> Codec<T> of(
-      String type, int cap, Field<T, A> a, Constructors.Of1<T, A> make) {
-    return made(type, cap, r -> make.of(r.of(a)), List.of(a));
+  /** Returns the codec of a message that consists of one {@code oneof}. */
+  public static <T> Codec<T> oneOf(String type, int cap, Family<T> family) {
+    return ofField(type, cap, FieldCodec.oneOf(family, Function.identity()));
   }
 
-  /** Creates a codec for a type with 2 fields. */
-  public static <T, A, B> Codec<T> of(
-      String type, int cap, Field<T, A> a, Field<T, B> b, Constructors.Of2<T, A, B> make) {
-    return made(type, cap, r -> make.of(r.of(a), r.of(b)), List.of(a, b));
+  /** Returns the codec of a message whose only field holds a value of this codec. */
+  public final Codec<T> wrapped(String outerType, int outerCap, int number, String name) {
+    return ofField(
+        outerType,
+        outerCap,
+        FieldCodec.of(number, name, FieldType.message(this), Function.identity()));
   }
 
-  /** Creates a codec for a type with 3 fields. */
-  public static <T, A, B, C> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Constructors.Of3<T, A, B, C> make) {
-    return made(type, cap, r -> make.of(r.of(a), r.of(b), r.of(c)), List.of(a, b, c));
-  }
-
-  /** Creates a codec for a type with 4 fields. */
-  public static <T, A, B, C, D> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Constructors.Of4<T, A, B, C, D> make) {
-    return made(type, cap, r -> make.of(r.of(a), r.of(b), r.of(c), r.of(d)), List.of(a, b, c, d));
-  }
-
-  /** Creates a codec for a type with 5 fields. */
-  public static <T, A, B, C, D, E> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Constructors.Of5<T, A, B, C, D, E> make) {
-    return made(
-        type,
-        cap,
-        r -> make.of(r.of(a), r.of(b), r.of(c), r.of(d), r.of(e)),
-        List.of(a, b, c, d, e));
-  }
-
-  /** Creates a codec for a type with 6 fields. */
-  public static <T, A, B, C, D, E, F> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Constructors.Of6<T, A, B, C, D, E, F> make) {
-    return made(
-        type,
-        cap,
-        r -> make.of(r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f)),
-        List.of(a, b, c, d, e, f));
-  }
-
-  /** Creates a codec for a type with 7 fields. */
-  public static <T, A, B, C, D, E, F, G> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Field<T, G> g,
-      Constructors.Of7<T, A, B, C, D, E, F, G> make) {
-    return made(
-        type,
-        cap,
-        r -> make.of(r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g)),
-        List.of(a, b, c, d, e, f, g));
-  }
-
-  /** Creates a codec for a type with 8 fields. */
-  public static <T, A, B, C, D, E, F, G, H> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Field<T, G> g,
-      Field<T, H> h,
-      Constructors.Of8<T, A, B, C, D, E, F, G, H> make) {
-    return made(
-        type,
-        cap,
-        r -> make.of(r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h)),
-        List.of(a, b, c, d, e, f, g, h));
-  }
-
-  /** Creates a codec for a type with 9 fields. */
-  public static <T, A, B, C, D, E, F, G, H, I> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Field<T, G> g,
-      Field<T, H> h,
-      Field<T, I> i,
-      Constructors.Of9<T, A, B, C, D, E, F, G, H, I> make) {
-    return made(
-        type,
-        cap,
-        r ->
-            make.of(
-                r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i)),
-        List.of(a, b, c, d, e, f, g, h, i));
-  }
-
-  /** Creates a codec for a type with 10 fields. */
-  public static <T, A, B, C, D, E, F, G, H, I, J> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Field<T, G> g,
-      Field<T, H> h,
-      Field<T, I> i,
-      Field<T, J> j,
-      Constructors.Of10<T, A, B, C, D, E, F, G, H, I, J> make) {
-    return made(
-        type,
-        cap,
-        r ->
-            make.of(
-                r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i),
-                r.of(j)),
-        List.of(a, b, c, d, e, f, g, h, i, j));
-  }
-
-  /** Creates a codec for a type with 11 fields. */
-  public static <T, A, B, C, D, E, F, G, H, I, J, K> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Field<T, G> g,
-      Field<T, H> h,
-      Field<T, I> i,
-      Field<T, J> j,
-      Field<T, K> k,
-      Constructors.Of11<T, A, B, C, D, E, F, G, H, I, J, K> make) {
-    return made(
-        type,
-        cap,
-        r ->
-            make.of(
-                r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i),
-                r.of(j), r.of(k)),
-        List.of(a, b, c, d, e, f, g, h, i, j, k));
-  }
-
-  /** Creates a codec for a type with 12 fields. */
-  public static <T, A, B, C, D, E, F, G, H, I, J, K, L> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Field<T, G> g,
-      Field<T, H> h,
-      Field<T, I> i,
-      Field<T, J> j,
-      Field<T, K> k,
-      Field<T, L> l,
-      Constructors.Of12<T, A, B, C, D, E, F, G, H, I, J, K, L> make) {
-    return made(
-        type,
-        cap,
-        r ->
-            make.of(
-                r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i),
-                r.of(j), r.of(k), r.of(l)),
-        List.of(a, b, c, d, e, f, g, h, i, j, k, l));
-  }
-
-  /** Creates a codec for a type with 13 fields. */
-  public static <T, A, B, C, D, E, F, G, H, I, J, K, L, M> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Field<T, G> g,
-      Field<T, H> h,
-      Field<T, I> i,
-      Field<T, J> j,
-      Field<T, K> k,
-      Field<T, L> l,
-      Field<T, M> m,
-      Constructors.Of13<T, A, B, C, D, E, F, G, H, I, J, K, L, M> make) {
-    return made(
-        type,
-        cap,
-        r ->
-            make.of(
-                r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i),
-                r.of(j), r.of(k), r.of(l), r.of(m)),
-        List.of(a, b, c, d, e, f, g, h, i, j, k, l, m));
-  }
-
-  /** Creates a codec for a type with 15 fields. */
-  public static <T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O, P> Codec<T> of(
-      String type,
-      int cap,
-      Field<T, A> a,
-      Field<T, B> b,
-      Field<T, C> c,
-      Field<T, D> d,
-      Field<T, E> e,
-      Field<T, F> f,
-      Field<T, G> g,
-      Field<T, H> h,
-      Field<T, I> i,
-      Field<T, J> j,
-      Field<T, K> k,
-      Field<T, L> l,
-      Field<T, M> m,
-      Field<T, N> n,
-      Field<T, O> o,
-      Field<T, P> p,
-      Constructors.Of16<T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O, P> make) {
-    return made(
-        type,
-        cap,
-        r ->
-            make.of(
-                r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i),
-                r.of(j), r.of(k), r.of(l), r.of(m), r.of(n), r.of(o), r.of(p)),
-        List.of(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p));
-  }
-
-  private static <T> Codec<T> made(
-      String type, int cap, FieldsCodec.Constructor<T> constructor, List<Field<T, ?>> fields) {
-    return new FieldsCodec<>(type, cap, fields, constructor);
+  @SuppressWarnings("unchecked")
+  private static <T> Codec<T> ofField(String type, int cap, FieldCodec<T, T> only) {
+    return new FieldsCodec<>(type, cap, List.of(only), values -> (T) values[0]);
   }
 }

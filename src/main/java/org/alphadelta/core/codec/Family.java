@@ -130,11 +130,11 @@ public final class Family<V> {
         "no field number is assigned to " + value.getClass() + " of " + sealed);
   }
 
-  List<Field.Line> lines() {
+  List<Codec.Line> lines() {
     return cases.stream()
         .map(
             c ->
-                new Field.Line(c.number, c.name, FieldType.Schema.MESSAGE, 0, Optional.of(c.codec)))
+                new Codec.Line(c.number, c.name, FieldType.Schema.MESSAGE, 0, Optional.of(c.codec)))
         .toList();
   }
 }

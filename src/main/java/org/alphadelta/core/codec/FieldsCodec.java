@@ -1,37 +1,41 @@
 package org.alphadelta.core.codec;
 
+import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
- * The codec of a record: it reads the fields in ascending order and passes them to the constructor.
+ * The codec of a message: it reads the fields in ascending order and passes them to the
+ * constructor.
  */
 final class FieldsCodec<T> extends Codec<T> {
-  private final List<Field<T, ?>> fields;
-  private final Constructor<T> constructor;
+  private final FieldCodec<T, ?>[] fields;
+  private final Function<Object[], T> constructor;
 
-  FieldsCodec(String type, int cap, List<Field<T, ?>> fields, Constructor<T> constructor) {
+  @SuppressWarnings("unchecked")
+  FieldsCodec(
+      String type, int cap, List<FieldCodec<T, ?>> fields, Function<Object[], T> constructor) {
     super(type, cap);
     int last = 0;
-    for (Field<T, ?> field : fields) {
+    for (FieldCodec<T, ?> field : fields) {
       if (field.first() <= last) {
         throw new IllegalStateException(
             type + ": field " + field.first() + " must be declared before field " + last);
       }
       last = field.last();
     }
-    this.fields = List.copyOf(fields);
+    this.fields = (FieldCodec<T, ?>[]) fields.toArray(new FieldCodec<?, ?>[0]);
     this.constructor = constructor;
   }
 
   @Override
-  public List<Field.Line> lines() {
-    return fields.stream().flatMap(f -> f.lines().stream()).toList();
+  public List<Line> lines() {
+    return Arrays.stream(fields).flatMap(f -> f.lines().stream()).toList();
   }
 
   @Override
   boolean holds(int number) {
-    for (Field<T, ?> field : fields) {
+    for (FieldCodec<T, ?> field : fields) {
       if (field.holds(number)) {
         return true;
       }
@@ -41,27 +45,27 @@ final class FieldsCodec<T> extends Codec<T> {
 
   @Override
   void write(CanonicalWriter out, T value) {
-    for (Field<T, ?> field : fields) {
+    for (FieldCodec<T, ?> field : fields) {
       field.write(out, value);
     }
   }
 
   @Override
   T read(CanonicalReader in, int end) {
-    @Nullable Object[] read = new @Nullable Object[fields.size()];
+    Object[] read = new Object[fields.length];
     int index = 0;
     int last = 0;
     while (in.at() < end) {
       int start = in.at();
       long tag = in.varint(type(), end);
       long number = tag >>> 3;
-      while (index < fields.size() && fields.get(index).last() < number) {
+      while (index < fields.length && fields[index].last() < number) {
         index++;
       }
-      if (number < last || index == fields.size() || !fields.get(index).holds((int) number)) {
+      if (number < last || index == fields.length || !fields[index].holds((int) number)) {
         throw misplaced(in, start, number, last);
       }
-      Field<T, ?> field = fields.get(index);
+      FieldCodec<T, ?> field = fields[index];
       if ((tag & 7) != field.wireType((int) number)) {
         throw in.refused(
             type(),
@@ -75,40 +79,15 @@ final class FieldsCodec<T> extends Codec<T> {
       last = (int) number;
       read[index] = field.read(in, type(), last, end, read[index]);
     }
-    return constructor.make(new Components(in, type(), read));
+    for (int i = 0; i < read.length; i++) {
+      read[i] = fields[i].finished(in, type(), read[i]);
+    }
+    return constructor.apply(read);
   }
 
   private CanonicalReader.Refused misplaced(CanonicalReader in, int start, long number, int last) {
     return number >= 1 && number <= last && holds((int) number)
         ? in.refused(type(), start, "field " + number + " after field " + last, "ascending fields")
         : in.refused(type(), start, "unknown field " + number, "a field of " + type());
-  }
-
-  /** The decoded fields of one value, which the constructor takes in field order. */
-  static final class Components {
-    private final CanonicalReader in;
-    private final String type;
-    private final @Nullable Object[] read;
-    private int taken;
-
-    Components(CanonicalReader in, String type, @Nullable Object[] read) {
-      this.in = in;
-      this.type = type;
-      this.read = read;
-    }
-
-    /**
-     * Returns the decoded value of {@code field}. Call this once per field, in the order in which
-     * the fields were declared.
-     */
-    <V> V of(Field<?, V> field) {
-      return field.finished(in, type, read[taken++]);
-    }
-  }
-
-  /** Creates a value from its decoded fields. */
-  @FunctionalInterface
-  interface Constructor<T> {
-    T make(Components read);
   }
 }

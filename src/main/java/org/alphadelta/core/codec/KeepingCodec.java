@@ -19,7 +19,7 @@ final class KeepingCodec<T> extends Codec<T> {
   }
 
   @Override
-  public List<Field.Line> lines() {
+  public List<Line> lines() {
     return inner.lines();
   }
 

@@ -20,7 +20,7 @@ final class MappedCodec<T, R> extends Codec<R> {
   }
 
   @Override
-  public List<Field.Line> lines() {
+  public List<Line> lines() {
     return inner.lines();
   }
 

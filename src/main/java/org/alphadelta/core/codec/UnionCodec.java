@@ -16,8 +16,13 @@ public final class UnionCodec<T> extends Codec<T> {
   }
 
   @Override
-  public List<Field.Line> lines() {
-    return codecs.stream().flatMap(c -> c.lines().stream()).toList();
+  public List<Line> lines() {
+    List<Line> lines = codecs.stream().flatMap(c -> c.lines().stream()).toList();
+    // The build checks this for every codec. Checking it earlier would inspect unused records.
+    if (lines.stream().map(Line::number).distinct().count() != lines.size()) {
+      throw new IllegalStateException("two subtypes of " + type() + " share a field number");
+    }
+    return lines;
   }
 
   @Override
@@ -69,7 +74,7 @@ public final class UnionCodec<T> extends Codec<T> {
     /**
      * Builds the codec.
      *
-     * @throws IllegalStateException if a subtype is missing, or two subtypes share a field number
+     * @throws IllegalStateException if a subtype is missing
      */
     public Codec<T> complete() {
       if (!types.containsAll(Family.members(sealed))) {
@@ -80,15 +85,7 @@ public final class UnionCodec<T> extends Codec<T> {
                 + sealed
                 + "; add the missing subtypes");
       }
-      long numbers = codecs.stream().flatMap(c -> c.lines().stream()).count();
-      if (codecs.stream()
-              .flatMap(c -> c.lines().stream())
-              .map(Field.Line::number)
-              .distinct()
-              .count()
-          != numbers) {
-        throw new IllegalStateException("two subtypes of " + sealed + " share a field number");
-      }
+
       return new UnionCodec<>(type, cap, types, codecs);
     }
   }

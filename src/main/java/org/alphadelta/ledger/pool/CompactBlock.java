@@ -11,7 +11,6 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.SignedTransaction;
@@ -24,7 +23,11 @@ import org.alphadelta.ledger.SignedTransaction;
  * @param ids {@link #ID_BYTES} bytes for each transaction, in the block's order
  * @param attached the transactions that receivers probably lack
  */
-public record CompactBlock(Header header, Bytes salt, Bytes ids, List<SignedTransaction> attached)
+public record CompactBlock(
+    @Field(1) Header header,
+    @Field(2) Bytes salt,
+    @Field(3) Bytes ids,
+    @Field(value = 4, max = BlockLimits.MAX_TRANSACTIONS) List<SignedTransaction> attached)
     implements Canonical {
   public static final int SALT_BYTES = 16;
   public static final int ID_BYTES = 6;
@@ -35,19 +38,7 @@ public record CompactBlock(Header header, Bytes salt, Bytes ids, List<SignedTran
   public static final int MAX_BYTES = 512 * 1024;
 
   public static final Codec<CompactBlock> CODEC =
-      Codec.of(
-          "compact block",
-          MAX_BYTES,
-          Field.of(1, "header", Header.CODEC, CompactBlock::header),
-          Field.of(2, "salt", FieldType.BYTES, CompactBlock::salt),
-          Field.of(3, "ids", FieldType.BYTES, CompactBlock::ids),
-          Field.list(
-              4,
-              "attached",
-              BlockLimits.MAX_TRANSACTIONS,
-              SignedTransaction.CODEC,
-              CompactBlock::attached),
-          CompactBlock::new);
+      Codec.of(CompactBlock.class, "compact block", MAX_BYTES);
 
   public CompactBlock {
     checkArgument(

@@ -16,7 +16,9 @@ import org.alphadelta.ledger.SplitProof;
  * {@code n * SIZE}, counted from 0. Only the last page has fewer than {@link #SIZE} changes, and it
  * alone may hold the split.
  */
-public record ChangePage(List<CommitteeChange> changes, Optional<SplitProof> split)
+public record ChangePage(
+    @Field(value = 1, max = SIZE) List<CommitteeChange> changes,
+    @Field(2) Optional<SplitProof> split)
     implements Canonical {
   /** A page takes about 11 KB with 4 validators, and about 450 KB with 200. */
   public static final int SIZE = 16;
@@ -24,12 +26,7 @@ public record ChangePage(List<CommitteeChange> changes, Optional<SplitProof> spl
   public static final int MAX_BYTES = SIZE * CommitteeChange.MAX_BYTES + Codec.SMALL_BYTES;
 
   public static final Codec<ChangePage> CODEC =
-      Codec.of(
-          "change page",
-          MAX_BYTES,
-          Field.list(1, "changes", SIZE, CommitteeChange.CODEC, ChangePage::changes),
-          Field.optional(2, "split", SplitProof.CODEC, ChangePage::split),
-          ChangePage::new);
+      Codec.of(ChangePage.class, "change page", MAX_BYTES);
 
   public ChangePage {
     checkArgument(

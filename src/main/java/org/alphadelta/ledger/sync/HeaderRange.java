@@ -15,10 +15,10 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /** The headers of {@code count} consecutive blocks, of which {@code top} is the newest. */
-public record HeaderRange(ChainId chain, Anchor top, int count) implements Canonical {
+public record HeaderRange(@Field(1) ChainId chain, @Field(2) Anchor top, @Field(3) int count)
+    implements Canonical {
   /** The most headers in one range. They take about 180 KB. */
   public static final int MAX_COUNT = 512;
 
@@ -26,13 +26,7 @@ public record HeaderRange(ChainId chain, Anchor top, int count) implements Canon
   public static final String UNLINKED = "headers-unlinked";
 
   public static final Codec<HeaderRange> CODEC =
-      Codec.of(
-          "header range",
-          Codec.SMALL_BYTES,
-          Field.of(1, "chain", ChainId.CODEC, HeaderRange::chain),
-          Field.of(2, "top", Anchor.CODEC, HeaderRange::top),
-          Field.of(3, "count", FieldType.UINT32, HeaderRange::count),
-          HeaderRange::new);
+      Codec.of(HeaderRange.class, "header range", Codec.SMALL_BYTES);
 
   public HeaderRange {
     checkArgument(

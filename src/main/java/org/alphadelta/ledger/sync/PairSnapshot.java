@@ -22,16 +22,12 @@ import org.alphadelta.ledger.tree.StateTree;
  * Every Delta block refers to an Alpha block. The Delta snapshot's block refers to one at or above
  * the Alpha snapshot's height, so the node never needs an Alpha block from before its snapshot.
  */
-public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements Canonical {
+public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapshot delta)
+    implements Canonical {
   public static final int MAX_BYTES = 2 * StateSnapshot.MAX_BYTES + Codec.SMALL_BYTES;
 
   public static final Codec<PairSnapshot> CODEC =
-      Codec.of(
-          "pair snapshot",
-          MAX_BYTES,
-          Field.of(1, "alpha", StateSnapshot.CODEC, PairSnapshot::alpha),
-          Field.of(2, "delta", StateSnapshot.CODEC, PairSnapshot::delta),
-          PairSnapshot::new);
+      Codec.of(PairSnapshot.class, "pair snapshot", MAX_BYTES);
 
   public StateSnapshot of(ChainKind kind) {
     return switch (kind) {

@@ -7,7 +7,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Empty;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
@@ -16,7 +15,8 @@ import org.alphadelta.ledger.tree.StateNode.Leaf;
  * The unit in which chain state is sent to peers: all entries of one subtree of a {@link
  * StateTree}, ordered by the hashes of their keys. A {@link StatePart} identifies the subtree.
  */
-public record StateChunk(List<Entry> entries) implements Canonical {
+public record StateChunk(@Field(value = 1, max = MAX_ENTRIES) List<Entry> entries)
+    implements Canonical {
   /** The maximum total size of a chunk's keys and values in bytes, unless it has a single entry. */
   public static final int CONTENT_BYTES = 192 * 1024;
 
@@ -33,14 +33,8 @@ public record StateChunk(List<Entry> entries) implements Canonical {
   private static final int MAX_ENTRIES = CONTENT_BYTES / 32;
 
   /** A key in UTF-8 and the canonical bytes of its value. */
-  public record Entry(Bytes key, Bytes value) implements Canonical {
-    public static final Codec<Entry> CODEC =
-        Codec.of(
-            "state entry",
-            MAX_BYTES,
-            Field.of(1, "key", FieldType.BYTES, Entry::key),
-            Field.of(2, "value", FieldType.BYTES, Entry::value),
-            Entry::new);
+  public record Entry(@Field(1) Bytes key, @Field(2) Bytes value) implements Canonical {
+    public static final Codec<Entry> CODEC = Codec.of(Entry.class, "state entry", MAX_BYTES);
 
     @Override
     public Bytes canonical() {
@@ -49,11 +43,7 @@ public record StateChunk(List<Entry> entries) implements Canonical {
   }
 
   public static final Codec<StateChunk> CODEC =
-      Codec.of(
-          "state chunk",
-          MAX_BYTES,
-          Field.list(1, "entries", MAX_ENTRIES, Entry.CODEC, StateChunk::entries),
-          StateChunk::new);
+      Codec.of(StateChunk.class, "state chunk", MAX_BYTES);
 
   public StateChunk {
     entries = List.copyOf(entries);

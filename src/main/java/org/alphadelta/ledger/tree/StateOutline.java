@@ -17,7 +17,8 @@ import org.alphadelta.ledger.tree.StateNode.Stored;
  * subtrees (parts) that together hold all entries. A node verifies the outline against the tree's
  * root hash, then downloads each subtree as one chunk and verifies it against the outline.
  */
-public record StateOutline(List<StatePart> parts) implements Canonical {
+public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> parts)
+    implements Canonical {
   /**
    * The maximum number of subtrees that the outline of a state tree may list, enough for 25 million
    * accounts.
@@ -27,11 +28,7 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
   public static final int MAX_BYTES = 96 * MAX_PARTS;
 
   public static final Codec<StateOutline> CODEC =
-      Codec.of(
-          "state outline",
-          MAX_BYTES,
-          Field.list(1, "parts", MAX_PARTS, StatePart.CODEC, StateOutline::parts),
-          StateOutline::new);
+      Codec.of(StateOutline.class, "state outline", MAX_BYTES);
 
   public StateOutline {
     parts = List.copyOf(parts);

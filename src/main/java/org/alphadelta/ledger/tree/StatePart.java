@@ -10,7 +10,6 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
@@ -21,18 +20,13 @@ import org.alphadelta.ledger.tree.StateNode.Leaf;
  * @param entries the number of entries that the sender claims; until the chunk arrives, {@code
  *     hash} shows only whether the subtree is empty
  */
-public record StatePart(Hash prefix, int depth, int entries, Hash hash) implements Canonical {
+public record StatePart(
+    @Field(1) Hash prefix, @Field(2) int depth, @Field(3) int entries, @Field(4) Hash hash)
+    implements Canonical {
   private static final int MAX_DEPTH = Hash.LENGTH * Byte.SIZE;
 
   public static final Codec<StatePart> CODEC =
-      Codec.of(
-          "state part",
-          Codec.SMALL_BYTES,
-          Field.of(1, "prefix", FieldType.HASH, StatePart::prefix),
-          Field.of(2, "depth", FieldType.UINT32, StatePart::depth),
-          Field.of(3, "entries", FieldType.UINT32, StatePart::entries),
-          Field.of(4, "hash", FieldType.HASH, StatePart::hash),
-          StatePart::new);
+      Codec.of(StatePart.class, "state part", Codec.SMALL_BYTES);
 
   public StatePart {
     boolean empty = hash.equals(StateTree.EMPTY.root().hash());

@@ -13,7 +13,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
@@ -31,17 +30,13 @@ import org.alphadelta.signer.SignerFrame;
  * @param upgrade for a Yes or a certificate: its proposal
  */
 public record Permission(
-    Hash id, String sentence, Optional<GenesisPairId> chains, Optional<ShownUpgrade> upgrade)
+    @Field(1) Hash id,
+    @Field(2) String sentence,
+    @Field(3) Optional<GenesisPairId> chains,
+    @Field(4) Optional<ShownUpgrade> upgrade)
     implements Canonical {
   static final Codec<Permission> CODEC =
-      Codec.of(
-          "signer permission",
-          SignerFrame.MAX_BYTES,
-          Field.of(1, "id", FieldType.HASH, Permission::id),
-          Field.of(2, "sentence", FieldType.TEXT, Permission::sentence),
-          Field.optional(3, "chains", GenesisPairId.CODEC, Permission::chains),
-          Field.optional(4, "upgrade", ShownUpgrade.CODEC, Permission::upgrade),
-          Permission::new);
+      Codec.of(Permission.class, "signer permission", SignerFrame.MAX_BYTES);
 
   /** Allows the attestation of a genesis, and votes and block proposals on its two chains. */
   public static Permission genesis(GenesisPairId pair) {

@@ -9,7 +9,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Payload;
@@ -22,17 +21,13 @@ import org.alphadelta.signer.SignerFrame;
  * @param voters the committee that has approved it, if a certificate says so
  */
 public record ShownUpgrade(
-    ChainId source, Hash proposal, ProposalTerms terms, Optional<Committee> voters)
+    @Field(1) ChainId source,
+    @Field(2) Hash proposal,
+    @Field(3) ProposalTerms terms,
+    @Field(4) Optional<Committee> voters)
     implements Canonical {
   static final Codec<ShownUpgrade> CODEC =
-      Codec.of(
-          "shown upgrade",
-          SignerFrame.MAX_BYTES,
-          Field.of(1, "source", ChainId.CODEC, ShownUpgrade::source),
-          Field.of(2, "proposal", FieldType.HASH, ShownUpgrade::proposal),
-          Field.of(3, "terms", ProposalTerms.CODEC, ShownUpgrade::terms),
-          Field.optional(4, "voters", Committee.CODEC, ShownUpgrade::voters),
-          ShownUpgrade::new);
+      Codec.of(ShownUpgrade.class, "shown upgrade", SignerFrame.MAX_BYTES);
 
   public GenesisPairId target() {
     return UpgradeCertificates.successor(terms);

@@ -69,7 +69,8 @@ class CertificateAssemblerTest extends ActorSystemTest {
             CERTIFICATE.activation().hash(),
             BallotCount.NONE,
             BallotCount.NONE,
-            CERTIFICATE.stayers()));
+            CERTIFICATE.stayers(),
+            Optional.empty()));
   }
 
   private void opened() {

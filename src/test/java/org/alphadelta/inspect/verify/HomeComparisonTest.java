@@ -114,7 +114,8 @@ class HomeComparisonTest {
         chains.alpha.hash(),
         new BallotCount(YES.size(), 0, 0),
         BallotCount.NONE,
-        chains.alpha.committee());
+        chains.alpha.committee(),
+        Optional.empty());
   }
 
   /** Returns the findings for a journal with these events. */

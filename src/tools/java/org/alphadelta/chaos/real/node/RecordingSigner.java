@@ -16,7 +16,6 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
 
 /**
  * The key with which behaviours sign in a user's own home, which must stay usable. It notes the
@@ -34,16 +33,11 @@ final class RecordingSigner implements Signer {
   private static final Signature INVALID = Signature.of(new byte[Signature.LENGTH]);
 
   /** The parts of {@link org.alphadelta.core.chain.Purpose#signingBytes}. */
-  private record Signable(String purpose, ChainId chain, Bytes content) {}
+  private record Signable(
+      @Field(1) String purpose, @Field(2) ChainId chain, @Field(3) Bytes content) {}
 
   private static final Codec<Signable> SIGNABLE =
-      Codec.of(
-          "signing bytes",
-          2 * Codec.SMALL_BYTES,
-          Field.of(1, "purpose", FieldType.TEXT, Signable::purpose),
-          Field.of(2, "chain", FieldType.message(ChainId.CODEC), Signable::chain),
-          Field.of(3, "content", FieldType.BYTES, Signable::content),
-          Signable::new);
+      Codec.of(Signable.class, "signing bytes", 2 * Codec.SMALL_BYTES);
 
   private final Signer key;
   private final Watermarks watermarks;

@@ -1,0 +1,113 @@
+package org.alphadelta.core.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.Payload;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RecordCodecTest {
+  private record Even(@Field(1) int value) {
+    static final Codec<Even> CODEC = codec(Even.class);
+
+    Even {
+      if (value % 2 != 0) {
+        throw new IllegalArgumentException("odd");
+      }
+    }
+  }
+
+  private record Sample(
+      @Field(1) long timeMillis,
+      @Field(value = 3, name = "chain") ChainKind kind,
+      @Field(4) Optional<Even> even,
+      @Field(value = 5, max = 2) List<String> words) {}
+
+  private static final RecordCodec<Sample> CODEC = codec(Sample.class);
+  private static final Sample SAMPLE =
+      new Sample(7, ChainKind.ALPHA, Optional.of(new Even(2)), List.of("a", ""));
+
+  private static <T extends Record> RecordCodec<T> codec(Class<T> record) {
+    return Codec.of(record, "sample", Codec.SMALL_BYTES);
+  }
+
+  private static Bytes hex(String fields) {
+    return Bytes.of(HexFormat.of().parseHex(fields.replace(" ", "")));
+  }
+
+  @Test
+  void componentsAreEncodedUnderTheirNumbers() {
+    Bytes bytes = hex("0807 1801 22020802 2a0161 2a00");
+
+    assertThat(CODEC.encode(SAMPLE)).isEqualTo(bytes);
+    assertThat(CODEC.decode(bytes).toOptional()).contains(SAMPLE);
+    assertThat(CODEC.lines())
+        .extracting(Codec.Line::name)
+        .containsExactly("time_millis", "chain", "even", "words");
+  }
+
+  @Test
+  void aListIsRefusedAboveItsMaximum() {
+    assertThat(CODEC.decode(hex("1801 2a00 2a00 2a00")))
+        .isEqualTo(new Decoded.Malformed<>(DecodingRejection.tooMany("sample", "words", 2)));
+  }
+
+  @Test
+  void aConstructorsRefusalIsARejection() {
+    assertThat(Even.CODEC.decode(hex("0803")))
+        .isEqualTo(new Decoded.Malformed<>(DecodingRejection.impossible("sample", "odd")));
+  }
+
+  @Test
+  void aFormatWithoutAFieldNeitherWritesNorAcceptsIt() {
+    Codec<Sample> older = CODEC.without(4, Optional.empty());
+
+    assertThat(older.decode(older.encode(SAMPLE)).toOptional())
+        .contains(new Sample(7, ChainKind.ALPHA, Optional.empty(), SAMPLE.words()));
+    assertThat(older.decode(CODEC.encode(SAMPLE)).toOptional()).isEmpty();
+  }
+
+  @Test
+  void onlyAnExistingFieldCanGetAnotherEncoding() {
+    FieldType<Integer> half = FieldType.UINT32.as(n -> 2 * n, n -> n / 2);
+
+    assertThat(codec(Even.class).with(1, half).encode(new Even(6))).isEqualTo(hex("0803"));
+    assertThatIllegalStateException().isThrownBy(codec(Even.class).with(2, half)::lines);
+  }
+
+  private record Unnumbered(@Field(1) long first, long second) {}
+
+  private record Reordered(@Field(2) long second, @Field(1) long first) {}
+
+  private record NumberedTwice(@Field(1) long first, @Field(1) long second) {}
+
+  private record Unbounded(@Field(1) List<String> words) {}
+
+  private record BoundedScalar(@Field(value = 1, max = 8) String word) {}
+
+  private record WithoutEncoding(@Field(1) double share) {}
+
+  private record MisplacedFamily(@Field(1) Payload payload) {}
+
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        Unnumbered.class,
+        Reordered.class,
+        NumberedTwice.class,
+        Unbounded.class,
+        BoundedScalar.class,
+        WithoutEncoding.class,
+        MisplacedFamily.class
+      })
+  void aWronglyDeclaredRecordIsABugAndNotAPeersFault(Class<? extends Record> record) {
+    assertThatIllegalStateException().isThrownBy(() -> codec(record).decode(Bytes.EMPTY));
+  }
+}
