@@ -88,11 +88,9 @@ class GenesisCommandsTest {
     assertThat(hash.json().path("alpha.hash")).isEqualTo(made.path("alpha_hash"));
     cli.run("genesis", "verify", pair, "--pins", pins).exitsWith(0);
     assertThat(cli.run("genesis", "show", pair).out())
-        .contains(
-            "alpha.account." + governor,
-            "1,000 credits",
-            "43,200 blocks, about 24 h",
-            "delta.anchor");
+        .contains(governor + ": 1,000 credits", made.path("delta_hash").asText())
+        .containsOnlyOnce("43,200 blocks, about 24 h")
+        .doesNotContain("_");
   }
 
   @Test
@@ -105,6 +103,18 @@ class GenesisCommandsTest {
     assertThat(shown("stored/genesis.pair").path("alpha.supply").asText()).isEqualTo("12");
     Directories.delete(directory.resolve("stored/state"));
     assertThat(shown("stored").path("alpha.supply").asText()).isEqualTo("unknown");
+  }
+
+  @Test
+  void showPrintsAValueTwiceOnlyIfTheChainsDifferInIt() throws Exception {
+    createWith("mixed", "--generation 0 --transfer-fee 77").exitsWith(0);
+    Path delta = directory.resolve("mixed/delta.params");
+    Files.write(delta, Files.readAllBytes(directory.resolve("genesis/delta.params")));
+
+    assertThat(cli.run("genesis", "show", delta.getParent()).out())
+        .contains("77 credits (on alpha)", "1 credit (on delta)")
+        .containsOnlyOnce("voting period")
+        .doesNotContain("Delta genesis");
   }
 
   private JsonNode shown(String name) throws IOException {

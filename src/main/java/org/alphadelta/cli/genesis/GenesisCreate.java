@@ -13,7 +13,6 @@ import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.genesis.LineageOptions.Lineage;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -27,7 +26,6 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 import picocli.CommandLine.Command;
@@ -122,24 +120,12 @@ final class GenesisCreate extends ContextCommand {
     GenesisParameters alpha = parameters(place, ChainKind.ALPHA, committee, stored);
     GenesisParameters delta = parameters(place, ChainKind.DELTA, committee, stored);
     Optional<GenesisPair> pair = checkedPair(alpha, delta, place.predecessor());
-    Pins pins =
-        pair.map(Pins::of)
-            .orElseGet(
-                () -> new Pins(place.network(), place.generation(), committee.keys(Role.GOVERNOR)));
     HomeFiles.directory(out);
     if (chunks.isPresent()) {
       new FileTree(new FileDisk(), chunks.get().toAbsolutePath())
           .moveTo(out.toAbsolutePath().resolve(AccountsFile.STATE));
     }
-    for (GenesisParameters parameters : List.of(alpha, delta)) {
-      byte[] content = parameters.canonical().toArray();
-      HomeFiles.write(out.resolve(parameters.kind().label() + ".params"), content, false);
-      HomeFiles.write(out.resolve(parameters.cid().toString()), content, false);
-    }
-    if (pair.isPresent()) {
-      HomeFiles.write(out.resolve("genesis.pair"), pair.get().canonical().toArray(), false);
-    }
-    HomeFiles.write(out.resolve("pins.json"), PinFile.text(pins), false);
+    GenesisFolder.write(out, alpha, delta, pair);
     warn(place, alpha.inherits());
     GovernorBound bound = committee.governorBound();
     bound.warning(committee.size()).ifPresent(why -> shell().say("warning: " + why + "."));

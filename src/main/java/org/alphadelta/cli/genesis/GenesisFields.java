@@ -6,9 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import org.alphadelta.cli.Quantities;
-import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -26,10 +23,6 @@ import org.alphadelta.ledger.AccountTotals;
  */
 final class GenesisFields {
   private static final String ABSENT = "absent";
-  private static final Pattern CREDITS = Pattern.compile(".*(_fee|[.]supply|[.]account[.].*)");
-  private static final Pattern PERIOD =
-      Pattern.compile(
-          ".*[.](voting_period|notice|freeze|horizon|resubmission_pause|delta_min_alpha_blocks)");
 
   private GenesisFields() {}
 
@@ -40,24 +33,6 @@ final class GenesisFields {
     for (ChainKind kind : ChainKind.values()) {
       add(fields, kind + ".", pair.of(kind));
     }
-    return fields;
-  }
-
-  /** Returns the fields as text for people: credits with their unit, and periods also as times. */
-  static Map<String, String> withUnits(Map<String, String> plain, long interval) {
-    Map<String, String> fields = new LinkedHashMap<>(plain);
-    fields.replaceAll(
-        (name, value) -> {
-          if (CREDITS.matcher(name).matches() && value.matches("[0-9]+")) {
-            return Quantities.credits(Digits.toLong(value));
-          }
-          if (name.endsWith("_millis")) {
-            return Quantities.number(Digits.toLong(value)) + " ms";
-          }
-          return PERIOD.matcher(name).matches()
-              ? Quantities.period(Digits.toLong(value), interval)
-              : value;
-        });
     return fields;
   }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +27,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     description =
-        "Show all fields of the Alpha and Delta genesis blocks or of parameter files, with the "
-            + "number of accounts and the supply.",
-    footer = "  adn genesis show genesis0/genesis.pair -o json")
+        "Show the validators, parameters, accounts and hashes of a genesis. With -o json, show every field of both chains.",
+    footer = {"  adn genesis show genesis0", "  adn genesis show genesis0/genesis.pair -o json"})
 final class GenesisShow extends AdnCommand {
   @Parameters(
       paramLabel = "FILE|DIR",
@@ -51,6 +49,7 @@ final class GenesisShow extends AdnCommand {
       for (Path file : parameterFiles()) {
         chains.add(ParameterFiles.read(file));
       }
+      pair = pairBeside(chains);
     } else {
       Bytes content = InputFile.bytes(path, GenesisPair.MAX_BYTES);
       GenesisParameters.CODEC.decode(content).toOptional().ifPresent(chains::add);
@@ -67,12 +66,12 @@ final class GenesisShow extends AdnCommand {
             AccountCounts.THOROUGH);
     progress().busy("Counting accounts");
     pair.map(GenesisFields::of).ifPresent(fields::putAll);
-    Iterator<Optional<AccountTotals>> totals = counts.of(chains).iterator();
+    List<Optional<AccountTotals>> totals = counts.of(chains);
     for (GenesisParameters chain : chains) {
       if (pair.isEmpty()) {
         fields.putAll(GenesisFields.of(chain));
       }
-      fields.putAll(GenesisFields.totals(chain, totals.next()));
+      fields.putAll(GenesisFields.totals(chain, totals.get(chains.indexOf(chain))));
     }
     Committee committee = chains.getFirst().committee();
     fields.put("tolerates", ChainApi.tolerance(committee.tolerates()));
@@ -81,9 +80,22 @@ final class GenesisShow extends AdnCommand {
         .governorBound()
         .warning(committee.size())
         .ifPresent(why -> fields.put("warning", why));
-    long interval = chains.getFirst().chain().blockIntervalMillis();
-    print(fieldLines(GenesisFields.withUnits(fields, interval), "%-32s %s"), fields);
+    List<String> lines = new ArrayList<>(new GenesisText(chains, totals).lines());
+    chains.forEach(chain -> lines.add(GenesisText.row(chain.kind() + ".params", chain.cid())));
+    pair.map(GenesisText::hashes).ifPresent(lines::addAll);
+    print(lines, fields);
     return ExitCode.DONE;
+  }
+
+  /** Returns the directory's genesis.pair, if it was generated from these parameters. */
+  private Optional<GenesisPair> pairBeside(List<GenesisParameters> chains) throws IOException {
+    Path file = path.resolve(GenesisFolder.PAIR);
+    return Files.exists(file)
+        ? Optional.of(InputFile.read(file, GenesisPair.CODEC))
+            .filter(
+                pair ->
+                    chains.equals(List.of(pair.alpha().parameters(), pair.delta().parameters())))
+        : Optional.empty();
   }
 
   private List<Path> parameterFiles() {

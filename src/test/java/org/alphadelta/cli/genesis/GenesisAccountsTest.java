@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.Quantities;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
@@ -78,7 +79,7 @@ class GenesisAccountsTest {
         .isEqualTo(Files.readAllBytes(directory.resolve("other/genesis.pair")))
         .hasSizeLessThan(1_000);
     assertThat(cli.type("genesis show %s", directory.resolve("one/genesis.pair")).out())
-        .containsPattern("alpha.accounts_count +" + ACCOUNTS);
+        .containsPattern("accounts +" + Quantities.number(ACCOUNTS));
   }
 
   @Test

@@ -1,0 +1,158 @@
+package org.alphadelta.cli.genesis;
+
+import com.google.common.base.Strings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.ledger.AccountTotals;
+
+/**
+ * Describes a genesis in words. A value appears once, unless Alpha and Delta differ in it.
+ *
+ * @param chains the parameters of one chain, or of Alpha and then Delta
+ * @param totals the totals of each chain's accounts, where they are known
+ */
+record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>> totals) {
+  private static final int LABEL_WIDTH = 24;
+
+  static String row(String label, Object value) {
+    return Strings.padEnd(label + " ", LABEL_WIDTH, ' ') + value;
+  }
+
+  /** Returns the lines that identify a genesis. */
+  static List<String> hashes(GenesisPair pair) {
+    List<String> lines = new ArrayList<>();
+    pair.alpha()
+        .header()
+        .predecessor()
+        .ifPresent(hash -> lines.add(row("replaces Alpha genesis", hash.hex())));
+    lines.add(row("Alpha genesis", pair.alpha().hash().hex()));
+    lines.add(row("Delta genesis", pair.delta().hash().hex()));
+    return lines;
+  }
+
+  List<String> lines() {
+    return Stream.of(
+            value("network", one -> one.network() + " g" + one.generation()),
+            once(GenesisText::validators),
+            value(
+                "block interval",
+                one -> Quantities.number(one.chain().blockIntervalMillis()) + " ms"),
+            value(
+                "minimum block interval",
+                one -> Quantities.number(one.chain().minBlockIntervalMillis()) + " ms"),
+            period("voting period", one -> one.chain().votingPeriod(), ""),
+            period(
+                "notice", one -> one.chain().notice(), ", at least, from the vote to an upgrade"),
+            period("freeze", one -> one.chain().freeze(), ", from readiness to an upgrade"),
+            period(
+                "horizon",
+                one -> one.chain().horizon(),
+                ", at most, from a proposal to an upgrade"),
+            period(
+                "resubmission pause",
+                one -> one.chain().resubmissionPause(),
+                ", before a proposer's next proposal"),
+            period("Delta starts after", GenesisParameters::deltaMinAlphaBlocks, ""),
+            value("fee of a transfer", one -> Quantities.credits(one.chain().transferFee())),
+            value("fee of a memo byte", one -> Quantities.credits(one.chain().memoByteFee())),
+            value("fee of a new account", one -> Quantities.credits(one.chain().newAccountFee())),
+            value("accounts", this::accounts),
+            once(GenesisText::balances))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<String> validators(GenesisParameters chain) {
+    Committee committee = chain.committee();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        row(
+            "validators",
+            committee.size() + ", faults tolerated: " + ChainApi.tolerance(committee.tolerates())));
+    committee.members().stream()
+        .map(
+            member ->
+                row(
+                    "  " + member.role().label(),
+                    member.label(chain.network())
+                        + member.retiredFirstKey().map(first -> ", first key " + first).orElse("")))
+        .sorted()
+        .forEach(lines::add);
+    lines.add(row("governors", committee.governorBound().summary()));
+    committee
+        .governorBound()
+        .warning(committee.size())
+        .ifPresent(why -> lines.add(row("warning", why)));
+    return lines;
+  }
+
+  private String accounts(GenesisParameters chain) {
+    if (chain.inherits()) {
+      return "inherited from the chain that this one replaces";
+    }
+    long count = chain.stored().map(AccountsRoot::count).orElse((long) chain.accounts().size());
+    return Quantities.number(count)
+        + totals
+            .get(chains.indexOf(chain))
+            .map(sum -> ", with a supply of " + Quantities.credits(sum.supply()))
+            .orElse(", with an unknown supply");
+  }
+
+  private static List<String> balances(GenesisParameters chain) {
+    if (chain.stored().isPresent()) {
+      return List.of(row("  Merkle root", chain.stored().get().root().hex()));
+    }
+    Map<PublicKey, String> labels = new TreeMap<>();
+    chain
+        .committee()
+        .members()
+        .forEach(member -> labels.put(member.key(), member.label(chain.network())));
+    return chain.accounts().stream()
+        .map(
+            account ->
+                row(
+                    "  balance",
+                    labels.getOrDefault(
+                            account.owner(),
+                            new Address(chain.network(), account.owner()).toString())
+                        + ": "
+                        + Quantities.credits(account.balance())))
+        .sorted()
+        .toList();
+  }
+
+  /** Periods are counted in Alpha blocks on both chains. */
+  private List<String> period(
+      String label, ToLongFunction<GenesisParameters> blocks, String meaning) {
+    long interval = chains.getFirst().chain().blockIntervalMillis();
+    return value(label, one -> Quantities.blocks(blocks.applyAsLong(one), interval) + meaning);
+  }
+
+  private List<String> value(String label, Function<GenesisParameters, String> value) {
+    return once(chain -> List.of(row(label, value.apply(chain))));
+  }
+
+  private List<String> once(Function<GenesisParameters, List<String>> rows) {
+    List<String> first = rows.apply(chains.getFirst());
+    return first.equals(rows.apply(chains.getLast()))
+        ? first
+        : chains.stream()
+            .flatMap(
+                chain -> rows.apply(chain).stream().map(row -> row + " (on " + chain.kind() + ")"))
+            .toList();
+  }
+}
