@@ -41,6 +41,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             InheritanceNodeDefences.ROWS,
             ProposalDefences.ROWS,
             IpfsDefences.ROWS,
+            FoundingDefences.ROWS,
             OperationDefences.ROWS)
         .flatMap(List::stream)
         .toList();

@@ -130,6 +130,23 @@ final class ChainParameterOptions {
               + ").")
   private Optional<BlockPeriod> deltaMinAlphaBlocks = Optional.empty();
 
+  /** Reads the same parameters from a founding file. */
+  static ChainParameterOptions of(FoundingLines lines) {
+    ChainParameterOptions given = new ChainParameterOptions();
+    given.blockInterval = lines.millis("block-interval");
+    given.minBlockInterval = lines.millis("min-block-interval");
+    given.votingPeriod = lines.period("voting-period");
+    given.notice = lines.period("notice");
+    given.freeze = lines.period("freeze");
+    given.horizon = lines.period("horizon");
+    given.resubmissionPause = lines.period("resubmission-pause");
+    given.deltaMinAlphaBlocks = lines.period("delta-min-alpha-blocks");
+    given.transferFee = lines.credits("transfer-fee");
+    given.memoByteFee = lines.credits("memo-byte-fee");
+    given.newAccountFee = lines.credits("new-account-fee");
+    return given;
+  }
+
   /**
    * Returns the parameters of the source chain, or else the defaults, as the options change them.
    *

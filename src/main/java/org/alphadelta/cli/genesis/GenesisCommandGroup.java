@@ -11,15 +11,14 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "genesis",
-    description =
-        "Create, import, verify and compare genesis pairs (the genesis blocks of Alpha and "
-            + "Delta).",
+    description = "Found a network, or create, inspect and import a genesis.",
     footer = "  adn genesis show genesis.pair")
 public final class GenesisCommandGroup extends CommandGroup {
   private GenesisCommandGroup() {}
 
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new GenesisCommandGroup())
+        .addSubcommand(new GenesisFound(context))
         .addSubcommand(new GenesisCreate(context))
         .addSubcommand(new GenesisImport(context))
         .addSubcommand(new GenesisViews.Export(context))

@@ -117,6 +117,7 @@ final class GenesisFields {
                 fields.put(
                     prefix + "committee." + new Address(parameters.network(), m.key()),
                     m.role().label()
+                        + m.name().map(name -> ", named " + name).orElse("")
                         + m.retiredFirstKey().map(first -> ", first key " + first).orElse("")));
     fields.put(prefix + "inherits_accounts", String.valueOf(parameters.inherits()));
     parameters

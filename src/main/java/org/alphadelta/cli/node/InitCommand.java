@@ -352,9 +352,9 @@ public final class InitCommand extends ContextCommand {
     if (pinned.isEmpty()) {
       shell()
           .say(
-              "note: this home has no pin file yet. Copy one to "
+              "note: this home has no pin file yet. To join a network, copy its pin file to "
                   + created.pinFile()
-                  + " before you run 'adn start', or give it to 'adn genesis import --pins'.");
+                  + ". To found one, run 'adn validator apply --founding' next.");
     }
   }
 

@@ -24,7 +24,7 @@ import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.leveldb.NativeLibrary;
 
 /** Loads and stores the private keys of a signer. Thread-safe. */
-final class KeyLoader {
+public final class KeyLoader {
   static final String PIN_VARIABLE = "ADN_SIGNER_PIN";
 
   private final SignerHome home;
@@ -35,7 +35,7 @@ final class KeyLoader {
 
   private final Map<Path, TokenModule> modules = new ConcurrentHashMap<>();
 
-  KeyLoader(SignerHome home, Shell shell) {
+  public KeyLoader(SignerHome home, Shell shell) {
     this.home = home;
     this.shell = shell;
   }
@@ -62,7 +62,8 @@ final class KeyLoader {
     };
   }
 
-  private Signer checked(HeldKey key) throws KeyFileException {
+  /** Loads a key at once. Fails with exit code 2 if its file or token holds another key. */
+  public Signer checked(HeldKey key) throws KeyFileException {
     Signer signer = load(key.source());
     if (!signer.publicKey().equals(key.publicKey())) {
       throw OperatorError.usage(

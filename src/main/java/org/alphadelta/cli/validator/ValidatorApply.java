@@ -9,28 +9,43 @@ import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.client.SigningNodeOption;
+import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.cli.genesis.FoundingFile;
+import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.crypto.KeyFileException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code adn validator apply}: signs a newcomer's application to join the committee. */
 @Command(
     name = "apply",
     description = {
-      "Sign an application to become a validator, which proves that this node holds its key. Send the application to a governor. It holds no secret.",
-      "Keep the node running, because it must confirm on chain that it is in sync."
+      "Sign an application to become a validator, which proves that you hold its key. It holds no secret.",
+      "To join a running network, send it to a governor. Keep the node running, because it must confirm on chain that it is in sync.",
+      "To found a network, give --founding, and send it to the other founders. No node runs yet."
     },
-    footer = "  adn validator apply --name erin --home node5 --out application.json")
+    footer = {
+      "  adn validator apply --name erin --home node5 --out application.json",
+      "  adn validator apply --founding founding.txt --name alice --home node1 --out alice.json"
+    })
 final class ValidatorApply extends ContextCommand {
-  private static final int MAX_BYTES = 4096;
+  @Option(
+      names = "--home",
+      required = true,
+      paramLabel = "DIR",
+      description =
+          "Home directory of the node. With --founding, a remote signer's directory if that holds the key.")
+  private Path home = Path.of("");
 
-  @Mixin private final SigningNodeOption node = new SigningNodeOption();
+  @Option(
+      names = "--founding",
+      paramLabel = "FILE",
+      description =
+          "The founding file of a new network, to whose values you agree. 'adn genesis found --help' describes it.")
+  private Optional<Path> founding = Optional.empty();
 
   @Option(
       names = "--name",
@@ -49,31 +64,24 @@ final class ValidatorApply extends ContextCommand {
     super(context);
   }
 
-  /** Reads an application. Fails with exit code 3 if the file holds something else. */
-  static ApplicationJson read(Path file) throws IOException {
-    try {
-      return Json.read(InputFile.bytes(file, MAX_BYTES).utf8(), ApplicationJson.class);
-    } catch (Json.MalformedException e) {
-      throw OperatorError.no(
-          file
-              + " is not an application. Ask the newcomer for the output of 'adn validator apply'.");
-    }
-  }
-
   @Override
   protected boolean showsNames() {
     return false;
   }
 
   @Override
-  protected int run() throws IOException {
+  protected int run() throws IOException, ConfigException, KeyFileException {
     ApplicationJson application =
-        node.admin()
-            .post(
-                ChangeCommand.ADMIN + "/application" + name.map(one -> "?name=" + one).orElse(""),
-                "application/json",
-                Bytes.EMPTY,
-                ApplicationJson.class);
+        founding.isPresent()
+            ? new FounderApplication(FoundingFile.read(founding.get()), home, context).sign(name)
+            : AdminFile.node(HomeFiles.existing(home))
+                .post(
+                    ChangeCommand.ADMIN
+                        + "/application"
+                        + name.map(one -> "?name=" + one).orElse(""),
+                    "application/json",
+                    Bytes.EMPTY,
+                    ApplicationJson.class);
     String text = Json.tree(application).toPrettyString();
     if (out.isPresent()) {
       HomeFiles.write(out.get(), text + "\n", false);
@@ -86,7 +94,9 @@ final class ValidatorApply extends ContextCommand {
         application);
     shell()
         .say(
-            "Send it to a governor, who runs 'adn validator propose add FILE'. Keep this node running.");
+            founding.isPresent()
+                ? "Send it to the other founders. When you have theirs, run 'adn genesis found'."
+                : "Send it to a governor, who runs 'adn validator propose add FILE'. Keep this node running.");
     return ExitCode.DONE;
   }
 }

@@ -9,6 +9,7 @@ import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.RationaleOptions;
+import org.alphadelta.cli.genesis.ApplicationFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -89,7 +90,7 @@ final class ValidatorPropose extends CommandGroup {
       return new ChangeRequestJson(
           "add",
           Optional.empty(),
-          Optional.of(ValidatorApply.read(file)),
+          Optional.of(ApplicationFile.read(file)),
           Optional.of(chosen),
           words.rationale());
     }
@@ -155,7 +156,7 @@ final class ValidatorPropose extends CommandGroup {
       return new ChangeRequestJson(
           "replace",
           Optional.of(validator),
-          Optional.of(ValidatorApply.read(file)),
+          Optional.of(ApplicationFile.read(file)),
           Optional.empty(),
           words.rationale());
     }

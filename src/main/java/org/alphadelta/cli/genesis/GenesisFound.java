@@ -1,0 +1,201 @@
+package org.alphadelta.cli.genesis;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Joiner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Application;
+import org.alphadelta.signer.serve.SignerHome;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code adn genesis found}: builds a network's first genesis from a founding file and the
+ * founders' applications. No option changes the result, and whoever has passed the files on is not
+ * trusted.
+ */
+@Command(
+    name = "found",
+    description = {
+      "Build the genesis of a new network from its founders' applications. Every founder runs this with the same files, and all compare one hash. Exits with 3 if an application is missing or wrong.",
+      "The founding file has lines of the form KEY = VALUE. It needs 'network', and the names of the 'governors', separated by commas. It may name 'public' validators. 'credits' is each founder's balance, and 'credits.NAME' or 'credits.ADDRESS' that of one account.",
+      "The other keys are like the options of 'adn genesis create': block-interval, min-block-interval, voting-period, notice, freeze, horizon, resubmission-pause, delta-min-alpha-blocks, transfer-fee, memo-byte-fee and new-account-fee."
+    },
+    footer =
+        "  adn genesis found founding.txt alice.json bob.json carol.json dave.json --home node1 --out genesis0")
+final class GenesisFound extends ContextCommand {
+  @Parameters(index = "0", paramLabel = "FILE", description = "The founding file.")
+  private Path file = Path.of("");
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "APPLICATION",
+      description = "Each founder's file from 'adn validator apply --founding', in any order.")
+  private List<Path> applications = new ArrayList<>();
+
+  @Option(
+      names = "--home",
+      required = true,
+      paramLabel = "DIR",
+      description =
+          "Your node's home or your signer's directory. Its key must be among the founders. It is not changed.")
+  private Path home = Path.of("");
+
+  @Option(
+      names = "--out",
+      required = true,
+      paramLabel = "DIR",
+      description = "Directory for the genesis and its pin file. Must be new or empty.")
+  private Path out = Path.of("");
+
+  private record Report(
+      String directory,
+      NetworkId network,
+      Optional<DisplayName> founder,
+      Hash alphaHash,
+      Hash deltaHash) {}
+
+  GenesisFound(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, KeyFileException {
+    HomeFiles.requireFree(out);
+    FoundingFile founding = FoundingFile.read(file);
+    Map<DisplayName, PublicKey> keys = keys(founding);
+    GenesisPair pair = founding.genesis(name -> Objects.requireNonNull(keys.get(name)));
+    Member own = own(pair.committee());
+    HomeFiles.directory(out);
+    GenesisFolder.write(
+        out, pair.alpha().parameters(), pair.delta().parameters(), Optional.of(pair));
+    report(pair, own);
+    return ExitCode.DONE;
+  }
+
+  /** Returns the proven key of every founder, and of nobody else. */
+  private Map<DisplayName, PublicKey> keys(FoundingFile founding) throws IOException {
+    Map<DisplayName, PublicKey> keys = new LinkedHashMap<>();
+    ChainId id = founding.id();
+    for (Path path : applications) {
+      Application application = verified(path, id);
+      DisplayName name =
+          application
+              .name()
+              .filter(founding.names()::contains)
+              .orElseThrow(
+                  () ->
+                      OperatorError.no(
+                          path + " is from nobody that " + file + " names. Leave it out."));
+      if (keys.containsKey(name)) {
+        throw OperatorError.no(
+            lenientFormat(
+                "%s is a second application of %s. Ask %s which one to use.", path, name, name));
+      }
+      if (keys.containsValue(application.key())) {
+        throw OperatorError.no(
+            path + " has the key of another application. Each founder needs a separate key.");
+      }
+      keys.put(name, application.key());
+    }
+    List<DisplayName> missing =
+        founding.names().stream().filter(name -> !keys.containsKey(name)).toList();
+    if (!missing.isEmpty()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "There is no application of %s. Give one for every name in %s.",
+              Joiner.on(", ").join(missing), file));
+    }
+    return keys;
+  }
+
+  private Application verified(Path path, ChainId founding) throws IOException {
+    ApplicationJson json = ApplicationFile.read(path);
+    if (!json.chain().equals(ChainIdJson.of(founding))) {
+      throw OperatorError.no(
+          lenientFormat(
+              "%s was not signed for the values in %s. Agree on one founding file and one version of adn, and have its sender apply again.",
+              path, file));
+    }
+    Application application = json.application();
+    if (!application.verify(founding, Ed25519.verifier())) {
+      throw OperatorError.no(path + " has an invalid signature. Ask its founder for the original.");
+    }
+    return application;
+  }
+
+  /** Anybody can apply under any name. Only its bearer can tell that the key is another one. */
+  private Member own(Committee founders) throws ConfigException, KeyFileException {
+    SignerHome signer = SignerHome.of(home);
+    ValidatorId id =
+        signer.exists()
+            ? signer.settings().identity()
+            : HomeFiles.validatorIdentity(HomeFiles.config(HomeFiles.existing(home), context));
+    return founders.members().stream()
+        .filter(member -> member.id().equals(id))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    "No application has the key of "
+                        + home
+                        + ". If you applied with that key, somebody has replaced your application: warn the other founders."));
+  }
+
+  private void report(GenesisPair pair, Member own) {
+    GenesisPairId id = pair.id();
+    List<GenesisParameters> chains = List.of(pair.alpha().parameters(), pair.delta().parameters());
+    AccountCounts counts = new AccountCounts(Optional.empty(), List.of(), AccountCounts.BRIEF);
+    List<String> lines = new ArrayList<>(new GenesisText(chains, counts.of(chains)).lines());
+    lines.add(GenesisText.row("you are", own.label(id.network())));
+    // Delta's genesis contains the hash of Alpha's, so its hash stands for both.
+    lines.add(GenesisText.row("hash to compare", id.delta().hex()));
+    print(lines, new Report(out.toString(), id.network(), own.name(), id.alpha(), id.delta()));
+    FewGovernors.note(pair.committee().keys(Role.GOVERNOR).size()).ifPresent(shell()::say);
+    shell().say("Ask every other founder directly for their hash. If all are equal to yours, run:");
+    Path written = out.resolve(GenesisFolder.PAIR);
+    shell()
+        .say(
+            SignerHome.of(home).exists()
+                ? lenientFormat("  adn signer approve --genesis %s --home %s", written, home)
+                : lenientFormat(
+                    "  adn genesis import %s --pins %s --home %s",
+                    written, out.resolve(GenesisFolder.PINS), home));
+  }
+}

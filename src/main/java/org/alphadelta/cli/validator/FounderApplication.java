@@ -1,0 +1,81 @@
+package org.alphadelta.cli.validator;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Joiner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.genesis.FoundingFile;
+import org.alphadelta.cli.signer.KeyLoader;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.governance.Application;
+import org.alphadelta.signer.serve.SignerHome;
+
+/**
+ * Signs a founder's application. No node can run yet, so the command loads the key itself, on the
+ * host that has it. A remote signer therefore never signs a founding at a node's request.
+ *
+ * @param home a node's home or a signer's directory
+ */
+record FounderApplication(FoundingFile founding, Path home, CliContext context) {
+  /** Fails with exit code 2 unless the name is a founder's, and the home is new and has its key. */
+  ApplicationJson sign(Optional<DisplayName> name) throws ConfigException, KeyFileException {
+    if (name.filter(founding.names()::contains).isEmpty()) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "Give --name with your name in %s: one of %s.",
+              founding.path(), Joiner.on(", ").join(founding.names())));
+    }
+    SignerHome signer = SignerHome.of(home);
+    Signer key = signer.exists() ? keyOf(signer) : keyOf(HomeFiles.existing(home));
+    ChainId id = founding.id();
+    return ApplicationJson.of(id, Application.sign(id, key, Optional.empty(), name));
+  }
+
+  private Signer keyOf(SignerHome signer) throws KeyFileException {
+    requireNew(signer.settings().network(), !signer.chains().chains().isEmpty());
+    return new KeyLoader(signer, context.shell()).checked(signer.settings().keys().getFirst());
+  }
+
+  private Signer keyOf(Home node) throws ConfigException, KeyFileException {
+    NodeConfig config = HomeFiles.config(node, context);
+    if (config.role() == NodeConfig.NodeRole.OBSERVER) {
+      throw OperatorError.usage(home + " has no validator key. Create a home without --observer.");
+    }
+    if (config.hasRemoteSigner()) {
+      throw OperatorError.usage(
+          "The key of "
+              + home
+              + " is in a remote signer. Run this on the signer's host, with its directory as --home.");
+    }
+    requireNew(config.network(), Files.exists(node.pinFile()));
+    return HomeFiles.readKeys(config).all().getFirst();
+  }
+
+  /** Such a home could not import the genesis, and the network would start with a member short. */
+  private void requireNew(NetworkId network, boolean isTaken) {
+    if (isTaken) {
+      throw OperatorError.usage(
+          home
+              + " already belongs to a network. Create a new one for this founding, without a pin file.");
+    }
+    if (network != founding.network()) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s is for %s, but %s founds a %s. Create another with that --network.",
+              home, network, founding.path(), founding.network()));
+    }
+  }
+}
