@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.BlockPeriod;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
@@ -130,6 +131,12 @@ final class ProposalFileCommands {
     private Optional<Long> activationHeight = Optional.empty();
 
     @Option(
+        names = "--activate-in",
+        paramLabel = "PERIOD",
+        description = "Instead of a height, the time or the number of blocks from now, such as 7d.")
+    private Optional<BlockPeriod> activateIn = Optional.empty();
+
+    @Option(
         names = "--min-governors",
         paramLabel = "N",
         description =
@@ -165,6 +172,9 @@ final class ProposalFileCommands {
 
     @Override
     protected int run() throws IOException, ConfigException {
+      if (activationHeight.isPresent() && activateIn.isPresent()) {
+        throw OperatorError.usage("Give only one of --activation-height and --activate-in.");
+      }
       GenesisParameters alpha = ParameterFiles.read(params.resolve("alpha.params"));
       GenesisParameters delta = ParameterFiles.read(params.resolve("delta.params"));
       requireKind(alpha, ChainKind.ALPHA);
@@ -198,6 +208,9 @@ final class ProposalFileCommands {
                       OperatorError.usage(
                           "A genesis file does not tell the chain's height. Add --activation-height, or use --node or --home."));
       ChainParameters chain = from.pair().alpha().parameters().chain();
+      if (activateIn.isPresent()) {
+        return now + activateIn.get().blocks(chain.blockIntervalMillis());
+      }
       DefaultActivation proposed = DefaultActivation.of(now, chain, from.chains().members().size());
       shell()
           .say(
