@@ -35,7 +35,6 @@ class NoTestSwitchTest {
           "Credits",
           "DatabaseLease",
           "GovernorSnapshotStore",
-          "LevelJournal",
           "LogAppender",
           "TagSerializer");
 

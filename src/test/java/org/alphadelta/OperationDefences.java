@@ -13,10 +13,6 @@ final class OperationDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
-              "JOURNAL_CLOSES_AFTER_READS",
-              "actor.LevelJournalTest#closesAfterTheRunningReadAndRefusesLaterOnes",
-              edit("actor.LevelJournal", "awaitReaders();", "closed = true;")),
-          row(
               "ABBREVIATED_ID_PROVES_NOTHING",
               "cli.wallet.TxCommandsTest#anAbbreviatedIdFindsATransactionButProvesNothing",
               edit("cli.wallet.TxShow", "typed.whole().isEmpty() && wantsProof()", "false")),
