@@ -35,6 +35,7 @@ class NoTestSwitchTest {
           "Credits",
           "DatabaseLease",
           "GovernorSnapshotStore",
+          "InSeconds",
           "LogAppender",
           "TagSerializer");
 

@@ -15,8 +15,8 @@ final class TokenDefences {
               edit("crypto.PinGuard", "!rejected.containsKey(offer)", "true")),
           row(
               "TOKEN_RETRY_PAUSE",
-              "cli.signer.ReopeningKeyTest#aTokenThatIsAwayAtTheStartIsAskedOncePerPause",
-              edit("cli.signer.ReopeningKey", ">= PAUSE.toMillis()", ">= 0")));
+              "cli.keyload.ReopeningKeyTest#aTokenThatIsAwayAtTheStartIsAskedOncePerPause",
+              edit("cli.keyload.ReopeningKey", ">= PAUSE.toMillis()", ">= 0")));
 
   private TokenDefences() {}
 }

@@ -41,11 +41,6 @@ public record Application(
     checkArgument(rotates.isEmpty() || name.isEmpty(), "a rotation cannot change a name");
   }
 
-  /** Creates an application without a name. */
-  public Application(PublicKey key, Optional<PublicKey> rotates, Signature signature) {
-    this(key, rotates, signature, Optional.empty());
-  }
-
   public static Application sign(ChainId chain, Signer signer, Optional<PublicKey> rotates) {
     return sign(chain, signer, rotates, Optional.empty());
   }

@@ -58,42 +58,6 @@ public record ProposalTerms(
         activationHeight);
   }
 
-  /** Creates terms without a title. */
-  public ProposalTerms(
-      NetworkId sourceNetwork,
-      NetworkId targetNetwork,
-      int targetGeneration,
-      long activationHeight,
-      Hash alphaExpectedHash,
-      Cid alphaParams,
-      Hash deltaExpectedHash,
-      Cid deltaParams,
-      long deltaMinAlphaBlocks,
-      int minGovernorValidators,
-      int minPublicValidators,
-      boolean readinessRequired,
-      GenesisHeader alphaHeader,
-      GenesisHeader deltaHeader,
-      Committee successor) {
-    this(
-        sourceNetwork,
-        targetNetwork,
-        targetGeneration,
-        activationHeight,
-        alphaExpectedHash,
-        alphaParams,
-        deltaExpectedHash,
-        deltaParams,
-        deltaMinAlphaBlocks,
-        minGovernorValidators,
-        minPublicValidators,
-        readinessRequired,
-        alphaHeader,
-        deltaHeader,
-        successor,
-        Optional.empty());
-  }
-
   /** Returns the content ids of Alpha's and Delta's parameter file. */
   public List<Cid> parameterFiles() {
     return List.of(alphaParams, deltaParams);

@@ -45,10 +45,6 @@ public sealed interface ValidatorChange extends Canonical {
       @Field(2) Role role,
       @Field(3) Optional<Rationale> rationale)
       implements ValidatorChange {
-    public Add(Application application, Role role) {
-      this(application, role, Optional.empty());
-    }
-
     private static Codec<Add> codec() {
       return Codec.of(Add.class, "add validator", Codec.SMALL_BYTES);
     }
@@ -57,10 +53,6 @@ public sealed interface ValidatorChange extends Canonical {
   /** Removes a validator. */
   record Remove(@Field(1) PublicKey validator, @Field(2) Optional<Rationale> rationale)
       implements ValidatorChange {
-    public Remove(PublicKey validator) {
-      this(validator, Optional.empty());
-    }
-
     private static Codec<Remove> codec() {
       return Codec.of(Remove.class, "remove validator", Codec.SMALL_BYTES);
     }
@@ -72,10 +64,6 @@ public sealed interface ValidatorChange extends Canonical {
       @Field(2) Application application,
       @Field(3) Optional<Rationale> rationale)
       implements ValidatorChange {
-    public Replace(PublicKey validator, Application application) {
-      this(validator, application, Optional.empty());
-    }
-
     private static Codec<Replace> codec() {
       return Codec.of(Replace.class, "replace validator key", Codec.SMALL_BYTES);
     }
@@ -85,10 +73,6 @@ public sealed interface ValidatorChange extends Canonical {
   record SetRole(
       @Field(1) PublicKey validator, @Field(2) Role role, @Field(3) Optional<Rationale> rationale)
       implements ValidatorChange {
-    public SetRole(PublicKey validator, Role role) {
-      this(validator, role, Optional.empty());
-    }
-
     private static Codec<SetRole> codec() {
       return Codec.of(SetRole.class, "set validator role", Codec.SMALL_BYTES);
     }

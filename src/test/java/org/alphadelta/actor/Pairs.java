@@ -185,7 +185,8 @@ public final class Pairs {
         true,
         alpha,
         delta,
-        target.committee());
+        target.committee(),
+        Optional.empty());
   }
 
   public static TestChains chains(GenesisPair pair) {

@@ -96,7 +96,7 @@ final class SmallWorld {
             ProposalStatus.OPEN);
     transfer = signed(ChainKind.ALPHA, 2, 0, new Payload.TransferPublic(Actors.v(6), 250));
     vote = signed(ChainKind.ALPHA, 4, 0, new Payload.CastVote(id, Ballot.NO));
-    ValidatorChange remove = new ValidatorChange.Remove(Actors.v(5));
+    ValidatorChange remove = new ValidatorChange.Remove(Actors.v(5), Optional.empty());
     change =
         new ChangeProposal(
             remove.id(chain(ChainKind.ALPHA), Actors.v(2), 1),

@@ -110,7 +110,7 @@ class ValidatorRoutesTest {
 
     assertThat(answer.path("change_id").asText())
         .isEqualTo(
-            new ValidatorChange.Remove(v(4))
+            new ValidatorChange.Remove(v(4), Optional.empty())
                 .id(world.chain(ChainKind.ALPHA), v(1), FakeNode.POOLED_SEQUENCE)
                 .hex());
     LoopbackServers.problem(

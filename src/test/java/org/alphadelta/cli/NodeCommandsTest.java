@@ -314,7 +314,7 @@ class NodeCommandsTest {
     var change =
         new ChangeProposal(
             rival,
-            new ValidatorChange.Remove(Actors.v(2)),
+            new ValidatorChange.Remove(Actors.v(2), Optional.empty()),
             Actors.v(1),
             1,
             9,

@@ -117,7 +117,8 @@ public final class ChangedUpgrade {
 
   private static void add(int newcomer) {
     ValidatorChange add =
-        new ValidatorChange.Add(application(newcomer, Optional.empty()), Role.GOVERNOR);
+        new ValidatorChange.Add(
+            application(newcomer, Optional.empty()), Role.GOVERNOR, Optional.empty());
     Pairs.include(CHAINS, 1, new Payload.ProposeChange(add));
     Hash id = changes().open().getFirst().id();
     IntStream.range(1, newcomer)

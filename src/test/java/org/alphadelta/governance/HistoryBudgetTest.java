@@ -4,6 +4,7 @@ import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -17,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A chain of four validators whose roles have changed very often. */
 class HistoryBudgetTest {
-  private static final ValidatorChange ROLE = new ValidatorChange.SetRole(v(4), Role.PUBLIC);
+  private static final ValidatorChange ROLE =
+      new ValidatorChange.SetRole(v(4), Role.PUBLIC, Optional.empty());
 
   private static String outcome(NetworkId network, int past, ValidatorChange change) {
     GovernanceState state = GovernanceState.EMPTY;

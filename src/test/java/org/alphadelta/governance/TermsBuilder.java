@@ -97,7 +97,8 @@ public final class TermsBuilder {
         readiness,
         alpha,
         delta,
-        successor);
+        successor,
+        Optional.empty());
   }
 
   private GenesisHeader header(ChainKind kind, Cid parameters, Optional<Anchor> anchor) {

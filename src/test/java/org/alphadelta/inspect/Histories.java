@@ -76,7 +76,8 @@ public final class Histories {
         false,
         any.alphaHeader(),
         any.deltaHeader(),
-        Actors.committee(List.of(1, 2, 3), List.of(5)));
+        Actors.committee(List.of(1, 2, 3), List.of(5)),
+        Optional.empty());
   }
 
   /** The whole journal of a node that took part in the upgrade. */

@@ -80,7 +80,7 @@ class ChangeRulesTest {
 
   @Test
   void expiresWithoutSixtySevenPercentOfAllGovernors() {
-    Hash id = propose(1, new Remove(v(5)));
+    Hash id = propose(1, new Remove(v(5), Optional.empty()));
     vote(id, YES, 1, 2);
     assertThat(refusal(5, new Payload.VoteOnChange(id, YES))).isEqualTo("not-a-governor");
     assertThat(refusal(2, new Payload.VoteOnChange(id, YES))).isEqualTo("already-voted");
@@ -92,7 +92,7 @@ class ChangeRulesTest {
 
   @Test
   void countsAVoteInTheLastBlockOfVoting() {
-    Hash id = propose(1, new Remove(v(5)));
+    Hash id = propose(1, new Remove(v(5), Optional.empty()));
     chains.alphaTo(change(id).votingEndsHeight() - 1);
     vote(id, YES, 1, 2, 3);
     chains.alphaBlock();
@@ -101,22 +101,22 @@ class ChangeRulesTest {
 
   @Test
   void pausesAProposerAfterARejectionOrAWithdrawal() {
-    Hash rejected = propose(1, new Remove(v(5)));
-    Hash withdrawn = propose(2, new Remove(v(5)));
-    assertThat(refusal(1, new Remove(v(4)))).isEqualTo("change-already-open");
+    Hash rejected = propose(1, new Remove(v(5), Optional.empty()));
+    Hash withdrawn = propose(2, new Remove(v(5), Optional.empty()));
+    assertThat(refusal(1, new Remove(v(4), Optional.empty()))).isEqualTo("change-already-open");
     vote(rejected, NO, 3, 4);
     vote(withdrawn, NO, 2);
 
     assertThat(change(rejected).status()).isEqualTo(ChangeStatus.REJECTED);
     assertThat(change(withdrawn).status()).isEqualTo(ChangeStatus.WITHDRAWN);
-    assertThat(refusal(1, new Remove(v(5)))).isEqualTo("resubmission-pause");
-    assertThat(refusal(2, new Remove(v(5)))).isEqualTo("resubmission-pause");
+    assertThat(refusal(1, new Remove(v(5), Optional.empty()))).isEqualTo("resubmission-pause");
+    assertThat(refusal(2, new Remove(v(5), Optional.empty()))).isEqualTo("resubmission-pause");
   }
 
   @Test
   void keepsAProposerPausedAcrossARotation() {
     chains = TestChains.with(committee(4, 1), Records.with(PARAMETERS, "resubmissionPause", 50L));
-    vote(propose(4, new Remove(v(5))), NO, 4);
+    vote(propose(4, new Remove(v(5), Optional.empty())), NO, 4);
     send(
         4,
         new Payload.WithdrawProposal(
@@ -128,27 +128,30 @@ class ChangeRulesTest {
                     send(4, new Payload.SubmitProposal(chains.terms(90))))));
     settle(propose(4, rotation(4, 7)));
 
-    assertThat(refusal(7, new Remove(v(5)))).isEqualTo("resubmission-pause");
+    assertThat(refusal(7, new Remove(v(5), Optional.empty()))).isEqualTo("resubmission-pause");
     assertThat(refusal(7, new Payload.SubmitProposal(chains.terms(90))))
         .isEqualTo("resubmission-pause");
   }
 
   @Test
   void refusesImpossibleChanges() {
-    Application forged = new Application(v(7), Optional.empty(), application(6).signature());
+    Application forged =
+        new Application(v(7), Optional.empty(), application(6).signature(), Optional.empty());
     Application elsewhere = Application.sign(chains.delta.chain(), pair(6), Optional.empty());
 
     assertThat(refusal(5, add(6))).isEqualTo("not-a-governor");
     assertThat(refusal(6, new Leave(v(6)))).isEqualTo("not-a-member");
     assertThat(refusal(1, new Leave(v(2)))).isEqualTo("not-the-validator");
-    assertThat(refusal(1, new Remove(v(6)))).isEqualTo("unknown-validator");
-    assertThat(refusal(1, new SetRole(v(5), Role.PUBLIC))).isEqualTo("same-role");
+    assertThat(refusal(1, new Remove(v(6), Optional.empty()))).isEqualTo("unknown-validator");
+    assertThat(refusal(1, new SetRole(v(5), Role.PUBLIC, Optional.empty()))).isEqualTo("same-role");
     assertThat(refusal(1, add(5))).isEqualTo("already-a-member");
     assertThat(refusal(1, new Rotate(v(1), application(6)))).isEqualTo("other-application");
-    assertThat(refusal(1, new Add(rotation(2, 6).application(), Role.PUBLIC)))
+    assertThat(refusal(1, new Add(rotation(2, 6).application(), Role.PUBLIC, Optional.empty())))
         .isEqualTo("other-application");
-    assertThat(refusal(1, new Add(forged, Role.PUBLIC))).isEqualTo("bad-signature");
-    assertThat(refusal(1, new Add(elsewhere, Role.PUBLIC))).isEqualTo("bad-signature");
+    assertThat(refusal(1, new Add(forged, Role.PUBLIC, Optional.empty())))
+        .isEqualTo("bad-signature");
+    assertThat(refusal(1, new Add(elsewhere, Role.PUBLIC, Optional.empty())))
+        .isEqualTo("bad-signature");
   }
 
   @Test
@@ -160,8 +163,9 @@ class ChangeRulesTest {
 
     assertThat(change(second).status()).isEqualTo(ChangeStatus.LAPSED);
     assertThat(refusal(2, new Leave(v(2)))).isEqualTo("no-governor-left");
-    assertThat(refusal(2, new Remove(v(2)))).isEqualTo("no-governor-left");
-    assertThat(refusal(2, new SetRole(v(2), Role.PUBLIC))).isEqualTo("no-governor-left");
+    assertThat(refusal(2, new Remove(v(2), Optional.empty()))).isEqualTo("no-governor-left");
+    assertThat(refusal(2, new SetRole(v(2), Role.PUBLIC, Optional.empty())))
+        .isEqualTo("no-governor-left");
   }
 
   @Test
@@ -180,7 +184,7 @@ class ChangeRulesTest {
     assertThat(refusal(7, rotation(7, 4))).isEqualTo("key-retired");
     assertThat(refusal(1, add(6))).isEqualTo("key-retired");
     assertThat(refusal(1, new Payload.SubmitProposal(chains.terms(90)))).isEqualTo("key-retired");
-    assertThat(refusal(4, new Remove(v(1)))).isEqualTo("not-a-member");
+    assertThat(refusal(4, new Remove(v(1), Optional.empty()))).isEqualTo("not-a-member");
   }
 
   @Test
@@ -199,7 +203,7 @@ class ChangeRulesTest {
     chains = TestChains.with(committee(4, 1), Records.with(PARAMETERS, "votingPeriod", 20L));
     settle(propose(4, rotation(4, 6)));
     Hash dodge = propose(6, rotation(6, 7));
-    Hash id = propose(1, new Replace(v(4), application(8)));
+    Hash id = propose(1, new Replace(v(4), application(8), Optional.empty()));
     chains.alphaBlock();
     send(8, new Payload.ConfirmSync(id, change(id).challenges().getLast()));
     chains.alphaTo(change(id).votingEndsHeight() - 1);
@@ -217,17 +221,17 @@ class ChangeRulesTest {
     propose(4, rotation(4, 7));
     settle(first);
     chains.alphaTo(chains.alpha.height() + 5);
-    propose(1, new Remove(v(5)));
+    propose(1, new Remove(v(5), Optional.empty()));
   }
 
   @Test
   void doesNotLetProposalsHoldBackARotationForEver() {
-    propose(1, new Remove(v(5)));
+    propose(1, new Remove(v(5), Optional.empty()));
     Hash id = propose(5, rotation(5, 6));
     long patience = change(id).createdAtHeight() + 2 * PARAMETERS.votingPeriod();
     for (int governor : List.of(2, 3, 4)) {
       chains.alphaTo(chains.alpha.height() + 2);
-      propose(governor, new Remove(v(5)));
+      propose(governor, new Remove(v(5), Optional.empty()));
     }
     settle(id);
     assertThat(change(id).closedAtHeight()).isEqualTo(patience + 1);
@@ -236,9 +240,9 @@ class ChangeRulesTest {
   @Test
   void countsNoVoteForAnotherCommittee() {
     Hash upgrade = proposeUpgrade(60, 1, 2, 3, 5);
-    Hash other = propose(2, new SetRole(v(5), Role.GOVERNOR));
+    Hash other = propose(2, new SetRole(v(5), Role.GOVERNOR, Optional.empty()));
     vote(other, YES, 1, 2);
-    Hash id = propose(1, new Remove(v(4)));
+    Hash id = propose(1, new Remove(v(4), Optional.empty()));
     vote(id, YES, 1, 2, 3);
     chains.alphaBlock();
 
@@ -246,12 +250,12 @@ class ChangeRulesTest {
     assertThat(status(upgrade)).isEqualTo(ProposalStatus.LAPSED);
     long effective = change(id).effectiveHeight().orElseThrow();
     while (chains.alpha.nextHeight() < effective) {
-      assertThat(refusal(2, new Remove(v(5)))).isEqualTo("change-scheduled");
+      assertThat(refusal(2, new Remove(v(5), Optional.empty()))).isEqualTo("change-scheduled");
       assertThat(refusal(2, new Payload.SubmitProposal(chains.terms(70))))
           .isEqualTo("change-scheduled");
       chains.alphaBlock();
     }
-    propose(2, new Remove(v(5)));
+    propose(2, new Remove(v(5), Optional.empty()));
   }
 
   @Test
@@ -286,9 +290,9 @@ class ChangeRulesTest {
   void doesNotLetAChangeStopAnUpgradeThatIsCertain() {
     Hash upgrade = proposeUpgrade(20, 1, 2, 3, 5);
     chains.alphaTo(16);
-    Hash id = propose(1, new Remove(v(4)));
+    Hash id = propose(1, new Remove(v(4), Optional.empty()));
     vote(id, YES, 1, 2, 3);
-    assertThat(refusal(2, new Remove(v(5)))).isEqualTo("upgrade-scheduled");
+    assertThat(refusal(2, new Remove(v(5), Optional.empty()))).isEqualTo("upgrade-scheduled");
     chains.alphaTo(20);
 
     assertThat(status(upgrade)).isEqualTo(ProposalStatus.APPROVED);
@@ -337,7 +341,7 @@ class ChangeRulesTest {
   }
 
   private Add add(int key) {
-    return new Add(application(key), Role.PUBLIC);
+    return new Add(application(key), Role.PUBLIC, Optional.empty());
   }
 
   private Rotate rotation(int from, int to) {

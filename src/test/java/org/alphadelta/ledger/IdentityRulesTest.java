@@ -52,7 +52,8 @@ class IdentityRulesTest {
 
   @Test
   void aProposalNamesAValidatorByItsIdentity() {
-    Pairs.include(chains, 1, new Payload.ProposeChange(new ValidatorChange.Remove(v(4))));
+    Pairs.include(
+        chains, 1, new Payload.ProposeChange(new ValidatorChange.Remove(v(4), Optional.empty())));
 
     assertThat(chains.alpha.state().governance().changes().open().getFirst().change().member())
         .contains(v(6));
@@ -60,7 +61,8 @@ class IdentityRulesTest {
 
   @Test
   void aFirstKeyCannotJoinAgain() {
-    var add = new ValidatorChange.Add(application(4, Optional.empty()), Role.PUBLIC);
+    var add =
+        new ValidatorChange.Add(application(4, Optional.empty()), Role.PUBLIC, Optional.empty());
 
     assertThat(verdict(new Payload.ProposeChange(add))).isEqualTo("key-retired");
   }
@@ -92,9 +94,15 @@ class IdentityRulesTest {
 
   @Test
   void aNewKeyDoesNotChangeAName() {
-    assertThat(verdict(new Payload.ProposeChange(new ValidatorChange.Replace(v(6), named("dora")))))
+    assertThat(
+            verdict(
+                new Payload.ProposeChange(
+                    new ValidatorChange.Replace(v(6), named("dora"), Optional.empty()))))
         .isEqualTo("accepted");
-    assertThat(verdict(new Payload.ProposeChange(new ValidatorChange.Replace(v(2), named("dora")))))
+    assertThat(
+            verdict(
+                new Payload.ProposeChange(
+                    new ValidatorChange.Replace(v(2), named("dora"), Optional.empty()))))
         .isEqualTo("name-differs");
     assertThatThrownBy(
             () ->
@@ -121,7 +129,8 @@ class IdentityRulesTest {
     assertThat(open.id())
         .isEqualTo(payload.change().id(chains.alpha.chain(), v(1), 0))
         .isNotEqualTo(
-            new ValidatorChange.Replace(v(4), named("dora")).id(chains.alpha.chain(), v(1), 0));
+            new ValidatorChange.Replace(v(4), named("dora"), Optional.empty())
+                .id(chains.alpha.chain(), v(1), 0));
   }
 
   private Application named(String name) {
@@ -130,7 +139,9 @@ class IdentityRulesTest {
   }
 
   private String add(Application application) {
-    return verdict(new Payload.ProposeChange(new ValidatorChange.Add(application, Role.PUBLIC)));
+    return verdict(
+        new Payload.ProposeChange(
+            new ValidatorChange.Add(application, Role.PUBLIC, Optional.empty())));
   }
 
   private String upgradeTo(Committee next) {

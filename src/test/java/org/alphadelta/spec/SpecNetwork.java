@@ -96,7 +96,8 @@ final class SpecNetwork {
         needsReadiness,
         alpha.header(),
         delta.header(),
-        successor);
+        successor,
+        Optional.empty());
   }
 
   /** Returns the numbers of the validator keys that pass a test. */

@@ -113,7 +113,8 @@ final class VotingReplay implements Replay {
                   Actors.committee(List.of(BYZANTINE), List.of()),
                   activation + RIVAL_EXTRA_BLOCKS,
                   false));
-      case "removal" -> new Payload.ProposeChange(new ValidatorChange.Remove(v(BYZANTINE)));
+      case "removal" ->
+          new Payload.ProposeChange(new ValidatorChange.Remove(v(BYZANTINE), Optional.empty()));
       default -> new Payload.ProposeChange(SpecNetwork.ROTATION);
     };
   }

@@ -175,12 +175,15 @@ final class TruthGenerator {
         dice.pick(founders.isEmpty() || dice.chance(20) ? alpha.committee().keys() : founders);
     return switch (dice.between(
         0, unused.isEmpty() ? 2 : alpha.committee().size() < MAX_MEMBERS ? 8 : 6)) {
-      case 0 -> new ValidatorChange.SetRole(member, dice.pick(List.of(Role.values())));
-      case 1 -> new ValidatorChange.Remove(member);
+      case 0 ->
+          new ValidatorChange.SetRole(member, dice.pick(List.of(Role.values())), Optional.empty());
+      case 1 -> new ValidatorChange.Remove(member, Optional.empty());
       case 2 -> new ValidatorChange.Leave(member);
-      case 3, 4 -> new ValidatorChange.Replace(member, application(Optional.empty()));
+      case 3, 4 ->
+          new ValidatorChange.Replace(member, application(Optional.empty()), Optional.empty());
       case 5, 6 -> new ValidatorChange.Rotate(member, application(Optional.of(member)));
-      default -> new ValidatorChange.Add(application(Optional.empty()), role(dice));
+      default ->
+          new ValidatorChange.Add(application(Optional.empty()), role(dice), Optional.empty());
     };
   }
 

@@ -101,7 +101,8 @@ record RecordedProposal(int number) {
         false,
         alpha,
         delta,
-        SUCCESSOR);
+        SUCCESSOR,
+        Optional.empty());
   }
 
   private static GenesisHeader header(ChainKind kind, Cid parameters, Optional<Anchor> anchor) {

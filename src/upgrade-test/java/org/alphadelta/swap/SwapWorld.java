@@ -190,7 +190,8 @@ final class SwapWorld {
         false,
         pair.alpha().header(),
         pair.delta().header(),
-        pair.committee());
+        pair.committee(),
+        Optional.empty());
   }
 
   Proposal proposal(ProposalTerms terms) {

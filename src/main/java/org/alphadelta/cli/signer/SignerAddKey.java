@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;

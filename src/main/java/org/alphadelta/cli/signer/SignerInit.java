@@ -14,6 +14,7 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NetworkOption;
 import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;

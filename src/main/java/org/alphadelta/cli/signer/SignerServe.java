@@ -8,6 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;

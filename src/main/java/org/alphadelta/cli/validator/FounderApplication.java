@@ -10,7 +10,7 @@ import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.genesis.FoundingFile;
-import org.alphadelta.cli.signer.KeyLoader;
+import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;

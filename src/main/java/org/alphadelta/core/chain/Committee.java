@@ -1,7 +1,5 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +51,10 @@ public record Committee(@Field(value = 1, max = MAX_MEMBERS) List<Member> member
       if (member.name().isPresent()) {
         DisplayName name = member.name().get();
         DisplayName other = seen.put(name.skeleton(), name);
-        checkArgument(other == null, "the names %s and %s look alike, so change one", other, name);
+        if (other != null) {
+          throw new IllegalArgumentException(
+              "the names %s and %s look alike, so change one".formatted(other, name));
+        }
       }
     }
   }

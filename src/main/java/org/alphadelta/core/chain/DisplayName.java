@@ -1,7 +1,5 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -47,16 +45,20 @@ public record DisplayName(String text) {
    *     characters
    */
   public DisplayName {
-    checkArgument(
-        text.length() <= MAX_LENGTH && FORM.matcher(text).matches(),
-        "a name has up to %s lower-case letters, digits and inner hyphens, and begins with a letter",
-        MAX_LENGTH);
+    if (text.length() > MAX_LENGTH || !FORM.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "a name has up to %s lower-case letters, digits and inner hyphens, and begins with a letter"
+              .formatted(MAX_LENGTH));
+    }
     String skeleton = skeleton(text);
-    checkArgument(
-        ADDRESS_STARTS.stream().noneMatch(skeleton::startsWith) && !ID.matcher(text).matches(),
-        "the name %s looks like an address or an id, so choose another",
-        text);
-    checkArgument(!RESERVED.contains(skeleton), "the name %s is reserved, so choose another", text);
+    if (ADDRESS_STARTS.stream().anyMatch(skeleton::startsWith) || ID.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "the name %s looks like an address or an id, so choose another".formatted(text));
+    }
+    if (RESERVED.contains(skeleton)) {
+      throw new IllegalArgumentException(
+          "the name %s is reserved, so choose another".formatted(text));
+    }
   }
 
   /** Returns the name, or empty if the text is not a valid one. */

@@ -179,7 +179,8 @@ class PairLifecycleTest {
 
   @Test
   void aNewcomerSignsOnAlphaAtOnceAndOnDeltaAfterItsPromptClosingBlock() {
-    change(1, new ValidatorChange.Add(application(Optional.empty()), Role.PUBLIC));
+    change(
+        1, new ValidatorChange.Add(application(Optional.empty()), Role.PUBLIC, Optional.empty()));
     assertThat(of(v(6)).next(ChainKind.ALPHA)).containsInstanceOf(Consensus.Start.class);
     assertThat(of(v(6)).next(ChainKind.DELTA)).isEmpty();
     assertThat(of(v(1)).deltaEmptyBlockInterval()).contains(Duration.ZERO);
@@ -193,7 +194,7 @@ class PairLifecycleTest {
 
   @Test
   void aRemovedValidatorSignsDeltasClosingBlockAndThenFollows() {
-    change(1, new ValidatorChange.Remove(v(5)));
+    change(1, new ValidatorChange.Remove(v(5), Optional.empty()));
     assertThat(of(v(5)).next(ChainKind.ALPHA))
         .contains(new Consensus.StopAfter(chains.alpha.height()));
     assertThat(of(v(5)).next(ChainKind.DELTA)).containsInstanceOf(Consensus.Start.class);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the clerk with real chains of four governors, across restarts. */
 class CommitteeClerkTest extends RestartedActorTest {
   private static final GenesisPair PAIR = Pairs.testnet(4);
-  private static final ValidatorChange REMOVE = new ValidatorChange.Remove(v(4));
+  private static final ValidatorChange REMOVE = new ValidatorChange.Remove(v(4), Optional.empty());
   private static final boolean BEHIND = true;
   private static final boolean CAUGHT_UP = false;
   private final TestChains chains = Pairs.chains(PAIR);
@@ -158,7 +158,9 @@ class CommitteeClerkTest extends RestartedActorTest {
 
   private ValidatorChange add(int key) {
     return new ValidatorChange.Add(
-        Application.sign(chains.alpha.chain(), Actors.pair(key), Optional.empty()), Role.PUBLIC);
+        Application.sign(chains.alpha.chain(), Actors.pair(key), Optional.empty()),
+        Role.PUBLIC,
+        Optional.empty());
   }
 
   private ChangeProposal proposed(int proposer, ValidatorChange change) {

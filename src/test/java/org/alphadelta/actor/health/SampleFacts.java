@@ -130,13 +130,21 @@ public final class SampleFacts {
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
       case NEW_QUORUM_MISSING ->
-          changing(new ValidatorChange.Remove(v(4)), ChangeStatus.SCHEDULED, List.of(v(3)));
+          changing(
+              new ValidatorChange.Remove(v(4), Optional.empty()),
+              ChangeStatus.SCHEDULED,
+              List.of(v(3)));
       case VALIDATOR_REMOVED ->
-          changing(new ValidatorChange.Remove(v(1)), ChangeStatus.EFFECTIVE, List.of());
+          changing(
+              new ValidatorChange.Remove(v(1), Optional.empty()),
+              ChangeStatus.EFFECTIVE,
+              List.of());
       case CHANGE_CONCERNS_VALIDATOR ->
-          changing(new ValidatorChange.Remove(v(1)), ChangeStatus.OPEN, List.of());
+          changing(
+              new ValidatorChange.Remove(v(1), Optional.empty()), ChangeStatus.OPEN, List.of());
       case CHANGE_VOTE_NEEDED ->
-          changing(new ValidatorChange.Remove(v(4)), ChangeStatus.OPEN, List.of());
+          changing(
+              new ValidatorChange.Remove(v(4), Optional.empty()), ChangeStatus.OPEN, List.of());
       case CHANGE_PENDING -> changing(rotation(2, 6), ChangeStatus.OPEN, List.of());
       case SIGNER_AWAY -> signer(new Facts.Signer(false, List.of(), Optional.empty()));
       case SIGNER_REFUSES ->

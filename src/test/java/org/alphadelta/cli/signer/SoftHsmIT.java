@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.crypto.TokenHost;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;

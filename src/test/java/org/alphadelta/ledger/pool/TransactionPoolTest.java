@@ -305,7 +305,12 @@ class TransactionPoolTest {
     pool = pool(4);
     Application application =
         Application.sign(chains.alpha.chain(), Actors.pair(9), Optional.empty());
-    block(sign(1, 0, new Payload.ProposeChange(new ValidatorChange.Add(application, Role.PUBLIC))));
+    block(
+        sign(
+            1,
+            0,
+            new Payload.ProposeChange(
+                new ValidatorChange.Add(application, Role.PUBLIC, Optional.empty()))));
     block();
     ChangeProposal change = chains.alpha.state().governance().changes().open().getFirst();
     Payload confirm = new Payload.ConfirmSync(change.id(), change.challenges().getLast());
@@ -321,7 +326,8 @@ class TransactionPoolTest {
 
   @Test
   void aScheduledChangeDropsPendingProposalsAndKeepsTransfers() {
-    block(sign(2, 0, new Payload.ProposeChange(new ValidatorChange.Remove(v(4)))));
+    block(
+        sign(2, 0, new Payload.ProposeChange(new ValidatorChange.Remove(v(4), Optional.empty()))));
     Hash id = chains.alpha.state().governance().changes().open().getFirst().id();
     Payload yes = new Payload.VoteOnChange(id, Ballot.YES);
     assertThat(add(proposalAdding(v(5)))).isEqualTo("applies");

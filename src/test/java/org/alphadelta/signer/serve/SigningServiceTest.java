@@ -104,7 +104,7 @@ class SigningServiceTest {
         List.of(new Payload.CastVote(A, Ballot.NO), new Payload.CastVote(B, Ballot.NO)),
         List.of(new Payload.VoteOnChange(A, Ballot.NO), new Payload.VoteOnChange(A, Ballot.YES)),
         List.of(
-            new Payload.ProposeChange(new ValidatorChange.Remove(Actors.v(3))),
+            new Payload.ProposeChange(new ValidatorChange.Remove(Actors.v(3), Optional.empty())),
             new Payload.ProposeChange(new ValidatorChange.Leave(FIRST))));
   }
 

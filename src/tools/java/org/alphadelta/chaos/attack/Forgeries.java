@@ -118,7 +118,8 @@ final class Forgeries {
         true,
         alpha,
         delta,
-        target.committee());
+        target.committee(),
+        Optional.empty());
   }
 
   /** Signs what a genuine attestation says in a governor's name, which need not be the signer's. */

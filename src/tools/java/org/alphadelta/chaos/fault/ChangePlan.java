@@ -191,16 +191,18 @@ public final class ChangePlan {
     PublicKey key = keyOf(change.node()).publicKey();
     return switch (change.kind()) {
       case ADD ->
-          Optional.of(new ValidatorChange.Add(application(key, Optional.empty()), change.role()));
-      case REMOVE -> Optional.of(new ValidatorChange.Remove(key));
+          Optional.of(
+              new ValidatorChange.Add(
+                  application(key, Optional.empty()), change.role(), Optional.empty()));
+      case REMOVE -> Optional.of(new ValidatorChange.Remove(key, Optional.empty()));
       case REPLACE ->
           change
               .successor()
               .map(
                   name ->
                       new ValidatorChange.Replace(
-                          key, application(node(name).key(), Optional.empty())));
-      case ROLE -> Optional.of(new ValidatorChange.SetRole(key, change.role()));
+                          key, application(node(name).key(), Optional.empty()), Optional.empty()));
+      case ROLE -> Optional.of(new ValidatorChange.SetRole(key, change.role(), Optional.empty()));
       case ROTATE ->
           own.stream()
               .skip(own.indexOf(key) + 1L)

@@ -90,7 +90,8 @@ final class FloodGovernance {
         false,
         alpha,
         delta,
-        target);
+        target,
+        Optional.empty());
   }
 
   private static GenesisHeader header(ChainId source, Committee target, Optional<Anchor> anchor) {

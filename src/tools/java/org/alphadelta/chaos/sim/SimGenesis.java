@@ -130,7 +130,8 @@ final class SimGenesis {
         false,
         next.alpha().header(),
         next.delta().header(),
-        next.committee());
+        next.committee(),
+        Optional.empty());
   }
 
   private GenesisPair pair(

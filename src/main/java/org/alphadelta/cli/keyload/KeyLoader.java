@@ -1,4 +1,4 @@
-package org.alphadelta.cli.signer;
+package org.alphadelta.cli.keyload;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,7 +25,7 @@ import org.alphadelta.store.leveldb.NativeLibrary;
 
 /** Loads and stores the private keys of a signer. Thread-safe. */
 public final class KeyLoader {
-  static final String PIN_VARIABLE = "ADN_SIGNER_PIN";
+  public static final String PIN_VARIABLE = "ADN_SIGNER_PIN";
 
   private final SignerHome home;
   private final Shell shell;
@@ -44,13 +44,13 @@ public final class KeyLoader {
    * Loads a key. Fails with exit code 2 if the PIN is wrong, or its file or token now holds another
    * key. A key whose token is away refuses to sign until the token is back.
    */
-  Signer load(HeldKey key) throws KeyFileException {
+  public Signer load(HeldKey key) throws KeyFileException {
     return key.source() instanceof HeldKey.InToken
         ? new ReopeningKey(key.publicKey(), () -> checked(key), MonotonicClock.system())
         : checked(key);
   }
 
-  Signer load(HeldKey.Source source) throws KeyFileException {
+  public Signer load(HeldKey.Source source) throws KeyFileException {
     return switch (source) {
       case HeldKey.InFile(Path file, Optional<Path> passphraseFile) ->
           KeyFile.readPlainOrEncrypted(
@@ -97,7 +97,7 @@ public final class KeyLoader {
    * Writes a key into the signer's directory, encrypted with the directory's passphrase. A
    * destroyed key gets an entry without a file.
    */
-  HeldKey store(Signer key) throws KeyFileException {
+  public HeldKey store(Signer key) throws KeyFileException {
     Path file = Path.of("keys", "validator-" + key.publicKey().brief() + ".key");
     if (key instanceof KeyPair pair) {
       KeyFile.write(
@@ -110,7 +110,7 @@ public final class KeyLoader {
         key.publicKey(), new HeldKey.InFile(file, Optional.of(SignerHome.PASSPHRASE)));
   }
 
-  static String describe(HeldKey.Source source) {
+  public static String describe(HeldKey.Source source) {
     return switch (source) {
       case HeldKey.InFile inFile -> inFile.file().toString();
       case HeldKey.InToken inToken -> inToken.uri().toString();

@@ -1,4 +1,4 @@
-package org.alphadelta.cli.signer;
+package org.alphadelta.cli.keyload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

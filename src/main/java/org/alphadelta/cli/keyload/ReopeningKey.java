@@ -1,4 +1,4 @@
-package org.alphadelta.cli.signer;
+package org.alphadelta.cli.keyload;
 
 import java.time.Duration;
 import java.util.Optional;
