@@ -88,7 +88,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
    */
   public static List<String> fieldLines(Object json, String layout) {
     return Json.tree(json).properties().stream()
-        .filter(field -> field.getValue().isValueNode())
+        .filter(field -> field.getValue().isValueNode() && !field.getValue().isNull())
         .map(field -> String.format(Locale.ROOT, layout, field.getKey(), field.getValue().asText()))
         .toList();
   }
