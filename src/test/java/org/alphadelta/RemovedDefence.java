@@ -29,6 +29,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             TokenDefences.ROWS,
             ReceiptDefences.ROWS,
             InputDefences.ROWS,
+            FormatDefences.ROWS,
             CompactDefences.ROWS,
             TunnelDefences.ROWS,
             SplitViewDefences.ROWS,

@@ -23,6 +23,7 @@ import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
@@ -61,7 +62,7 @@ final class ArchiveWriter {
           entries.add(new BackupManifest.Entry(path, size, hash));
         }
       }
-      manifest = new BackupManifest(BackupManifest.FORMAT, origin, chains(copy), entries);
+      manifest = new BackupManifest(FormatFile.CURRENT, origin, chains(copy), entries);
       zip.putNextEntry(new ZipEntry(BackupManifest.NAME));
       zip.write(Json.write(manifest).toArray());
     }

@@ -23,6 +23,7 @@ import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
@@ -90,8 +91,9 @@ public final class BackupArchive implements AutoCloseable {
     }
     try (InputStream in = zip.getInputStream(entry)) {
       JsonNode json = Json.parse(Bytes.of(in.readNBytes(MAX_MANIFEST_BYTES)).utf8());
-      if (json.path("format").asInt() > BackupManifest.FORMAT) {
-        throw OperatorError.no(file + " was made by a newer version of adn. Use that version.");
+      int format = json.path("format").asInt();
+      if (format > 0) {
+        FormatFile.requireCurrent(file, format);
       }
       return Json.read(json, BackupManifest.class);
     } catch (IllegalArgumentException | ZipException | EOFException e) {

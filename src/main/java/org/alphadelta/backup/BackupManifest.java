@@ -12,14 +12,14 @@ import org.alphadelta.core.chain.NetworkId;
 /**
  * The entry {@code manifest.json} of a backup, which describes it and lists its other entries.
  *
- * @param format the version of the archive's layout
+ * @param format the format of the home, which also covers the archive's layout
  */
 public record BackupManifest(int format, Origin origin, List<Chain> chains, List<Entry> files) {
   static final String NAME = "manifest.json";
-  static final int FORMAT = 1;
   private static final long MAX_FILE_BYTES = 1L << 40;
 
   public BackupManifest {
+    checkArgument(format > 0, "impossible format: %s", format);
     chains = List.copyOf(chains);
     files = List.copyOf(files);
   }

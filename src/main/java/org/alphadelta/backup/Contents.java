@@ -29,7 +29,6 @@ final class Contents {
           "state",
           "genesis.cache",
           "upgrade-info.json",
-          "format",
           "archive");
 
   /** A name cannot start with a dot, so a path cannot leave the home. */
@@ -80,7 +79,7 @@ final class Contents {
    * unreadable without the files that it includes.
    */
   static List<String> of(Path home) {
-    return Stream.of(List.of("signing", "follower"), DATA, List.of("config"))
+    return Stream.of(List.of("format", "signing", "follower"), DATA, List.of("config"))
         .flatMap(List::stream)
         .flatMap(top -> below(home, top).stream())
         .sorted(Comparator.comparing(CONFIGURATION::equals))

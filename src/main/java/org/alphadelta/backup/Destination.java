@@ -20,6 +20,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.Volumes;
@@ -45,13 +46,17 @@ public record Destination(HomeLayout home, Optional<NetworkId> network, boolean 
           "lock",
           "restoring.new");
 
-  /** Fails with exit code 2 if a path holds something other than a home or the start of one. */
+  /**
+   * Fails with exit code 2 if a path holds something other than a home or the start of one, and
+   * with 11 for a home of another version.
+   */
   public static void requireHomeOrNew(HomeLayout home) {
     Volumes.requireLinksResolve(home);
     Disk disk = new FileDisk();
     if (Files.isRegularFile(home.home())) {
       throw OperatorError.usage(home.home() + " is a file. Choose a new or empty directory.");
     }
+    new FormatFile(home).requireCurrent();
     boolean known =
         Files.exists(home.config())
             || Files.exists(home.journalAnchor())

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.home.HomeFormat;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
@@ -72,11 +72,9 @@ public final class Restore {
       throws IOException {
     Restore restore = new Restore(disk, archive, to.home());
     HomeLayout saved = new HomeLayout(scratch);
-    archive.extract(
-        path -> isSignState(path) || Set.of("config/pins.json", "format").contains(path), saved);
-    HomeFormat.requireKnown(to.home());
+    archive.extract(path -> isSignState(path) || path.equals("config/pins.json"), saved);
+    new FormatFile(to.home()).requireCurrent();
     try {
-      HomeFormat.requireKnown(saved);
       SignStates.of(saved);
       HomeCheck.pins(saved);
     } catch (StoreDamage damage) {
@@ -171,7 +169,8 @@ public final class Restore {
   }
 
   private static boolean isPermanent(String path) {
-    return path.startsWith("config/")
+    return path.equals("format")
+        || path.startsWith("config/")
         || (path.startsWith("signing/") && !path.equals("signing/journal.anchor"));
   }
 
@@ -216,6 +215,7 @@ public final class Restore {
   }
 
   private void writeFiles() throws IOException {
+    new FormatFile(home).write(disk);
     states.forEach(state -> FileSignState.overwrite(disk, home, state));
     Set<Path> folders = new TreeSet<>();
     for (BackupManifest.Entry entry : archive.manifest().files()) {

@@ -38,10 +38,10 @@ import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.home.HomeFormat;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
@@ -56,7 +56,7 @@ public final class HomeFiles {
 
   /**
    * Returns the node home directory at {@code root}. Fails with exit code 2 if {@code adn init} has
-   * not created a home there, and with 11 if the home's format is newer than this build.
+   * not created a home there, and with 11 if the home has another version's format.
    */
   public static Home existing(Path root) {
     Home home = new Home(root);
@@ -67,7 +67,7 @@ public final class HomeFiles {
               + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
               + "home with 'adn init'.");
     }
-    HomeFormat.requireKnown(layout(home));
+    new FormatFile(layout(home)).requireCurrent();
     return home;
   }
 

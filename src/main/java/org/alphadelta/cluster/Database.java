@@ -86,7 +86,7 @@ public final class Database {
       new MachineSession(connection, machine(), "").requireUniqueNodeKey(home, keys.node());
     } catch (SQLException e) {
       OperatorError failure = failure(e);
-      if (failure.exitCode() == ExitCode.USAGE) {
+      if (failure.exitCode() != ExitCode.UNREACHABLE) {
         throw failure;
       }
     }

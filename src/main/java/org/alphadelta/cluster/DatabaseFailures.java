@@ -22,7 +22,25 @@ final class DatabaseFailures {
   /** Our SQLSTATE for a database that answers, but that this machine must not use as it is. */
   private static final String UNSUITABLE = "AD004";
 
+  /** Our SQLSTATE for a database that a newer version of adn has migrated. */
+  private static final String NEWER = "AD005";
+
   private DatabaseFailures() {}
+
+  /** Like {@link #unsuitable}, for a schema of another version. A newer one gives exit code 11. */
+  static SQLException otherSchema(ClusterSettings settings, int found) {
+    String versions =
+        "schema of database "
+            + settings.database()
+            + ": found version "
+            + found
+            + ", expected version "
+            + Schema.VERSION;
+    return found < Schema.VERSION
+        ? unsuitable(versions + ". Stop all machines, and run 'adn cluster schema'.")
+        : new SQLException(
+            versions + ". A newer version of adn has migrated it. Use that version.", NEWER);
+  }
 
   /**
    * Returns the failure for a database that must be corrected before this machine can use it. A
@@ -34,13 +52,16 @@ final class DatabaseFailures {
 
   /**
    * Converts a database failure to a one-line error for the operator. The exit code is 2 if the
-   * configuration is wrong, and 5 if the database is unreachable.
+   * configuration is wrong, 11 if the schema is too new, and 5 if the database is unreachable.
    */
   static OperatorError of(ClusterSettings settings, SQLException failure) {
     String database = settings.database();
     String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     if (UNSAFE.equals(failure.getSQLState())) {
       return new OperatorError(ExitCode.USAGE, "database " + database + ": " + message);
+    }
+    if (NEWER.equals(failure.getSQLState())) {
+      return new OperatorError(ExitCode.WRONG_BUILD, message);
     }
     if (UNSUITABLE.equals(failure.getSQLState())) {
       return OperatorError.usage(message);

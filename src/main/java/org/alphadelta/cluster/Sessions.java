@@ -179,13 +179,7 @@ record Sessions(ClusterSettings settings) {
                     + " flyway_schema_history WHERE success")) {
       int found = row.next() ? row.getInt(1) : 0;
       if (found != Schema.VERSION) {
-        throw DatabaseFailures.unsuitable(
-            "schema of database "
-                + settings.database()
-                + ": found version "
-                + found
-                + ", expected version "
-                + Schema.VERSION);
+        throw DatabaseFailures.otherSchema(settings, found);
       }
       if (row.getBoolean(2)) {
         throw DatabaseFailures.unsuitable(

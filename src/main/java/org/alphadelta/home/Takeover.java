@@ -37,6 +37,7 @@ import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
@@ -299,6 +300,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     HomeLayout archive = home.archive();
     GenesisPair last = earlier.get(earlier.size() - 1);
     disk.mkdirs(archive.chains());
+    new FormatFile(archive).write(disk);
     copy(home.pins(), archive.pins());
     CertificateStore proofs = new CertificateStore(disk, archive);
     new CertificateStore(disk, home).all().forEach(proofs::keep);

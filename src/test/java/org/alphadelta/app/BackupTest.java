@@ -34,6 +34,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.signing.FileSignState;
@@ -197,6 +198,20 @@ class BackupTest extends BackupScene {
     entries.compute("config/adn.conf", (name, text) -> text.replace('#', ' '));
     isRefused(sealed(entries), fresh, ExitCode.NO);
     restore(sealed(entries(zip)), fresh).exitsWith(0);
+  }
+
+  @Test
+  void aBackupOfAnotherVersionIsNotCalledDamaged() throws IOException {
+    backUp();
+    for (int format : List.of(1, FormatFile.CURRENT + 1)) {
+      Map<String, String> entries = entries(zip);
+      entries.compute(
+          "manifest.json",
+          (name, text) -> text.replaceFirst("(\"format\"\\D+)\\d+", "$1" + format));
+      Path other = sealed(entries);
+      cli.type("backup verify %s", other).isRefused(ExitCode.WRONG_BUILD, "format " + format);
+      isRefused(other, fresh, ExitCode.WRONG_BUILD);
+    }
   }
 
   @Test

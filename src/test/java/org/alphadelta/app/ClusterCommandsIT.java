@@ -197,7 +197,7 @@ class ClusterCommandsIT extends OnClusterHome {
         new Mistake(
             "a newer schema",
             sql("UPDATE adn.flyway_schema_history SET version = 9 WHERE version = '2'"),
-            ExitCode.USAGE,
+            ExitCode.WRONG_BUILD,
             "found version 9, expected version " + Schema.VERSION),
         options("the role of the owner", "may change the schema", "--database-user", "adn_owner"),
         options("an address without a port", "'10.0.0.1'", "--listen", "10.0.0.1"),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.cli.Typed;
@@ -14,7 +13,6 @@ import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,21 +43,6 @@ class NewerHomeIT {
     Path checkpoint = home.home().resolveSibling("checkpoint");
     Files.writeString(checkpoint, type("journal checkpoint").out());
     refused("journal prune --yes --checkpoint " + checkpoint, ExitCode.WRONG_BUILD);
-  }
-
-  @Test
-  void everyCommandRefusesAHigherFormat() throws IOException {
-    Files.writeString(home.format(), "1\n");
-    assertThat(type("signer status").exitCode()).isZero();
-
-    Files.writeString(home.format(), "2\n");
-    for (String command :
-        List.of("signer status", "journal verify", "journal retire --yes", "start")) {
-      refused(command, ExitCode.WRONG_BUILD);
-    }
-
-    Files.writeString(home.format(), "two\n");
-    refused("start", ExitCode.SAFETY_STOP);
   }
 
   private String refused(String command, int exitCode) {

@@ -9,6 +9,7 @@ import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.AnchorFile;
 
@@ -22,6 +23,7 @@ public final class JournalHome {
     Files.createDirectories(home.resolve("signing"));
     Files.createDirectories(home.resolve("journal"));
     HomeLayout layout = new HomeLayout(home);
+    new FormatFile(layout).write(new FileDisk());
     AnchorFile.create(new FileDisk(), layout, JournalAnchor.EMPTY.canonical()).close();
     Forgery.write(layout.journal(), records);
     return home;

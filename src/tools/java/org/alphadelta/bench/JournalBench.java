@@ -14,6 +14,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.home.JournalRepair;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.DB;
@@ -94,6 +95,7 @@ final class JournalBench extends Benchmark {
       written(warmUp, few);
       recovered(warmUp, noSnapshots, few);
       var home = new HomeLayout(keep.orElse(scratch.path().resolve("home")).toAbsolutePath());
+      new FormatFile(home).write(new FileDisk());
       new AtomicFile(new FileDisk(), home.config()).replace();
       return measured(home, noSnapshots, proposals);
     }

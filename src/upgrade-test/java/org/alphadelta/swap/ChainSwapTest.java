@@ -61,6 +61,7 @@ import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.swap.cli.UpgradeCommand;
 import org.junit.jupiter.api.AfterEach;
@@ -393,6 +394,7 @@ class ChainSwapTest {
     List<String> arguments = new ArrayList<>(List.of(verb));
     arguments.addAll(List.of("--home", home.toString()));
     Typed typed = new Typed();
+    new FormatFile(new HomeLayout(home)).write(new FileDisk());
     write(home.resolve("config").resolve("adn.conf"), "adn.network = testnet\n");
     write(home.resolve("config").resolve("pins.json"), PinFile.text(WORLD.pins()));
     CliContext context =

@@ -17,6 +17,9 @@ import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +77,7 @@ class ReadingTheJournalTest {
         JournalBook.WORLD.key(7),
         Passphrase.of("a passphrase"),
         new SecureRandom());
+    new FormatFile(new HomeLayout(home)).write(new FileDisk());
     Files.writeString(home.resolve("config/adn.conf"), "adn.network = testnet\n");
   }
 

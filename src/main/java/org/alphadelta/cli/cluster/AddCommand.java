@@ -36,6 +36,8 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -131,6 +133,7 @@ final class AddCommand extends ContextCommand {
     NodeConfig added = ConfigLoader.check(created, text, context.settings());
 
     HomeFiles.privateDirectory(created.root());
+    new FormatFile(HomeFiles.layout(created)).write(new FileDisk());
     Migration migration = new Migration(created, database, validator);
     migration.mark();
     for (Path file : files.stream().filter(Files::exists).distinct().toList()) {

@@ -40,6 +40,7 @@ import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -200,6 +201,7 @@ public final class InitCommand extends ContextCommand {
                   context.build().kind(), network.id()));
     }
     HomeFiles.privateDirectory(created.root());
+    new FormatFile(HomeFiles.layout(created)).write(new FileDisk());
     HomeFiles.privateDirectory(created.keys());
     HomeFiles.privateDirectory(created.configDirectory());
     Passphrase passphrase = given.isPresent() ? given.get() : newPassphrase(created);

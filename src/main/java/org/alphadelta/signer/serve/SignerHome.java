@@ -15,6 +15,7 @@ import org.alphadelta.signer.ChainList;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.signing.SigningFolder;
@@ -48,7 +49,10 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     return disk.exists(settingsFile());
   }
 
-  /** Reads the settings. Fails with exit code 2 if they are missing or malformed. */
+  /**
+   * Reads the settings. Fails with exit code 2 if they are missing or malformed, and with 11 if the
+   * directory has another version's format.
+   */
   public SignerSettings settings() {
     Bytes text =
         new ReadOnlyDisk()
@@ -58,6 +62,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
                     OperatorError.usage(
                         root
                             + " is not a signer's directory: it has no signer.conf. Check the path, or create one with 'adn signer init'."));
+    new FormatFile(layout()).requireCurrent();
     return SignerSettings.parse(settingsFile(), text.utf8());
   }
 
@@ -67,6 +72,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
   }
 
   public void write(SignerSettings settings) {
+    new FormatFile(layout()).write(disk);
     new AtomicFile(disk, settingsFile()).replace(Bytes.utf8(settings.text()));
   }
 

@@ -43,7 +43,7 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("lock");
   }
 
-  /** Returns the file with the home's format number. A home of the first format has none. */
+  /** Returns the path of the {@link FormatFile}. */
   public Path format() {
     return home.resolve("format");
   }

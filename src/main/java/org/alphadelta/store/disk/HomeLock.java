@@ -93,17 +93,27 @@ public final class HomeLock implements AutoCloseable {
   }
 
   /**
-   * Takes the lock for a command that changes the home.
+   * Takes the lock for a command that changes the home, and records the format of a new home.
    *
-   * @throws OperatorError with exit code 10 if the home is in use, or 1 if one of its folders is a
-   *     link to nothing
+   * @throws OperatorError with exit code 10 if the home is in use, 11 if it has another format, or
+   *     1 if one of its folders is a link to nothing
    */
   public static HomeLock require(HomeLayout home) {
     Volumes.requireLinksResolve(home);
-    return switch (take(home)) {
-      case Taken taken -> taken.lock();
-      case InUse use -> throw OperatorError.of(ExitCode.SAFETY_STOP, use);
-    };
+    HomeLock lock =
+        switch (take(home)) {
+          case Taken taken -> taken.lock();
+          case InUse use -> throw OperatorError.of(ExitCode.SAFETY_STOP, use);
+        };
+    try {
+      FormatFile format = new FormatFile(home);
+      format.requireCurrent();
+      format.write(new FileDisk());
+      return lock;
+    } catch (RuntimeException refused) {
+      lock.close();
+      throw refused;
+    }
   }
 
   /**

@@ -19,6 +19,9 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +78,7 @@ class JournalCheckpointTest {
 
   private Path home(String name, List<JournalRecord> records) throws IOException {
     Path home = JournalHome.of(directory.resolve(name), records);
+    new FormatFile(new HomeLayout(home)).write(new FileDisk());
     Files.writeString(home.resolve("config/adn.conf"), "adn.network = testnet\n");
     QuickKeys.nodeKey(home, KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH])));
     return home;

@@ -27,6 +27,7 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +52,7 @@ class AccountExportTest {
     home = directory.resolve("home");
     HomeLayout layout = new HomeLayout(home);
     Files.createDirectories(layout.config().getParent());
+    new FormatFile(layout).write(new FileDisk());
     Files.writeString(layout.config(), "");
     new ChainDirectory(new FileDisk(), layout, PAIR.id()).ensure(PAIR);
     new ChainPointer(new FileDisk(), layout).pointAt(PAIR.id());

@@ -1,0 +1,85 @@
+package org.alphadelta.store.disk;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+
+/**
+ * The file {@code format} of a node's home or a signer's directory. It holds one number for the
+ * layouts of all other files (docs/formats.md). A directory of another format is not damaged, and
+ * this build must neither repair it nor guess what it means.
+ *
+ * <p>A directory with only keys and settings needs no such file, because operators assemble those
+ * by hand. It gets one before its first data, when a process {@linkplain HomeLock#require locks}
+ * it.
+ */
+public record FormatFile(HomeLayout home) {
+  /** The format that this build reads and writes. The builds before release 0.1.0 had format 1. */
+  public static final int CURRENT = 2;
+
+  private static final int MAX_BYTES = 4096;
+
+  /**
+   * Checks the directory's format, and writes nothing.
+   *
+   * @throws OperatorError with exit code 11 if an older or a newer version wrote the directory
+   * @throws StoreDamage if the file does not hold a number
+   */
+  public void requireCurrent() {
+    // A node that starts meanwhile writes the file before its data, so look for the file again.
+    if (Files.notExists(home.format()) && holdsData() && Files.notExists(home.format())) {
+      throw otherVersion(home.home(), "an older", "it has data but no file 'format'");
+    }
+    Optional<Bytes> content = new ReadOnlyDisk().read(home.format(), MAX_BYTES);
+    if (content.isPresent()) {
+      String text = content.get().utf8().strip();
+      if (!text.matches("[1-9][0-9]{0,8}")) {
+        throw new StoreDamage(home.format(), 0, "the file does not hold a format number");
+      }
+      requireCurrent(home.home(), Digits.toLong(text));
+    }
+  }
+
+  /** Fails with exit code 11 unless this build reads the format of a directory or a backup. */
+  public static void requireCurrent(Path subject, long format) {
+    if (format != CURRENT) {
+      throw otherVersion(
+          subject,
+          format < CURRENT ? "an older" : "a newer",
+          "it has format " + format + ", and this version reads format " + CURRENT);
+    }
+  }
+
+  /** Durably records this build's format, unless the directory already names one. */
+  public void write(Disk disk) {
+    if (!disk.exists(home.format())) {
+      new AtomicFile(disk, home.format()).replace(Bytes.utf8(CURRENT + "\n"));
+    }
+  }
+
+  /** Returns the error (exit code 11) for a directory with other signs of a newer version. */
+  public OperatorError newer(String evidence) {
+    return otherVersion(home.home(), "a newer", evidence);
+  }
+
+  private boolean holdsData() {
+    return Files.exists(home.current())
+        || Files.exists(home.journal().resolve("CURRENT"))
+        || new ReadOnlyDisk()
+            .list(home.signing()).stream().anyMatch(name -> name.endsWith(".state"));
+  }
+
+  private static OperatorError otherVersion(Path subject, String age, String evidence) {
+    return new OperatorError(
+        ExitCode.WRONG_BUILD,
+        lenientFormat(
+            "%s was written by %s version of adn: %s. Nothing was changed. Use that version, or see docs/formats.md.",
+            subject, age, evidence));
+  }
+}
