@@ -212,6 +212,13 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-cluster-typed_${scala.binary}</artifactId>
       <version>${akka.version}</version>
+      <exclusions>
+        <!-- Only durable Distributed Data needs LMDB and the jars behind it. -->
+        <exclusion>
+          <groupId>org.lmdbjava</groupId>
+          <artifactId>lmdbjava</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
@@ -247,7 +254,8 @@
 
     <!-- Embedded journal and block store: native where a native library exists, pure Java elsewhere. -->
     <dependency>
-      <groupId>org.fusesource.leveldbjni</groupId>
+      <!-- FuseSource's native libraries, byte for byte, and one more for Linux on arm64. -->
+      <groupId>org.openlabtesting.leveldbjni</groupId>
       <artifactId>leveldbjni-all</artifactId>
       <version>${leveldbjni.version}</version>
     </dependency>
@@ -662,9 +670,10 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <!-- The logging configuration for a jar that runs without the launcher. -->
+        <!-- The settings for a jar that runs without the launcher. -->
         <directory>conf</directory>
         <includes>
+          <include>jvm.options</include>
           <include>logback.xml</include>
         </includes>
       </resource>
@@ -1331,7 +1340,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <version>3.5.1</version>
             <configuration>
-              <executable>${project.basedir}/packaging/build.py</executable>
+              <executable>${project.basedir}/deploy/packaging/build.py</executable>
               <arguments>
                 <argument>${project.version}</argument>
                 <argument>${project.build.outputTimestamp}</argument>

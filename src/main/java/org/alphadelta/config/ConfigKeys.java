@@ -237,7 +237,7 @@ public final class ConfigKeys {
           "true",
           ValueFormat.bool(),
           "Whether the node uses LevelDB's native library. It uses the Java implementation "
-              + "if this is false, or if the library cannot be loaded, as on arm64.");
+              + "if this is false, or if the library cannot be loaded.");
 
   public static final Setting<Integer> JOURNAL_SNAPSHOT_EVENTS =
       Setting.of(

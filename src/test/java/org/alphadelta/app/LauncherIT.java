@@ -55,6 +55,19 @@ class LauncherIT {
     assertThat(lines).noneMatch(line -> line.matches("\\[[0-9.,]+s].*"));
   }
 
+  @Test
+  void aNodeGetsTheOptionsFileExceptWhereTheOperatorChoosesOtherwise() throws Exception {
+    Path log = directory.resolve("log");
+    String own = "-XX:+UseG1GC -Xmx256m -Xshare:auto -XX:+PrintCommandLineFlags -version";
+
+    assertThat(start(installed(), log, own, "--help").waitFor()).isZero();
+
+    assertThat(log)
+        .content()
+        .contains("SweeperThreshold=50", "MaxHeapSize=" + (256 << 20))
+        .doesNotContain("UseSerialGC", "MaxNewSize", "TieredStopAtLevel");
+  }
+
   /** The shell makes the memo's bytes, so that they do not depend on this JVM's locale. */
   @Test
   @EnabledOnOs(OS.LINUX)
@@ -104,8 +117,9 @@ class LauncherIT {
     }
     Path conf = Files.createDirectory(directory.resolve("opt").resolve("conf"));
     Files.copy(base.resolve("conf/logback.xml"), conf.resolve("logback.xml"));
+    Files.copy(base.resolve("conf/jvm.options"), conf.resolve("jvm.options"));
     return Files.copy(
-        base.resolve("adn"),
+        base.resolve("deploy/packaging/adn"),
         directory.resolve("opt").resolve("adn"),
         StandardCopyOption.COPY_ATTRIBUTES);
   }

@@ -16,10 +16,12 @@ import org.alphadelta.cli.Typed;
 
 /**
  * Runs the two journal verifiers: {@code adn journal verify} (the first) and {@code
- * tools/verify_journal.py} (the second), which was written from the specification alone.
+ * examples/verify-journal/verify_journal.py} (the second), which was written from the specification
+ * alone.
  */
 final class SecondVerifier {
-  private static final Path TOOLS = Path.of(System.getProperty("adn.basedir", "."), "tools");
+  private static final Path FOLDER =
+      Path.of(System.getProperty("adn.basedir", "."), "examples", "verify-journal");
   private static final Set<String> OF_BYTES = Set.of("damaged", "torn");
   private static final int PATIENCE_SECONDS = 120;
 
@@ -74,7 +76,7 @@ final class SecondVerifier {
   /** Returns the Python verifier's result for a stopped node's home or an exported journal. */
   static Judgement second(Path source, String... options) {
     List<String> arguments = new ArrayList<>(List.of(options));
-    arguments.add(0, TOOLS.resolve("verify_journal.py").toString());
+    arguments.add(0, FOLDER.resolve("verify_journal.py").toString());
     arguments.add(source.toString());
     Ended ended = run("", arguments.toArray(String[]::new));
     return Judgement.of(ended.exitCode(), ended.out());
@@ -96,7 +98,7 @@ final class SecondVerifier {
   /** Runs a Python program that imports the Python verifier, and returns its output lines. */
   static List<String> lines(String program, String input) {
     String found = "import sys; sys.path.insert(0, sys.argv[1]); import verify_journal\n";
-    Ended ended = run(input, "-c", found + program, TOOLS.toString());
+    Ended ended = run(input, "-c", found + program, FOLDER.toString());
     if (ended.exitCode() != 0) {
       throw new IllegalStateException("exit code " + ended.exitCode() + ": " + ended.out());
     }

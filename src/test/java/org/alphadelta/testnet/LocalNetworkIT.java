@@ -46,7 +46,9 @@ class LocalNetworkIT {
   @BeforeEach
   void install() throws IOException {
     Files.copy(
-        CHECKOUT.resolve("adn"), directory.resolve("adn"), StandardCopyOption.COPY_ATTRIBUTES);
+        CHECKOUT.resolve("deploy/packaging/adn"),
+        directory.resolve("adn"),
+        StandardCopyOption.COPY_ATTRIBUTES);
     Files.createSymbolicLink(directory.resolve("conf"), CHECKOUT.resolve("conf"));
     for (String build : List.of(BUILD, "mainnet")) {
       Files.createSymbolicLink(directory.resolve(build), CHECKOUT.resolve("target").resolve(build));

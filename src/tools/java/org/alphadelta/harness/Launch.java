@@ -28,7 +28,6 @@ public record Launch(
   private static final String MAIN = "org.alphadelta.app.Main";
   private static final List<String> TOOLS = List.of("adn-tools.jar", "adn-training.jar");
   private static final String LOGGING = "logback.configurationFile";
-  private static final int FEATURE_WITH_WARNINGS = 24;
   private static final String OWN_ARCHIVE = "cds-node-";
   private static final String CACHE_SUFFIX = ".aot";
 
@@ -157,12 +156,7 @@ public record Launch(
     if (!given.isBlank()) {
       return Arrays.asList(given.trim().split("\\s+"));
     }
-    List<String> standard = new ArrayList<>(List.of("-XX:+UseSerialGC", "-Xmx160m"));
-    if (javaFeature >= FEATURE_WITH_WARNINGS) {
-      standard.add("--enable-native-access=ALL-UNNAMED");
-      standard.add("--sun-misc-unsafe-memory-access=allow");
-    }
-    return standard;
+    return JvmOptionsFile.options(javaFeature, "all", "test-node");
   }
 
   /**
@@ -228,16 +222,15 @@ public record Launch(
   /** Returns the options with which the launcher script uses an AOT cache or an archive. */
   private static List<String> sharing(Path file, boolean archivist) {
     List<String> sharing = new ArrayList<>();
+    int feature = Runtime.version().feature();
     if (file.toString().endsWith(CACHE_SUFFIX)) {
-      sharing.addAll(List.of("-XX:AOTCache=" + file, "-XX:+VerifySharedSpaces", "-Xlog:aot*=off"));
-      sharing.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
+      sharing.add("-XX:AOTCache=" + file);
+      sharing.addAll(JvmOptionsFile.options(feature, "aot-cache"));
     } else if (archivist || Files.exists(file)) {
-      sharing.addAll(List.of("-XX:SharedArchiveFile=" + file, "-Xshare:auto"));
-      if (archivist && String.valueOf(file.getFileName()).startsWith(OWN_ARCHIVE)) {
-        sharing.add("-XX:+AutoCreateSharedArchive");
-      }
+      boolean writes = archivist && String.valueOf(file.getFileName()).startsWith(OWN_ARCHIVE);
+      sharing.add("-XX:SharedArchiveFile=" + file);
+      sharing.addAll(JvmOptionsFile.options(feature, writes ? "own-archive" : "archive"));
     }
-    sharing.addAll(List.of("-Xlog:cds*=off", "-Xlog:class+path=off"));
     return sharing;
   }
 

@@ -36,7 +36,7 @@ import org.alphadelta.wire.PeerMessage;
  * scenario, and each rule sees what the rules before it have left. Where no rule applies, the node
  * is honest.
  *
- * <p>Any method, and any timer, throws an {@link OperatorError} if a behaviour fails.
+ * <p>Any method, and any timer, throws an {@code OperatorError} if a behaviour fails.
  */
 public final class Adversary implements Interceptor {
   /** The time between two calls of {@link Behavior#tick}. */

@@ -37,12 +37,13 @@ def text(content, mode=0o644):
     return File(content.encode(), mode)
 
 
-def read_tree(folder):
-    """Reads the files below a folder, following links to files. Hidden files and editors' backups are left out."""
+def read_tree(folder, without=""):
+    """Reads the files below a folder, following links to files. Hidden files, backups, caches and `without` are left out."""
     return {
         str(path.relative_to(folder)): read(path)
         for path in Path(folder).rglob("*")
         if path.is_file() and not path.name.startswith(".") and not path.name.endswith("~")
+        and {without, "node_modules", "__pycache__"}.isdisjoint(path.relative_to(folder).parts)
     }
 
 
@@ -73,6 +74,11 @@ def tar(tree, time, prefix=""):
 
 def compress(content):
     return gzip.compress(content, compresslevel=4, mtime=0)
+
+
+def gzipped(file):
+    """Compresses a document as Debian's policy asks."""
+    return File(gzip.compress(file.content, compresslevel=9, mtime=0))
 
 
 def deb(control, data, time):

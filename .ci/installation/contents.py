@@ -4,6 +4,7 @@ import functools
 import hashlib
 import io
 import json
+import os
 import re
 import subprocess
 import sys
@@ -68,11 +69,20 @@ class Contents(unittest.TestCase):
     def test_every_library_has_its_licence(self):
         for package in self.packages:
             (index,) = self.files(package, "/licenses/README.txt$").values()
+            texts = {path.partition("/licenses/")[2]: text for path, text in self.files(package, "/licenses/").items()}
             for path in self.files(package, r"^(?!.*/runtime/).*/lib/[^/]*\.jar$"):
-                self.assertRegex(index.decode(), re.escape(Path(path).name) + r"\n +\S")
-            self.assertTrue(self.files(package, "/licenses/Apache-2.0.txt$"), package)
-            self.assertTrue(self.files(package, "/licenses/AWS-LC.txt$"), package)
-            self.assertTrue(self.files(package, "/licenses/elliptic-[^/]*/README.md$"), package)
+                listed = re.search(rf"(?m)^{re.escape(Path(path).name)}: .*((\n +\S+)+)", index.decode())[1].split()
+                self.assertRegex(b"".join(texts[name] for name in listed), rb"(?i)warrant", path)
+            self.assertIn(b"Original SSLeay License", texts["AWS-LC.txt"])
+            self.assertIn("BIP-39.txt", texts)
+
+    def test_the_tarball_has_what_its_guides_refer_to(self):
+        (tarball,) = (name for name in self.packages if re.fullmatch(r"adn-\d.*\.gz", name))
+        self.assertEqual(len(self.files(tarball, r"/javadoc/.*/behavior/(Behavior|Forger)\.html$")), 2)
+        self.assertFalse(self.files(tarball, "/packaging/|node_modules"))
+        for page, content in self.files(tarball, r"^[^/]+/(docs|examples)/.*\.md$").items():
+            for link in re.findall(r"\]\(([\w./-]*(?:examples|verifier)/[\w./-]+)", content.decode()):
+                self.assertTrue(os.path.normpath(Path(page).parent / link) in self.packages[tarball], f"{page}: {link}")
 
     def test_no_library_announces_a_security_provider(self):
         """The runtime would create it at the first use of TLS, and so load the native Ed25519 library in every command."""

@@ -17,6 +17,7 @@ import tempfile
 import zipfile
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
+from email.utils import formatdate
 from pathlib import Path
 from string import Template
 from typing import NamedTuple
@@ -26,7 +27,8 @@ from formats import Directory, File, Link, read, read_tree, sha256, text, under
 from notices import Libraries, hashes
 from runtime import Runtime, output, release_of, system
 
-SOURCES = Path(__file__).resolve().parent.parent
+HERE = Path(__file__).resolve().parent
+SOURCES = HERE.parent.parent
 IMAGE_USER = 10001
 COMPLETIONS = {
     "bash": "usr/share/bash-completion/completions/adn",
@@ -55,6 +57,10 @@ def launch(jdk, build, *arguments):
     return output(SOURCES / "adn", *arguments, env=environment)
 
 
+def filled(template, **values):
+    return text(Template(template.content.decode()).substitute(values))
+
+
 def class_path(jar):
     """Returns the libraries that a jar names. The directory lib/ may also hold those of earlier builds."""
     manifest = zipfile.ZipFile(io.BytesIO(jar.content)).read("META-INF/MANIFEST.MF").decode().replace("\r\n ", "")
@@ -75,6 +81,16 @@ def training_jar(tools):
     return File(content.getvalue())
 
 
+def javadoc(jdk, folder):
+    """Returns the Javadoc of the packages with which users write chaos behaviours, properties and tests."""
+    sources = SOURCES / "src/tools/java/org/alphadelta/chaos"
+    files = sorted(file for name in ("behavior", "check", "history", "run", "scenario") for file in (sources / name).glob("*.java"))
+    output(jdk / "bin/javadoc", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-locale", "en", "-quiet", "-notimestamp",
+           "-Xdoclint:none", "-noindex", "--no-fonts", "-encoding", "UTF-8", "-doctitle", "adn chaos", "-d", folder,
+           "-cp", SOURCES / "target/network-upgrades/adn-tools.jar", *files)
+    return read_tree(folder)
+
+
 class Packages:
     """Lays out the packages. The public methods return a file name, its content and its SBOM."""
 
@@ -87,14 +103,15 @@ class Packages:
         self.completions = {
             build: {shell: text(launch(jdk, build, "completion", shell)) for shell in COMPLETIONS} for build in builds
         }
+        api = pool.submit(javadoc, jdk, scratch / "javadoc")
         self.jars = {build: read(SOURCES / "target" / build / "adn.jar") for build in builds}
         self.lib = {name: read(SOURCES / "target/mainnet/lib" / name) for name in class_path(self.jars["mainnet"])}
         self.libraries = Libraries(maven_bom, self.lib)
         self.licences = self.libraries.licences()
         output(jdk / "bin/javac", "-Xlint:all,-restricted", "-Werror", "-XDstringConcat=inline", "-d", scratch / "entry",
-               SOURCES / "packaging/image/Entry.java")
+               HERE / "image/Entry.java")
         self.entry = read_tree(scratch / "entry")
-        self.runtime = runtime.result()
+        self.runtime, self.javadoc = runtime.result(), api.result()
         base, self.system_components = system(self.runtime.libraries())
         # Both images share these layers, and so do releases with the same JDK and libraries.
         shared = (base, under("usr/lib/adn/runtime", self.runtime.tree), under("usr/lib/adn/lib", self.lib))
@@ -102,7 +119,7 @@ class Packages:
 
     def _code(self, flavour):
         """Returns the builds, without their libraries. The file `id` gives class-data archives their name."""
-        tree = {"conf/logback.xml": read(SOURCES / "conf/logback.xml")}
+        tree = under("conf", read_tree(SOURCES / "conf"))
         for build in flavour.builds:
             jars = [self.jars[build], *self.lib.values()]
             code = sha256("".join(sha256(jar.content) for jar in jars).encode())[:16]
@@ -111,8 +128,8 @@ class Packages:
 
     def _installation(self, flavour):
         """Returns what the launcher script needs, and the files of deploy/."""
-        tree = self._code(flavour) | under("lib", self.lib) | under("deploy", read_tree(SOURCES / "deploy"))
-        tree |= {path: read(SOURCES / path) for path in ("adn", "conf/adn.conf", "tools/verify_journal.py")}
+        tree = self._code(flavour) | under("lib", self.lib) | {"adn": read(HERE / "adn")}
+        tree |= under("deploy", read_tree(SOURCES / "deploy", without=HERE.name))
         tree["mainnet/adn-training.jar"] = training_jar(read(SOURCES / "target/mainnet/adn-tools.jar"))
         if "network-upgrades" not in flavour.builds:
             return {path: entry for path, entry in tree.items() if not path.startswith("deploy/adn-archive.")}
@@ -129,25 +146,35 @@ class Packages:
     def _legal(self, sbom):
         return under("licenses", self.licences) | {"LICENSE": read(SOURCES / "LICENSE"), "sbom.cdx.json": sbom}
 
-    @staticmethod
-    def _documents():
-        return under("docs", read_tree(SOURCES / "docs")) | {path.name: read(path) for path in SOURCES.glob("*.md")}
+    def _documents(self, flavour):
+        """Returns the pages and the examples. The wallet finds its verifier at the same path as in a checkout."""
+        tree = {path.name: read(path) for path in SOURCES.glob("*.md")}
+        for folder in ("docs", "spec", "examples", "src/main/proto", "src/main/resources/org/alphadelta/console/verifier"):
+            tree |= under(folder, read_tree(SOURCES / folder))
+        if "network-upgrades" in flavour.builds:
+            tree |= under("javadoc", self.javadoc)
+        return tree | {"examples/wallet/.npmrc": read(SOURCES / "examples/wallet/.npmrc")}
 
     def tarball(self, flavour):
         name = f"{flavour.package}-{self.version}"
         tree = self._installation(flavour)
         sbom = self._sbom(flavour, tree)
-        tree |= self._legal(sbom) | self._documents()
+        tree |= self._legal(sbom) | self._documents(flavour)
         tree |= {f"completions/adn.{shell}": script for shell, script in self.completions[flavour.builds[0]].items()}
         return name + ".tar.gz", formats.compress(formats.tar(under(name, tree), self.time)), sbom
 
     def debian(self, flavour):
-        own = read_tree(SOURCES / "packaging/debian")
+        own = read_tree(HERE / "debian")
         installation = self._installation(flavour) | under("runtime", self.runtime.tree)
         sbom = self._sbom(flavour, installation, [self.runtime.component])
-        documents = self._legal(sbom) | self._documents()
-        documents |= {"copyright": documents["LICENSE"], "deploy": Link("../../../lib/adn/deploy")}
+        documents = self._legal(sbom) | self._documents(flavour)
+        documents |= {"copyright": own.pop("copyright"), "deploy": Link("../../../lib/adn/deploy")}
+        version = self.version.replace("-", "~")  # a pre-release sorts before its release
+        changes = filled(own.pop("changelog"), package=flavour.package, version=version, date=formatdate(self.time))
+        documents["changelog.gz"] = formats.gzipped(changes)
         data = {"usr/bin/adn": own.pop("adn"), "etc/adn/config": Link("/var/lib/adn/config")}
+        data["usr/share/man/man1/adn.1.gz"] = formats.gzipped(filled(own.pop("adn.1"), package=flavour.package))
+        data["usr/share/lintian/overrides/" + flavour.package] = own.pop("lintian-overrides")
         data["etc/adn/adn.env"] = installation.pop("deploy/adn.env")
         for path in [path for path in installation if re.fullmatch(r"deploy/[^/]+\.(service|path)", path)]:
             unit = installation.pop(path).content.replace(b"/opt/adn", b"/usr/lib/adn")
@@ -155,8 +182,8 @@ class Packages:
         data |= {COMPLETIONS[shell]: script for shell, script in self.completions[flavour.builds[0]].items()}
         data |= under("usr/lib/adn", installation) | under("usr/share/doc/" + flavour.package, documents)
 
-        version = self.version.replace("-", "~")  # a pre-release sorts before its release
-        own["control"] = text(Template(own["control"].content.decode()).substitute(
+        own["control"] = filled(
+            own["control"],
             package=flavour.package,
             other=next(other.package for other in FLAVOURS if other != flavour),
             summary=flavour.summary,
@@ -164,7 +191,7 @@ class Packages:
             architecture=self.architecture,
             libc=self.runtime.oldest_libc(),
             kibibytes=sum(len(entry.content) // 1024 + 1 for entry in data.values() if isinstance(entry, File)),
-        ))
+        )
         return f"{flavour.package}_{version}_{self.architecture}.deb", formats.deb(own, data, self.time), sbom
 
     def image(self, flavour):

@@ -8,24 +8,25 @@ import re
 import sys
 import uuid
 import zipfile
+from fnmatch import fnmatchcase
+from pathlib import Path
 
-from formats import File, sha256, text
+from formats import File, read_tree, sha256, text
 
 NOTICE = re.compile(r"(?i)(^|/)(licen[cs]e|notice|copying)[^/]*$|-(licen[cs]e|notice)$")
 WEBJAR_README = re.compile(r"META-INF/resources/webjars/[^/]+/[^/]+/README\.md")
-HEADING = """The libraries in lib/, and the licences that they declare. A directory here holds the notices of one library.
+HEADING = """The jars, the licences that they declare, and the files here that hold the texts. They include the JavaScript of the web console.
+A bundled Java runtime has its licences in runtime/legal, and the Javadoc has those of its scripts in javadoc/legal.
 Akka's releases declare BUSL-1.1, which turns into Apache-2.0 three years after a release. adn uses only releases that old.
 This product includes software developed by Stiftung SIC (the IAIK PKCS#11 Wrapper, in ipkcs11wrapper).
-"""
-
-# The jar of the Amazon Corretto Crypto Provider carries no notice for the C library that is linked into it.
-AWS_LC = """The native library of the Amazon Corretto Crypto Provider (Copyright Amazon.com Inc. or its affiliates) contains AWS-LC.
-AWS-LC is derived from BoringSSL and OpenSSL. Its parts are under the Apache-2.0, ISC, MIT, OpenSSL and SSLeay licences.
-Their texts are at https://github.com/aws/aws-lc/blob/v1.47.0/LICENSE.
-
 This product includes software developed by the OpenSSL Project for use in the OpenSSL Toolkit (http://www.openssl.org/).
 This product includes cryptographic software written by Eric Young (eay@cryptsoft.com).
 """
+
+# Texts that the jars lack. The first line of each names its jars, as in "For: slick*".
+SUPPLEMENTS = read_tree(Path(__file__).parent / "licenses")
+# The standard texts of these licences are complete. Any other needs the library's own, with its copyright line.
+STANDARD = {"Apache-2.0", "BUSL-1.1", "EPL-2.0", "LGPL-2.1-only", "MIT-0"}
 
 
 def jar_name(component):
@@ -37,6 +38,11 @@ def notices(paths):
     """Returns the entries of a jar that hold its notices. Some libraries from npm have theirs only in the README."""
     found = [path for path in paths if NOTICE.search(path) and not path.endswith(".class")]
     return found or [path for path in paths if WEBJAR_README.fullmatch(path)]
+
+
+def supplements(jar):
+    patterns = {name: file.content.decode().partition("\n")[0].split()[1:] for name, file in SUPPLEMENTS.items()}
+    return {name: file for name, file in SUPPLEMENTS.items() if any(fnmatchcase(jar, each) for each in patterns[name])}
 
 
 def hashes(content):
@@ -56,18 +62,25 @@ class Libraries:
 
     def licences(self):
         """Returns a tree with an index, the text of each licence, and the notices that each jar carries."""
-        tree, index = {}, [HEADING]
-        for name, jar in sorted(self.jars.items()):
-            index.append(name)
-            for entry in self.components[name]["licenses"]:
-                licence = entry.get("license", {"name": entry.get("expression")})
-                index.append(f"    {licence.get('id') or licence['name']}  {licence.get('url', '')}".rstrip())
-                if "id" in licence and "text" in licence:
-                    tree[licence["id"] + ".txt"] = File(base64.b64decode(licence["text"]["content"]))
-            with zipfile.ZipFile(io.BytesIO(jar.content)) as content:
-                for path in notices(content.namelist()):
-                    tree[f"{name.removesuffix('.jar')}/{path.rsplit('/', 1)[-1]}"] = File(content.read(path))
-        return tree | {"README.txt": text("\n".join(index) + "\n"), "AWS-LC.txt": text(AWS_LC)}
+        tree = supplements("adn.jar")
+        index = [HEADING, "adn.jar: Apache-2.0", *("    " + path for path in ["Apache-2.0.txt", *sorted(tree)])]
+        for name in sorted(self.jars):
+            declared = [each.get("license", {"name": each.get("expression")}) for each in self.components[name]["licenses"]]
+            texts = self._texts(name, declared)
+            index.append(name + ": " + ", ".join(each.get("id") or each["name"] for each in declared))
+            index += ["    " + path for path in sorted(texts)]
+            tree |= texts
+        return tree | {"README.txt": text("\n".join(index) + "\n")}
+
+    def _texts(self, name, declared):
+        """Returns the licence texts of one jar. A missing text ends the build."""
+        with zipfile.ZipFile(io.BytesIO(self.jars[name].content)) as jar:
+            own = {f"{name.removesuffix('.jar')}/{path}": File(jar.read(path)) for path in notices(jar.namelist())}
+        own |= supplements(name)
+        standard = [each for each in declared if each.get("id") in STANDARD and "text" in each]
+        if standard != declared and not own:
+            sys.exit(f"packaging: {name} lacks the text of its licence. Add it to deploy/packaging/licenses.")
+        return own | {each["id"] + ".txt": File(base64.b64decode(each["text"]["content"])) for each in standard}
 
     def sbom(self, package, others):
         """Returns the bill of materials of a package. It has the hashes of the packaged jars, some of which we repack."""

@@ -10,7 +10,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -39,30 +41,16 @@ final class Entry {
     exec(new Entry(List.of(args).subList(1, args.length)).command());
   }
 
-  private List<String> command() {
+  private List<String> command() throws IOException {
     Path build = build();
     boolean node = !arguments.isEmpty() && arguments.getFirst().equals("start");
     String chosen = variable("ADN_JAVA_OPTS").strip();
     List<String> command = new ArrayList<>();
     command.add(INSTALLATION + "/runtime/bin/java");
-    add(command, "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow");
-    add(command, "-XX:+ExitOnOutOfMemoryError");
-    if (!chosen.matches("(?s).*-XX:\\+Use\\w+GC\\b.*")) {
-      add(command, "-XX:+UseSerialGC");
-      if (node) {
-        add(command, "-Xmn80m -XX:MarkSweepDeadRatio=0");
-        add(command, "-XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90 -XX:MaxTenuringThreshold=3");
-      }
-    }
-    if (node) {
-      add(command, "-XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 -Xmx512m");
-      add(command, "-XX:Tier4InvocationThreshold=1500 -XX:Tier4MinInvocationThreshold=200");
-      add(command, "-XX:Tier4CompileThreshold=5000 -XX:TrimNativeHeapInterval=10000");
-      if (!chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
-        command.addAll(classData(build));
-      }
-    } else {
-      command.add("-XX:TieredStopAtLevel=1");
+    boolean signer = Collections.indexOfSubList(arguments, List.of("signer", "serve")) == 0;
+    command.addAll(options(node || signer ? "all|node" : "all|command"));
+    if (node && !chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
+      command.addAll(classData(build));
     }
     if (!chosen.isEmpty()) {
       add(command, chosen);
@@ -97,7 +85,7 @@ final class Entry {
    * Returns the options with which the JVM uses the home's class-data archive, or writes it when
    * the node stops. The archive is named after the code, and those of other images are deleted.
    */
-  private List<String> classData(Path build) {
+  private List<String> classData(Path build) throws IOException {
     if (!Files.exists(home.resolve("config/adn.conf"))) {
       return List.of(); // a home that is about to be created must stay empty
     }
@@ -112,12 +100,28 @@ final class Entry {
     } catch (IOException unwritable) {
       return List.of();
     }
-    return List.of(
-        "-XX:+AutoCreateSharedArchive",
-        "-XX:+VerifySharedSpaces",
-        "-XX:SharedArchiveFile=" + archive,
-        "-XX:+VerifySharedSpaces", // a kill may have interrupted the writing
-        "-Xlog:cds*=off,aot*=off,class+path=off");
+    List<String> options = options("own-archive");
+    options.add("-XX:SharedArchiveFile=" + archive);
+    return options;
+  }
+
+  /** Returns the options of {@code conf/jvm.options} for kinds of process such as "all|node". */
+  private static List<String> options(String kinds) throws IOException {
+    String when = "always|java24|java25|image";
+    if (!variable("ADN_JAVA_OPTS").matches("(?s).*-XX:\\+Use\\w+GC\\b.*")) {
+      when += "|default-gc";
+    }
+    if (textOf(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")).contains("[madvise]")) {
+      when += "|madvise";
+    }
+    Matcher line =
+        Pattern.compile("(?m)^([a-z,-]*,)?(" + kinds + ")(,\\S*)? +(" + when + ") +(?<options>.*)")
+            .matcher(Files.readString(INSTALLATION.resolve("conf/jvm.options")));
+    List<String> options = new ArrayList<>();
+    while (line.find()) {
+      add(options, line.group("options"));
+    }
+    return options;
   }
 
   private String option(String name, String otherwise) {

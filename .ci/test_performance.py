@@ -1,4 +1,4 @@
-"""Tests performance.py against two stand-ins for adn. Run it with `python3 -B tools/test_performance.py`."""
+"""Tests performance.py against two stand-ins for adn. Run it with `python3 -B .ci/test_performance.py`."""
 
 import contextlib
 import io

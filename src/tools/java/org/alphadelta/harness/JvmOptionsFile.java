@@ -1,0 +1,51 @@
+package org.alphadelta.harness;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+
+/** Reads {@code conf/jvm.options}, whose first lines describe its form. */
+final class JvmOptionsFile {
+  private static final String NAME = "jvm.options";
+
+  private JvmOptionsFile() {}
+
+  /** Returns the options for these kinds of process, on a Java release such as 21. */
+  static List<String> options(int javaFeature, String... kinds) {
+    return lines().stream()
+        .map(line -> List.of(line.split(" +")))
+        .filter(words -> words.size() > 2 && !words.getFirst().startsWith("#"))
+        .filter(
+            words -> !Collections.disjoint(List.of(words.getFirst().split(",")), List.of(kinds)))
+        .filter(words -> holds(words.get(1), javaFeature))
+        .flatMap(words -> words.stream().skip(2))
+        .toList();
+  }
+
+  private static boolean holds(String condition, int javaFeature) {
+    return switch (condition) {
+      case "always", "default-gc" -> true;
+      case "java24" -> javaFeature >= 24;
+      case "java25" -> javaFeature >= 25;
+      default -> false;
+    };
+  }
+
+  /** A test in another project has no launcher, and gets the copy in the jar. */
+  private static List<String> lines() {
+    Path launcher = Path.of(System.getProperty("adn.launcher", "adn"));
+    try {
+      return Files.isRegularFile(launcher)
+          ? Files.readAllLines(launcher.resolveSibling("conf").resolve(NAME))
+          : Resources.readLines(Resources.getResource(NAME), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
