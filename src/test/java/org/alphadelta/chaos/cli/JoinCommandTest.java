@@ -43,7 +43,7 @@ class JoinCommandTest {
   @Test
   void asksFirstAndNamesTheValidator() throws IOException {
     assertThat(refused(ExitCode.NOT_CONFIRMED, ATTACK))
-        .contains("  me is ", "  v1 is ", "evidence");
+        .contains("  me is ", "  v2 is ", "evidence");
   }
 
   @Test
