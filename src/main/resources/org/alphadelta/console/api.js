@@ -1,4 +1,5 @@
 // The console's only way to the node: GET requests and one event stream.
+import { setNames } from './names.js';
 
 const ROOT = new URL('..', import.meta.url);
 const TOPICS = ['head', 'proposal', 'vote', 'upgrade', 'peer', 'condition', 'journal'];
@@ -167,21 +168,14 @@ function followWhileVisible() {
   update();
 }
 
-/** The validators' names, as the node claims them. A name holds for a key on every network. */
-let names = { byKey: new Map(), millis: 0, chains: '' };
-const keyPart = (address) => /^[a-z]+1([a-z0-9]{52})[a-z0-9]{6}$/.exec(address)?.[1];
-
-/** Returns the {name, earlier_key} of a validator's address, or undefined. */
-export function validatorName(address) {
-  return keyPart(address) && names.byKey.get(keyPart(address));
-}
+/** When the names were last read, and for which chains and sizes of their committees. */
+let names = { millis: 0, chains: '' };
 
 async function readNames(status) {
   const chains = status.chains.map((chain) => chain.genesis_hash + chain.committee_size).join();
   if (chains === names.chains && (!chains || Date.now() - names.millis < NAMES_MILLIS)) return;
-  const all = (await get('/v1/validators/names')).names;
-  const byKey = new Map(all.map((one) => [keyPart(one.address), one]));
-  names = { byKey, millis: Date.now(), chains };
+  setNames((await get('/v1/validators/names')).names);
+  names = { millis: Date.now(), chains };
 }
 
 async function readStatus() {

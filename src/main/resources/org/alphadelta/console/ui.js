@@ -1,7 +1,7 @@
 // The building blocks of all pages. Each returns a lit-html template; console.css styles it.
 import { html, nothing, repeat } from './lit.js';
-import { validatorName } from './api.js';
 import * as format from './format.js';
+import { validatorName } from './names.js';
 
 const MAX_FOREIGN_CHARACTERS = 2000;
 
