@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,16 @@ class ProcessesTest {
   private static final List<String> SLEEP = List.of("sleep", "600");
 
   @TempDir Path directory;
+
+  @Test
+  void theReasonOfAnExitIsNotALineOfItsStackTrace(@TempDir Path logs) throws Exception {
+    Path log =
+        Files.writeString(
+            logs.resolve("log"),
+            "node.failed why\n" + "node.failed |   at here\n".repeat(500) + "node.stopped\n");
+
+    assertThat(Processes.exitReason(log)).isEqualTo("node.failed why");
+  }
 
   @Test
   void aProcessIsRememberedAsSoonAsItRunsAndForgottenWhenItHasEnded() throws Exception {

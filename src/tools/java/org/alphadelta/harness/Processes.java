@@ -28,7 +28,8 @@ public final class Processes implements AutoCloseable {
    */
   public static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  private static final int LOG_TAIL_BYTES = 8 * 1024;
+  private static final int LOG_TAIL_BYTES = 64 * 1024;
+  private static final String STACK_TRACE = "node.failed |";
   private static final Duration POLL = Duration.ofMillis(10);
 
   private final Optional<Path> file;
@@ -138,7 +139,7 @@ public final class Processes implements AutoCloseable {
       List<String> lines =
           new String(in.readAllBytes(), StandardCharsets.UTF_8)
               .lines()
-              .filter(line -> !line.isBlank())
+              .filter(line -> !line.isBlank() && !line.contains(STACK_TRACE))
               .toList()
               .reversed();
       return Stream.concat(
