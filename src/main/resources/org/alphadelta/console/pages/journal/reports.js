@@ -4,7 +4,7 @@ import { html, nothing } from '../../lit.js';
 import { get, node, route } from '../../api.js';
 import * as format from '../../format.js';
 import {
-  as, badge, card, empty, failure, foreign, href, id, loading, named, notice, shortId,
+  badge, card, empty, failure, foreign, href, id as shortId, loading, named, notice,
 } from '../../ui.js';
 import { eventLink, frame, problems, resetForm, submitTo } from './parts.js';
 
