@@ -38,8 +38,11 @@ public final class OperatorCommands {
   }
 
   static Terminal.Outcome attempt(List<String> arguments) {
+    return attempt(arguments, new StringWriter());
+  }
+
+  static Terminal.Outcome attempt(List<String> arguments, StringWriter err) {
     StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
     Shell shell =
         new Shell(
             new PrintWriter(out, true),

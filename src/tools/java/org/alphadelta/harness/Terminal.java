@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import com.google.common.io.CharStreams;
 import java.io.File;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,11 +105,18 @@ public final class Terminal {
 
   /** Runs an adn command, which may fail. */
   public Outcome type(String line, Object... values) {
-    List<String> words = words(line, values);
+    return type(words(line, values), new StringWriter());
+  }
+
+  /**
+   * Runs an adn command. If it runs in this process, other threads can follow its standard error in
+   * {@code err}.
+   */
+  public Outcome type(List<String> words, StringWriter err) {
     String typed = typed("adn " + SystemCommand.quoted(words));
     echo.accept(typed);
     Outcome outcome =
-        variables.isEmpty() ? OperatorCommands.attempt(words) : execute(typed, command(words));
+        variables.isEmpty() ? OperatorCommands.attempt(words, err) : execute(typed, command(words));
     append((outcome.exitCode() == 0 ? "" : "! ") + typed);
     return outcome;
   }

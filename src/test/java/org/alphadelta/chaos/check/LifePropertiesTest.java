@@ -157,7 +157,7 @@ class LifePropertiesTest {
   }
 
   /** Gives v4 ten credits before the split and ten after it. The split is reported last. */
-  private static HandMadeRun upgraded() {
+  static HandMadeRun upgraded() {
     HandMadeRun life = life(new Operation(Operation.Kind.UPGRADE, Arguments.NONE));
     ProposalTerms terms =
         Records.with(

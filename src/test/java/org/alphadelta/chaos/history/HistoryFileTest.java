@@ -87,6 +87,12 @@ class HistoryFileTest {
             new Event.NodeStopped("v1", Event.StopCause.POWER_LOSS, ""),
             new Event.ChainOpened("v1", ALPHA, 1, Optional.of(new OwnMessage.OfVote(vote))),
             new Event.DiskDamaged("v1"),
+            new Event.PaymentStarted(
+                1, "v1", new PaymentOrder(ALPHA.kind(), key("v1"), key("j"), 7, Optional.of("k"))),
+            new Event.PaymentEnded(1, 0, Optional.of(A)),
+            new Event.DepositCredited("v1", A, 7),
+            new Event.FeedRefused("v1", "behind"),
+            new Event.LedgerReconciled("v1", ALPHA, 1, key("j"), 7),
             new Event.NodeRebuilt("v1"),
             new Event.OperationStarted(1),
             new Event.OperationEnded(1, Optional.of("refused")),

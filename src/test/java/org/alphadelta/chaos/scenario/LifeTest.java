@@ -74,6 +74,9 @@ class LifeTest {
       life = [{ does = wait }], network.settings = [fast] | KEY=VALUE
       life = [{ does = upgrade, newcomers = [a, b] }] | Shorten 'newcomers'
       life = [{ does = stop, node = v2 }, { does = join, node = j1 }], network.governors = 2 | the chains stand still
+      life = [{ does = pay, node = v1 }] | Add { does = settle }
+      life = [{ does = lag, node = v1 }, { does = settle }] | Only an observer
+      life = [{ does = pay, node = v1 }, { does = upgrade, target = testnet, accounts = listed }, { does = settle }] | Remove 'accounts'
       network.tokens = [v1] | Add 'life
       """)
   void anImpossibleLifeIsRefusedInOneLine(String text, String advice) {

@@ -95,6 +95,8 @@ public final class Checker implements Consumer<Entry> {
         new NoDoubleSignature(),
         new FinalIsKept(),
         new CreditsConserved(),
+        new PaidOnce(),
+        new CreditedOnce(),
         new RightGenesis(),
         new OneDecisionPerProposal(),
         new GovernanceRules(),

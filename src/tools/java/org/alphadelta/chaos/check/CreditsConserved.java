@@ -47,13 +47,16 @@ final class CreditsConserved extends NamedProperty {
   CreditsConserved() {
     super(
         "credits-conserved",
-        "Credits move only by transfers, and only the fees disappear. An idempotency key pays once, and an expired transfer never. New chains inherit exactly the balances at the split, and real nodes serve the right balances at the end.");
+        "Credits move only by transfers, and only the fees disappear. An idempotency key pays once, and an expired transfer never. New chains inherit exactly the balances at the split, and real nodes serve the right balances at the end. An exchange's ledger has the chain's balance.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.BalanceServed answer && run.isHonest(answer.node())) {
       served.add(answer);
+    } else if (event instanceof Event.LedgerReconciled e) {
+      served.add(
+          new Event.BalanceServed("the exchange", e.chain(), e.height(), e.owner(), e.credits()));
     }
   }
 

@@ -41,6 +41,7 @@ public final class RunFacts {
   private final Scenario scenario;
   private final SignatureVerifier verifier;
   private final LifeFacts life;
+  private final PaymentFacts payments = new PaymentFacts();
   private final Map<ChainName, ChainFacts> chains = new EnumMap<>(ChainName.class);
   private final Map<String, PublicKey> honest = new LinkedHashMap<>();
   private final Set<PublicKey> honestKeys = new HashSet<>();
@@ -74,6 +75,10 @@ public final class RunFacts {
 
   LifeFacts life() {
     return life;
+  }
+
+  PaymentFacts payments() {
+    return payments;
   }
 
   public Roster roster() {
@@ -259,6 +264,7 @@ public final class RunFacts {
     entry = next.index();
     millis = next.millis();
     life.follow(next.event());
+    payments.follow(next.event(), this);
     News news = new News(new ArrayList<>(), new ArrayList<>());
     switch (next.event()) {
       case Event.MessageSent e -> sent(e.transmission(), news);
@@ -306,6 +312,11 @@ public final class RunFacts {
       case Event.ClientRequested e -> {}
       case Event.ClientAnswered e -> {}
       case Event.BalanceServed e -> {}
+      case Event.PaymentStarted e -> {}
+      case Event.PaymentEnded e -> {}
+      case Event.DepositCredited e -> {}
+      case Event.FeedRefused e -> {}
+      case Event.LedgerReconciled e -> {}
       case Event.LineAltered e -> {}
       case Event.LineUnreadable e -> {}
     }
@@ -404,6 +415,7 @@ public final class RunFacts {
       }
       if (scenario.isLife()) {
         news.blocks().forEach(this::findActivation);
+        news.blocks().forEach(block -> payments.follow(block, this));
       }
     }
   }

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -21,7 +22,11 @@ final class Situations {
 
   /** Returns a new instance of every situation. */
   static List<Property> all() {
-    return List.of(
+    return Stream.concat(ofNodes(), PaymentSituations.all()).toList();
+  }
+
+  private static Stream<Property> ofNodes() {
+    return Stream.of(
         signature(
             "two-proposals-in-a-round",
             "A validator signs two different proposals for one round.",
@@ -113,7 +118,12 @@ final class Situations {
             (event, run) ->
                 event instanceof Event.ProposalDecided e
                     && run.isHonest(e.node())
-                    && !e.approved()));
+                    && !e.approved()),
+        event(
+            "feed-pruned",
+            "A node refuses an exchange's cursor, because it no longer has those blocks.",
+            (event, run) ->
+                event instanceof Event.FeedRefused e && e.detail().contains("history-not-kept")));
   }
 
   /** Returns a situation by its name. A run never reaches a situation of an unknown name. */

@@ -10,8 +10,10 @@ import java.util.Set;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Labeled;
 
 /** Describes catalogue entries and scenarios for {@code list}, {@code show} and the documents. */
 final class Entries {
@@ -108,12 +110,16 @@ final class Entries {
         switch (entry.name()) {
           case "activate" -> "{ does = propose }, ";
           case "restore" -> "{ does = backup, node = v3 }, ";
+          case "lag" -> "{ does = join, node = v3 }, ";
+          case "settle" -> "{ does = pay, node = v3 }, ";
           case "start" -> "{ does = stop, node = v3 }, ";
           default -> "";
         };
-    String life = "life = [" + before + operation + "]";
+    boolean settles = Labeled.of(Operation.Kind.class, entry.name()).orElseThrow().needsSettling();
+    String life = "life = [" + before + operation + (settles ? ", { does = settle }]" : "]");
     return switch (entry.name()) {
       case "lose-signer" -> List.of("network.remote-signers = [v3]", life);
+      case "lag" -> List.of("network.governors = 2", life);
       case "fail-over" -> List.of("network.clustered = [v3]", life);
       case "role" -> List.of("network { governors = 2, validators = 2 }", life);
       default -> List.of(life);

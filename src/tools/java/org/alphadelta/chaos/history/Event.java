@@ -180,6 +180,24 @@ public sealed interface Event {
   record BalanceServed(String node, ChainName chain, long height, PublicKey owner, long credits)
       implements Event {}
 
+  /** A payer has started {@code adn tx transfer --wait}. {@code id} numbers these commands. */
+  record PaymentStarted(long id, String node, PaymentOrder order) implements Event {}
+
+  /** A payer's command has exited. With code 0, it names the transaction that has paid. */
+  record PaymentEnded(long id, int exitCode, Optional<Hash> transaction) implements Event {}
+
+  /** The exchange has credited a customer with a transfer from a node's feed. */
+  record DepositCredited(String node, Hash transaction, long credits) implements Event {}
+
+  /**
+   * The exchange could not read a node's feed to its end. {@code detail} is the command's error.
+   */
+  record FeedRefused(String node, String detail) implements Event {}
+
+  /** The exchange has read its feed past a block, after which its own ledger has these credits. */
+  record LedgerReconciled(String node, ChainName chain, long height, PublicKey owner, long credits)
+      implements Event {}
+
   /** The last event of a complete history. */
   record RunEnded(EndCause cause) implements Event {}
 

@@ -51,6 +51,11 @@ final class EventReader {
       case "client-answered" ->
           new Event.ClientAnswered(
               line.number("id"), line.optionalNumber("final_at"), line.text("detail"));
+      case "payment-ended" ->
+          new Event.PaymentEnded(
+              line.number("id"),
+              line.smallNumber("exit_code"),
+              line.optional("transaction", line::hash));
       case "run-ended" -> new Event.RunEnded(line.constant("cause", Event.EndCause.class));
       default -> atNode(line, line.text("node"));
     };
@@ -73,6 +78,18 @@ final class EventReader {
           new Event.EvidenceRecorded(node, chain(line), decode(line, "bytes", Evidence.CODEC));
       case "balance-served" ->
           new Event.BalanceServed(
+              node,
+              chain(line),
+              line.number("height"),
+              PublicKey.ofHex(line.text("owner")),
+              line.number("credits"));
+      case "payment-started" ->
+          new Event.PaymentStarted(line.number("id"), node, PaymentOrder.read(line));
+      case "deposit-credited" ->
+          new Event.DepositCredited(node, line.hash("transaction"), line.number("credits"));
+      case "feed-refused" -> new Event.FeedRefused(node, line.text("detail"));
+      case "ledger-reconciled" ->
+          new Event.LedgerReconciled(
               node,
               chain(line),
               line.number("height"),

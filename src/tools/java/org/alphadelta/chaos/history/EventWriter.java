@@ -84,6 +84,22 @@ final class EventWriter {
               .put("height", e.height())
               .put("owner", e.owner().hex())
               .put("credits", e.credits());
+      case Event.PaymentStarted e -> e.order().write(line.put("id", e.id()).put("node", e.node()));
+      case Event.PaymentEnded e -> {
+        line.put("id", e.id()).put("exit_code", e.exitCode());
+        e.transaction().ifPresent(id -> line.put("transaction", id));
+      }
+      case Event.DepositCredited e ->
+          line.put("node", e.node())
+              .put("transaction", e.transaction())
+              .put("credits", e.credits());
+      case Event.FeedRefused e -> line.put("node", e.node()).put("detail", e.detail());
+      case Event.LedgerReconciled e ->
+          line.put("node", e.node())
+              .put("chain", e.chain())
+              .put("height", e.height())
+              .put("owner", e.owner().hex())
+              .put("credits", e.credits());
       case Event.KeyAdded e -> line.put("node", e.node()).put("key", e.key().hex());
       case Event.HealthReported e ->
           line.put("node", e.node()).put("conditions", String.join(" ", e.conditions()));

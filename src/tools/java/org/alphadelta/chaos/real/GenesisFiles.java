@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
   /** In a life, about as many seconds in which the operators must vote. */
   private static final long LIFE_VOTING_PERIOD = 40;
 
-  private static final long CREDITS = 1_000_000_000_000L;
+  static final long CREDITS = 1_000_000_000_000L;
   private static final int MOST_CLIENTS = 2_000;
 
   /** An account sends again after this many seconds, when its last transfer should be final. */
@@ -181,7 +182,9 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
 
   /** Returns the options that fund these validators and the clients. */
   List<String> accounts(NetworkId network, List<PublicKey> validators) {
-    return Stream.concat(validators.stream(), clients().stream().map(KeyPair::publicKey))
+    Stream<PublicKey> traders =
+        Stream.of(Trader.values()).filter(any -> scenario.hasPayments()).map(Trader::key);
+    return Streams.concat(validators.stream(), clients().stream().map(KeyPair::publicKey), traders)
         .flatMap(key -> Stream.of("--account", new Address(network, key) + "=" + CREDITS))
         .toList();
   }

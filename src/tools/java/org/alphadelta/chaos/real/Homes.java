@@ -293,6 +293,9 @@ final class Homes {
     if (arrival(name).filter(join -> join.arguments().flag("stays")).isPresent()) {
       settings.add("adn.genesis.follow=chain");
     }
+    if (scenario.hasPayments()) {
+      settings.add("adn.ledger.account-index=true");
+    }
     settings.addAll(scenario.deployment().settings());
     return settings;
   }

@@ -37,6 +37,7 @@ final class Life {
   private final Narrator narrator;
   private final Scene scene;
   private final Clients clients;
+  private final Trading trading;
 
   Life(RunContext run, Crew crew, Clients clients, Narrator narrator) {
     this.run = run;
@@ -44,6 +45,7 @@ final class Life {
     this.governance = new Governance(run, crew, clients, narrator);
     this.scene = new Scene(run, crew, clients);
     this.clients = clients;
+    this.trading = new Trading(run, crew);
     this.narrator = narrator;
   }
 
@@ -52,12 +54,14 @@ final class Life {
    * which {@code calm} begins.
    */
   boolean live(Runnable calm) {
-    for (int number = 1; number <= run.scenario().life().size(); number++) {
-      int next = number;
-      Optional<String> failure = failure(() -> operate(next));
-      crew.record(new Event.OperationEnded(number, failure));
-      if (failure.isPresent()) {
-        return false;
+    try (trading) {
+      for (int number = 1; number <= run.scenario().life().size(); number++) {
+        int next = number;
+        Optional<String> failure = failure(() -> operate(next));
+        crew.record(new Event.OperationEnded(number, failure));
+        if (failure.isPresent()) {
+          return false;
+        }
       }
     }
     run.loop().execute(calm);
@@ -86,9 +90,13 @@ final class Life {
     crew.record(new Event.OperationStarted(number));
     perform(operation, number);
     crew.enter(run.scenario().stageAfter(number));
-    if (operation.kind() != Operation.Kind.PROPOSE && operation.kind() != Operation.Kind.BACKUP) {
+    if (operation.kind() != Operation.Kind.PROPOSE
+        && operation.kind() != Operation.Kind.BACKUP
+        && !operation.kind().needsSettling()
+        && operation.kind() != Operation.Kind.SETTLE) {
       crew.awaitWorking(
           crew.stage().running().stream()
+              .filter(node -> !trading.lags(node))
               .filter(
                   node ->
                       operation.node().isEmpty()
@@ -132,6 +140,10 @@ final class Life {
         join(node, pins(operation));
       }
       case TRANSFER -> transfer(operation);
+      case LAG -> trading.lag(node);
+      case PAY -> trading.pay(node, number);
+      case EXCHANGE -> trading.exchange(node, number);
+      case SETTLE -> trading.settle();
       case BACKUP -> {
         if (operation.isCopy()) {
           maintenance(node).copy();

@@ -153,6 +153,11 @@ final class Timeline implements Consumer<Entry> {
       case Event.DefenceTested e -> {}
       case Event.Overloaded e -> {}
       case Event.BalanceServed e -> {}
+      case Event.PaymentStarted e -> {}
+      case Event.PaymentEnded e -> {}
+      case Event.DepositCredited e -> {}
+      case Event.FeedRefused e -> {}
+      case Event.LedgerReconciled e -> {}
       case Event.RunEnded e -> {}
       case Event.LineAltered e -> {}
       case Event.LineUnreadable e -> {}

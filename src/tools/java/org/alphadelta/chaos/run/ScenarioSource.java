@@ -47,6 +47,7 @@ public record ScenarioSource(String name, String text) {
           "liar-during-an-upgrade",
           "retired-quorum",
           "sentries",
+          "payments",
           "mission",
           "changing-validators",
           "whole-life");

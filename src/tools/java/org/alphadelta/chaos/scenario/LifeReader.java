@@ -49,6 +49,13 @@ final class LifeReader {
           .label("operation", List.of(Operation.Kind.values()))
           .ifPresent(kind -> read(kind, field));
     }
+    if (life.reversed().stream()
+        .map(Operation::kind)
+        .takeWhile(kind -> kind != Operation.Kind.SETTLE)
+        .anyMatch(Operation.Kind::needsSettling)) {
+      list.refuse(
+          "'lag', 'pay' and 'exchange' go on until 'settle'. Add { does = settle } after them.");
+    }
     return List.copyOf(life);
   }
 
@@ -71,6 +78,12 @@ final class LifeReader {
   private Optional<String> termsProblem(Operation upgrade) {
     if (!upgrade.kind().proposes()) {
       return Optional.empty();
+    }
+    if (!upgrade.inherits()
+        && upgrade.target().orElse(stage.network()) != stage.network()
+        && life.stream().anyMatch(one -> one.kind().needsSettling())) {
+      return Optional.of(
+          "The payers' idempotency keys do not hold on another network with new accounts. Remove 'accounts'.");
     }
     Stage.Proposal proposal = stage.proposing(upgrade).proposed().orElseThrow();
     if (!stage.proposing(upgrade).activated().hasQuorum()) {

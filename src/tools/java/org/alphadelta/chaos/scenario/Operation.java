@@ -89,6 +89,14 @@ public record Operation(Kind kind, Arguments arguments) {
         node(),
         Parameter.optional(
             "without-parameters", Type.FLAG, "Deletes its parameter files of an upgrade first.")),
+    LAG("Cuts an observer off from its peers until 'settle'. Clients still reach it.", node()),
+    PAY(
+        "Makes equal deposits on both chains through a node, without idempotency keys, with a new one and with all earlier ones. Some must be refused. One payer goes on until 'settle'.",
+        node()),
+    EXCHANGE(
+        "Lets an exchange credit deposits from a node until 'settle', and orders withdrawals there. It turns to other nodes after an error.",
+        node()),
+    SETTLE("Ends all lags, waits for all payments, and lets the exchange reconcile its ledger."),
     WAIT(
         "Lets the chains run.",
         Parameter.optional("blocks", Type.NUMBER, "The number of Alpha blocks. The default is 10."),
@@ -119,6 +127,11 @@ public record Operation(Kind kind, Arguments arguments) {
     /** Returns whether the operation submits an upgrade proposal. */
     public boolean proposes() {
       return this == UPGRADE || this == PROPOSE;
+    }
+
+    /** Returns whether the operation goes on in the background until the next {@code settle}. */
+    public boolean needsSettling() {
+      return this == LAG || this == PAY || this == EXCHANGE;
     }
 
     private static Parameter node() {

@@ -258,6 +258,12 @@ public record Scenario(
     return !life.isEmpty();
   }
 
+  /** Returns whether the life has payers or an exchange. */
+  public boolean hasPayments() {
+    return life.stream()
+        .anyMatch(one -> one.kind() == Operation.Kind.SETTLE || one.kind().needsSettling());
+  }
+
   /** Returns the network after the first so many operations of its life. */
   public Stage stageAfter(int operations) {
     Stage stage = Stage.first(network, deployment);

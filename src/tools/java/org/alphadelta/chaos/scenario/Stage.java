@@ -98,6 +98,7 @@ public record Stage(
       case START -> with(Sets.difference(stopped, Set.of(node)), backups, proposed);
       case BACKUP -> with(stopped, Sets.union(backups, Set.of(backup(operation))), proposed);
       case TRANSFER, RESTORE, LOSE_DISK, LOSE_SIGNER, MOVE, FAIL_OVER, WAIT -> this;
+      case LAG, PAY, EXCHANGE, SETTLE -> this;
     };
   }
 
@@ -282,7 +283,17 @@ public record Stage(
                           node + " is a validator of the newest chains. Remove 'stays'."));
       case START ->
           unless(stopped.contains(node), node + " is not stopped. Put a 'stop' before this.");
-      case STOP -> idle;
+      case STOP, PAY, EXCHANGE -> idle;
+      case SETTLE ->
+          unless(
+              proposed.isEmpty(),
+              "The chains may split at any moment. Put 'activate' before this.");
+      case LAG ->
+          idle.or(
+              () ->
+                  unless(
+                      observers.contains(node) && deployment.relays(),
+                      "Only an observer behind relays can lag. Name a joiner, and remove 'network.relays'."));
       case BACKUP ->
           idle.or(
               () ->

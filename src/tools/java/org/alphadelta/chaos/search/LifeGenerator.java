@@ -135,6 +135,7 @@ public final class LifeGenerator {
     kinds.addAll(Collections.nCopies(15, stage.stopped().isEmpty() ? Kind.RESTORE : Kind.START));
     kinds.removeIf(
         kind -> kind == Kind.WAIT || kind == Kind.ACTIVATE || (kind == Kind.PROPOSE && left < 4));
+    kinds.removeIf(kind -> kind.needsSettling() || kind == Kind.SETTLE);
     boolean due = stage.proposed().isPresent() && life.getLast().kind() != Kind.PROPOSE;
     while (true) {
       Kind kind = left == 1 ? Kind.JOIN : due ? Kind.ACTIVATE : dice.among(kinds);

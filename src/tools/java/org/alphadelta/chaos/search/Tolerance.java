@@ -103,7 +103,8 @@ final class Tolerance {
           case RESTORE -> honest && stage.network() != NetworkId.MAINNET;
           case LEAVE, TRANSFER, BACKUP, LOSE_DISK, LOSE_SIGNER, MOVE, FAIL_OVER, STOP, START ->
               honest;
-          case ROTATE, ACTIVATE, WAIT -> true;
+          case LAG, PAY, EXCHANGE -> honest;
+          case ROTATE, ACTIVATE, SETTLE, WAIT -> true;
         };
     return possible
         && decides(after, absent)

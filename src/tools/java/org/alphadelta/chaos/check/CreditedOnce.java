@@ -1,0 +1,86 @@
+package org.alphadelta.chaos.check;
+
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.check.PaymentFacts.Terms;
+import org.alphadelta.chaos.check.PaymentFacts.Transfer;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+
+/**
+ * Compares the exchange's credits with the blocks. {@link CreditsConserved} checks its balances.
+ */
+final class CreditedOnce extends NamedProperty {
+  private final Map<Hash, Event.DepositCredited> credited = new LinkedHashMap<>();
+  private final Map<ChainKind, Event.LedgerReconciled> reconciled = new EnumMap<>(ChainKind.class);
+
+  CreditedOnce() {
+    super(
+        "credited-once",
+        "An exchange credits each deposit once and in full, and nothing else. A transfer after a split is no deposit.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.DepositCredited credit
+        && credited.put(credit.transaction(), credit) != null) {
+      findings.violation(
+          "The exchange has credited transfer " + credit.transaction().brief() + " twice.",
+          credit.node());
+    } else if (event instanceof Event.LedgerReconciled ledger) {
+      reconciled.put(ledger.chain().kind(), ledger);
+    }
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (!run.isFinished()) {
+      return;
+    }
+    PaymentFacts facts = run.payments();
+    for (Event.DepositCredited credit : credited.values()) {
+      findings.checked();
+      if (facts
+          .counting(credit.transaction())
+          .filter(one -> isDeposit(one) && one.terms().credits() == credit.credits())
+          .isEmpty()) {
+        findings.violation(
+            "The exchange has credited %s credits for %s, but no block that counts holds such a deposit."
+                .formatted(credit.credits(), credit.transaction().brief()),
+            credit.node());
+      }
+    }
+    // Only the transfer of a command that gave up may come after the last reconciliation.
+    Stream.concat(
+            facts.transfers().filter(this::isReconciled),
+            facts.commands().flatMap(one -> facts.paid(one).stream()))
+        .filter(one -> isDeposit(one) && !credited.containsKey(one.id()))
+        .forEach(
+            missed ->
+                findings.violation(
+                    missed.chain(),
+                    missed.height(),
+                    "The exchange has not credited deposit %s at %s."
+                        .formatted(
+                            missed.id().brief(), Words.at(missed.chain(), missed.height()))));
+  }
+
+  private boolean isDeposit(Transfer transfer) {
+    Terms terms = transfer.terms();
+    return transfer.counts()
+        && !terms.sender().equals(terms.recipient())
+        && reconciled.values().stream()
+            .anyMatch(ledger -> ledger.owner().equals(terms.recipient()));
+  }
+
+  private boolean isReconciled(Transfer transfer) {
+    Event.LedgerReconciled last = reconciled.get(transfer.chain().kind());
+    return last != null
+        && (transfer.chain() == last.chain()
+            ? transfer.height() <= last.height()
+            : transfer.chain().compareTo(last.chain()) < 0);
+  }
+}

@@ -1,0 +1,95 @@
+package org.alphadelta.chaos.check;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.check.PaymentFacts.Command;
+import org.alphadelta.chaos.check.PaymentFacts.Terms;
+import org.alphadelta.chaos.check.PaymentFacts.Transfer;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicKey;
+
+/**
+ * Compares the exit codes of the payers' commands with the blocks. Nothing marks a transfer as one
+ * command's, so equal orders are judged by their number.
+ */
+final class PaidOnce extends NamedProperty {
+  /** The exit codes with which a command promises that it has paid nothing. */
+  private static final Set<Integer> UNPAID =
+      Set.of(ExitCode.USAGE, ExitCode.NO, ExitCode.UNREACHABLE);
+
+  PaidOnce() {
+    super(
+        "paid-once",
+        "A payer's command has paid once if it exits with 0, never if it exits with 2, 3 or 5, and otherwise at most once. All commands with one idempotency key share one payment.");
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    findSurplus(run.payments(), findings);
+    // A run that was cut short may lack the last blocks.
+    if (run.isFinished()) {
+      findLost(run.payments(), findings);
+    }
+  }
+
+  private static void findSurplus(PaymentFacts facts, Findings findings) {
+    Set<PublicKey> payers =
+        facts.commands().map(one -> one.terms().sender()).collect(Collectors.toSet());
+    List<Terms> allowed =
+        facts
+            .commands()
+            .filter(one -> UNPAID.stream().noneMatch(code -> facts.exitedWith(one, code)))
+            .map(Command::terms)
+            .collect(Collectors.toCollection(ArrayList::new));
+    SetMultimap<PublicKey, Bytes> keys = HashMultimap.create();
+    for (Transfer transfer :
+        facts
+            .transfers()
+            .filter(one -> one.counts() && payers.contains(one.terms().sender()))
+            .toList()) {
+      Terms terms = transfer.terms();
+      boolean again = terms.key().isPresent() && !keys.put(terms.sender(), terms.key().get());
+      if (again || !allowed.remove(terms)) {
+        findings.violation(
+            transfer.chain(),
+            transfer.height(),
+            "Transfer %s at %s pays %s credits, although %s."
+                .formatted(
+                    transfer.id().brief(),
+                    Words.at(transfer.chain(), transfer.height()),
+                    terms.credits(),
+                    again
+                        ? "its idempotency key had already paid"
+                        : "every such command had already paid, or has denied paying"));
+      }
+    }
+  }
+
+  private static void findLost(PaymentFacts facts, Findings findings) {
+    Set<Transfer> claimed = new HashSet<>();
+    for (Command command : facts.commands().toList()) {
+      findings.checked();
+      Optional<Transfer> paid = facts.paid(command);
+      boolean isOwn =
+          paid.isPresent() && (command.terms().key().isPresent() || claimed.add(paid.get()));
+      if (facts.exitedWith(command, ExitCode.DONE) && !isOwn) {
+        findings.violation(
+            "Payment %s through %s exited with 0, but %s."
+                .formatted(
+                    command.id(),
+                    command.node(),
+                    paid.isPresent()
+                        ? "its transfer is that of another command"
+                        : "no block that counts holds its transfer"),
+            command.node());
+      }
+    }
+  }
+}

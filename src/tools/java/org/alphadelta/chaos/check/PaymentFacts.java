@@ -1,0 +1,147 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.PaymentOrder;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.SignedTransaction;
+
+/** The payers' commands in a life, and the transfers that the blocks really hold. */
+final class PaymentFacts {
+  /** A transfer in a final block. It {@code counts} unless that block is after the split. */
+  record Transfer(Hash id, ChainName chain, long height, boolean counts, Terms terms) {}
+
+  /** All that ties a transfer to an order. {@code key} is the nonce of an idempotency key. */
+  record Terms(
+      ChainKind chain, PublicKey sender, PublicKey recipient, long credits, Optional<Bytes> key) {
+    static Terms of(PaymentOrder order) {
+      return new Terms(
+          order.chain(),
+          order.sender(),
+          order.recipient(),
+          order.credits(),
+          order.key().map(Receipt::nonceOf));
+    }
+  }
+
+  /**
+   * One run of {@code adn tx transfer --wait}.
+   *
+   * @param pair the newest chains of its node when it started
+   * @param earlier the newest transfer with equal terms that was final by then
+   */
+  record Command(long id, String node, Terms terms, PairName pair, Optional<Transfer> earlier) {}
+
+  private final List<Command> commands = new ArrayList<>();
+  private final Map<Long, Event.PaymentEnded> ends = new HashMap<>();
+  private final Map<Hash, Transfer> transfers = new LinkedHashMap<>();
+  private final Map<Terms, Transfer> newest = new HashMap<>();
+  private final Set<Command> lagged = new HashSet<>();
+  private final Set<Command> killed = new HashSet<>();
+
+  void follow(Event event, RunFacts run) {
+    if (event instanceof Event.PaymentStarted(long id, String node, PaymentOrder order)) {
+      PairName pair =
+          run.chains().stream()
+              .filter(chain -> chain.isFollowedBy(node))
+              .map(chain -> chain.name().pair())
+              .max(Comparator.naturalOrder())
+              .orElse(PairName.SOURCE);
+      Terms terms = Terms.of(order);
+      commands.add(new Command(id, node, terms, pair, Optional.ofNullable(newest.get(terms))));
+    } else if (event instanceof Event.PaymentEnded end) {
+      ends.put(end.id(), end);
+    } else if (event instanceof Event.NodeStopped stop && stop.cause() == Event.StopCause.KILLED) {
+      running().filter(one -> one.node().equals(stop.node())).forEach(killed::add);
+    } else if (event instanceof Event.OperationEnded) {
+      // By now, the operation's commands have sent their transfers.
+      running().filter(one -> lacksEarlier(one, run)).forEach(lagged::add);
+    }
+  }
+
+  private static boolean lacksEarlier(Command command, RunFacts run) {
+    return command
+        .earlier()
+        .filter(equal -> run.chain(equal.chain()).stored(command.node()) < equal.height())
+        .isPresent();
+  }
+
+  void follow(FinalBlock block, RunFacts run) {
+    boolean counts = block.height() <= run.chain(block.chain()).split().orElse(Long.MAX_VALUE);
+    for (SignedTransaction signed : block.certified().block().transactions()) {
+      if (signed.transaction().payload() instanceof Payload.TransferPublic paid) {
+        Terms terms =
+            new Terms(
+                block.chain().kind(),
+                signed.transaction().sender(),
+                paid.recipient(),
+                paid.amount(),
+                Optional.of(paid.nonce()).filter(any -> paid.idempotent()));
+        Transfer transfer = new Transfer(signed.id(), block.chain(), block.height(), counts, terms);
+        transfers.put(transfer.id(), transfer);
+        if (counts) {
+          newest.put(terms, transfer);
+        }
+      }
+    }
+  }
+
+  private Stream<Command> running() {
+    return commands().filter(one -> !ends.containsKey(one.id()));
+  }
+
+  Stream<Command> commands() {
+    return commands.stream();
+  }
+
+  Stream<Transfer> transfers() {
+    return transfers.values().stream();
+  }
+
+  /** Returns the transfer with this id, if it counts. */
+  Optional<Transfer> counting(Hash id) {
+    return Optional.ofNullable(transfers.get(id)).filter(Transfer::counts);
+  }
+
+  boolean exitedWith(Command command, int exitCode) {
+    return end(command).filter(end -> end.exitCode() == exitCode).isPresent();
+  }
+
+  /** Returns the transfer that a successful command has named, if it counts and fits the order. */
+  Optional<Transfer> paid(Command command) {
+    return end(command)
+        .flatMap(Event.PaymentEnded::transaction)
+        .flatMap(this::counting)
+        .filter(transfer -> transfer.terms().equals(command.terms()));
+  }
+
+  private Optional<Event.PaymentEnded> end(Command command) {
+    return Optional.ofNullable(ends.get(command.id()));
+  }
+
+  /** Returns whether the command sent its transfer to a node that lacked an equal, earlier one. */
+  boolean metLag(Command command) {
+    return lagged.contains(command);
+  }
+
+  /** Returns whether the command's node was killed while it ran. */
+  boolean metKill(Command command) {
+    return killed.contains(command);
+  }
+}
