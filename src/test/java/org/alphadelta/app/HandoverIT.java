@@ -581,6 +581,7 @@ class HandoverIT {
         asked.get(node, "/network/alpha/transaction/" + old.findValue("id").asText()).body();
     assertThat(found.at("/chain/network").asText()).isEqualTo("testnet");
     Path pins = new HomeLayout(handedOver).pins();
+    new Cli().type("tx show %s --node %s", old.findValue("id").asText(), node.rest()).exitsWith(0);
     assertThat(
             new Cli()
                 .type(

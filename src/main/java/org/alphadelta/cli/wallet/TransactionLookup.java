@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.HistoryApi;
-import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.ChainReader;
 import org.alphadelta.cli.client.ProvenChains;
@@ -44,20 +43,21 @@ record TransactionLookup(ProvenChains chains) {
   }
 
   /**
-   * Searches all of the node's chains. A mempool answers for every generation, so a block counts
-   * before any other answer.
+   * Searches all of the node's chains, also those in its archive. A block counts before any other
+   * answer.
    *
    * @throws OperatorError with exit code 4 if the node has no record, or 3 if it sends another
    *     transaction
    */
   Found of(Hash id) {
-    Stream<ChainId> open =
-        chains.node().get("/v1/node/status", StatusJson.class).chains().stream()
-            .map(at -> new ChainId(at.network(), at.generation(), at.chain(), at.genesisHash()));
-    return Stream.concat(Stream.of(ChainKind.values()).map(chains::running), open)
-        .distinct()
+    return Stream.of(ChainKind.values())
         .flatMap(
-            chain -> chains.reader(chain).status(id).map(status -> of(id, chain, status)).stream())
+            kind ->
+                chains
+                    .node()
+                    .find("/network/" + kind + "/transaction/" + id, TransactionStatusJson.class)
+                    .map(status -> of(id, holder(kind, status), status))
+                    .stream())
         .min(
             Comparator.comparing(found -> found.report().status().orElseThrow().height().isEmpty()))
         .orElseThrow(
@@ -85,6 +85,14 @@ record TransactionLookup(ProvenChains chains) {
                     lenientFormat(
                         "%s has no transaction %s in its blocks. For a pending or dropped one, give the whole id.",
                         chains.node(), id)));
+  }
+
+  private ChainId holder(ChainKind kind, TransactionStatusJson status) {
+    return status
+        .chain()
+        .filter(at -> at.generation() >= 0)
+        .map(at -> new ChainId(at.network(), at.generation(), kind, at.genesisHash()))
+        .orElse(chains.running(kind));
   }
 
   private Found of(Hash id, ChainId chain, TransactionStatusJson status) {

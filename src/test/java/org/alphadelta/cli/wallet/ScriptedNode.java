@@ -258,6 +258,9 @@ final class ScriptedNode implements AutoCloseable {
       case "genesis" ->
           CompletableFuture.completedFuture(
               Optional.of(new ServedGenesis(stored.getLast().pair(), List.of(), certificates)));
+      case "pairs" ->
+          CompletableFuture.completedFuture(
+              stored.reversed().stream().map(one -> one.pair().id()).toList());
       case "available" -> CompletableFuture.completedFuture(available);
       case "broadcast" -> CompletableFuture.completedFuture(take((SignedTransaction) arguments[0]));
       case "submit" -> CompletableFuture.completedFuture(sign((Draft) arguments[1]));
