@@ -986,7 +986,7 @@ def verifies(key: bytes, message: bytes, signature: bytes) -> bool:
 GOVERNOR, PUBLIC = 1, 2
 ALPHA, DELTA = 1, 2
 YES, PRECOMMIT = 1, 2
-MOST_ALPHA_BLOCKS_BEFORE_DELTA = 1_000_000
+MAX_ALPHA_BLOCKS_BEFORE_DELTA = 1_000_000
 
 
 def _number(field: int, value: int) -> bytes:
@@ -1092,7 +1092,7 @@ def check_terms(terms: Value, source: Value, genesis_hash: bytes) -> None:
     lower = target < network and terms["target_generation"] == 0
     again = target == network != 0 and terms["target_generation"] == source["generation"] + 1
     require(terms["source_network"] == network and (lower or again), "the upgrade's target is not allowed")
-    require(terms["delta_min_alpha_blocks"] <= MOST_ALPHA_BLOCKS_BEFORE_DELTA, "Delta's start height is too high")
+    require(terms["delta_min_alpha_blocks"] <= MAX_ALPHA_BLOCKS_BEFORE_DELTA, "Delta's start height is too high")
     require(terms["min_governor_validators"] >= 1, "the terms must require at least one governor")
     require(all(map(is_valid_key, keys_of(terms["successor"]))), "the target committee has an invalid key")
     for kind, name in ((ALPHA, "alpha"), (DELTA, "delta")):
@@ -1184,7 +1184,7 @@ def check_commit(name: str, block: Value, commit: Value, committee: Value, chain
 # --- the journal ------------------------------------------------------------------------------------------------------
 
 STREAM_NAME = re.compile(r"[a-z0-9._-]{1,100}")
-MOST_PAYLOAD = 16 * 1024 * 1024
+MAX_PAYLOAD = 16 * 1024 * 1024
 SERIALIZER, RECORD_VERSION = 7301, b"r1"
 PRUNED = "governor.stream-pruned.1"
 
@@ -1257,7 +1257,7 @@ class JournalCheck:
             self.report.event("unknown", stream, sequence, f"this verifier does not know the event type {manifest!r}")
             return
         try:
-            require(len(record["payload"]) <= MOST_PAYLOAD, f"the payload is too large: {len(record['payload'])} bytes")
+            require(len(record["payload"]) <= MAX_PAYLOAD, f"the payload is too large: {len(record['payload'])} bytes")
             event = decode(manifest, record["payload"])
             if manifest == PRUNED:
                 require(follows(event, sequence - 1), "the pruning event does not match the records before it")
@@ -1565,7 +1565,7 @@ def read_slot(path: Path, slot: bytes, at: int) -> Slot | None:
 # --- an export --------------------------------------------------------------------------------------------------------
 
 SUBJECTS = {"proposal": 1, "upgrade": 2, "join": 3}
-LONGEST_LINE = 2 * MOST_PAYLOAD + 1024
+LONGEST_LINE = 2 * MAX_PAYLOAD + 1024
 
 
 def read_export(lines: BinaryIO, path: Path, report: Report, checkpoints: Iterable[Checkpoint] = ()) -> None:

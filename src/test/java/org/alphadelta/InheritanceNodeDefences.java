@@ -11,7 +11,7 @@ final class InheritanceNodeDefences {
       List.of(
           row(
               "INHERITS_AT_THE_SPLIT",
-              "actor.node.InheritorTest#takesTheAccountsOfTheActivationBlockAndOfTheClosingBlockAndNoOthers",
+              "actor.node.StateMigratorTest#takesTheAccountsOfTheActivationBlockAndOfTheClosingBlockAndNoOthers",
               edit(
                   "genesis.SourceAccounts",
                   "blocks.state(last.get().header().height())",

@@ -252,7 +252,7 @@ final class ProposalDefences {
               edit("api.routes.BlockSummaries", "work >= WORK_PER_REQUEST", "false")),
           row(
               "LAG_IS_THE_MEDIAN",
-              "ledger.sync.BlockSyncTest#neitherStrangersNorAMinorityCanFakeALag",
+              "ledger.sync.BlockSyncTest#neitherOutsidersNorAMinorityCanFakeALag",
               edit("ledger.sync.BlockSync", "(claims.length - 1) / 2", "claims.length - 1")),
           row(
               "OFFERS_WAIT_FOR_THE_READER",

@@ -57,7 +57,7 @@ final class ReceiptDefences {
                   "conditional.expiredAt(0)")),
           row(
               "LAST_HEIGHT_MARGIN",
-              "ledger.PaidOnceTest#aStrangerCannotHaveATransferRelayedThatIsAboutToExpire",
+              "ledger.PaidOnceTest#anOutsiderCannotHaveATransferRelayedThatIsAboutToExpire",
               edit("ledger.pool.TransactionPool", "transfer.isExpiredAt(least)", "false")),
           row(
               "RECEIPT_SIMULATED",

@@ -45,8 +45,8 @@ final class TrustDefences {
               edit("actor.genesis.FollowedSuccession", "journal.hasAccepted(target)", "false")),
           row(
               "TRUST_RETIRED_SOURCE",
-              "actor.node.InheritorTest#takesNoAccountsFromChainsBeforeThePinnedGeneration",
-              edit("actor.node.Inheritor", "if (trustsSource())", "if (true)")),
+              "actor.node.StateMigratorTest#takesNoAccountsFromChainsBeforeThePinnedGeneration",
+              edit("actor.node.StateMigrator", "if (trustsSource())", "if (true)")),
           row(
               "TRUST_EVIDENCE_LIMIT",
               "actor.genesis.HeldCertificatesTest#retiredKeysCanStoreOnlyAFewCertificatesAndNeverDisplaceTheOneInUse",

@@ -28,7 +28,7 @@ public final class FairQueue<T> {
 
   /** The peer classes in order of priority. */
   private static final List<PeerClass> ORDER =
-      List.of(PeerClass.MEMBER, PeerClass.PINNED, PeerClass.STRANGER);
+      List.of(PeerClass.MEMBER, PeerClass.PINNED, PeerClass.UNTRUSTED);
 
   /**
    * A piece of work that was removed from the queue, with the peer that asked for it. After doing

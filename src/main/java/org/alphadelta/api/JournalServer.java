@@ -25,7 +25,7 @@ public final class JournalServer {
   private static final ConnectionEviction SLOTS = new ConnectionEviction(64, 64);
 
   /** No route of a node has a path with more segments. */
-  private static final int MOST_SEGMENTS = 8;
+  private static final int MAX_SEGMENTS = 8;
 
   private JournalServer() {}
 
@@ -37,7 +37,7 @@ public final class JournalServer {
   public static HttpServer bind(ServedJournal journal, int port) {
     List<Operation> routes = new ArrayList<>(new BrowsingRoutes(journal).endpoints());
     routes.addAll(new ConsoleFiles(ConsoleFiles.Mode.JOURNAL).endpoints());
-    for (int segments = 1; segments <= MOST_SEGMENTS; segments++) {
+    for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
       routes.add(
           Operation.get("/{any}".repeat(segments), "Any other", call -> completedFuture(noNode()))
               .withAnyQuery());

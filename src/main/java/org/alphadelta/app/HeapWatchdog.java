@@ -26,11 +26,11 @@ final class HeapWatchdog implements AutoCloseable {
 
   /**
    * The process halts after this many consecutive samples in which garbage collection took more
-   * than {@link #MOST_PERCENT} percent of the time.
+   * than {@link #MAX_PERCENT} percent of the time.
    */
   private static final int SAMPLES = 10;
 
-  private static final int MOST_PERCENT = 80;
+  private static final int MAX_PERCENT = 80;
 
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getGarbageCollectorMXBeans();
@@ -68,11 +68,11 @@ final class HeapWatchdog implements AutoCloseable {
         long collected = collectingMillis();
         Thread.sleep(POLL_INTERVAL);
         long share = 100 * (collectingMillis() - collected) / (clock.millis() - begin);
-        samples = share > MOST_PERCENT ? samples + 1 : 0;
+        samples = share > MAX_PERCENT ? samples + 1 : 0;
       }
       say.accept(
           "out of heap space: garbage collection took more than "
-              + MOST_PERCENT
+              + MAX_PERCENT
               + " % of the last "
               + SAMPLES
               + " s. Restart with a larger -Xmx in ADN_JAVA_OPTS.");

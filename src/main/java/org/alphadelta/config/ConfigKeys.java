@@ -109,7 +109,7 @@ public final class ConfigKeys {
       Setting.of(
           "adn.p2p.memory",
           "40",
-          ValueFormat.integer(10, HeapShortage.MOST_FOR_PEERS),
+          ValueFormat.integer(10, HeapShortage.MAX_FOR_PEERS),
           "Percentage of the heap reserved for peer messages. The node refuses to start "
               + "if the largest messages do not fit in this share, or if the genesis does not "
               + "fit in the rest.");

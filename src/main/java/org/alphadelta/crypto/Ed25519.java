@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Ed25519 {
   /** The number of decoded public keys that a verifier caches (about 1 MB). */
-  private static final int MOST_POINTS = 4_096;
+  private static final int MAX_POINTS = 4_096;
 
   /** The y coordinates of the eight points of small order, in little-endian order. */
   private static final List<byte[]> SMALL_ORDER =
@@ -118,7 +118,7 @@ public final class Ed25519 {
       if (point == null) {
         return false;
       }
-      if (points.size() >= MOST_POINTS) {
+      if (points.size() >= MAX_POINTS) {
         points.clear(); // keys that are in use are soon cached again
       }
       points.put(key, point);

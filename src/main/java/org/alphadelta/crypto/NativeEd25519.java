@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class NativeEd25519 {
   /** Longer messages are left to BouncyCastle, because an engine never shrinks its buffer. */
-  static final int MOST_MESSAGE_BYTES = 16 * 1024;
+  static final int MAX_MESSAGE_BYTES = 16 * 1024;
 
   /** The DER bytes before a raw public key and before a raw private key (RFC 8410, 4 and 7). */
   private static final byte[] X509 = HexFormat.of().parseHex("302a300506032b6570032100");
@@ -93,7 +93,7 @@ final class NativeEd25519 {
   }
 
   private static boolean handles(byte[] message) {
-    return LOADED.get() && message.length <= MOST_MESSAGE_BYTES;
+    return LOADED.get() && message.length <= MAX_MESSAGE_BYTES;
   }
 
   private static Signature engine(ThreadLocal<Signature> ofThread) throws GeneralSecurityException {

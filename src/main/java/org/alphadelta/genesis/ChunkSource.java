@@ -14,7 +14,7 @@ final class ChunkSource<K> {
   /**
    * A peer's request timeout doubles each time it expires. This is the maximum number of doublings.
    */
-  private static final int MOST_DOUBLINGS = 5;
+  private static final int MAX_DOUBLINGS = 5;
 
   /**
    * A peer that delivers a chunk within this many timer ticks counts as fast, even if other peers
@@ -63,7 +63,7 @@ final class ChunkSource<K> {
    * if so. Returns true only once per timeout, however many requests are pending.
    */
   boolean becomesLate(long now) {
-    long patience = (long) ChunkRequests.PATIENCE_TICKS << Math.min(timeouts, MOST_DOUBLINGS);
+    long patience = (long) ChunkRequests.PATIENCE_TICKS << Math.min(timeouts, MAX_DOUBLINGS);
     if (late || asked.isEmpty() || now - since < patience) {
       return false;
     }

@@ -26,7 +26,7 @@ public record HeapShortage(long genesis, long found, long needed) {
    * The maximum percentage of the heap that a running node may use for its peers' connections and
    * messages.
    */
-  public static final int MOST_FOR_PEERS = 50;
+  public static final int MAX_FOR_PEERS = 50;
 
   /**
    * Sets the safety margin of a recommended heap size: 1/20 is added to the heap that the node
@@ -43,7 +43,7 @@ public record HeapShortage(long genesis, long found, long needed) {
    * genesis} bytes. Returns empty if they do.
    */
   public static Optional<HeapShortage> of(long genesis, long heap) {
-    long running = (BASE + RUNNING * genesis) * 100 / (100 - MOST_FOR_PEERS);
+    long running = (BASE + RUNNING * genesis) * 100 / (100 - MAX_FOR_PEERS);
     long needed = Math.max(BASE + AT_START * genesis, running);
     return heap < needed ? Optional.of(new HeapShortage(genesis, heap, needed)) : Optional.empty();
   }

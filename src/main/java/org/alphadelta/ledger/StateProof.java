@@ -24,8 +24,8 @@ import org.alphadelta.ledger.tree.StateTree;
  */
 public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> mappings)
     implements Canonical {
-  private static final int MOST_SIBLINGS = Hash.LENGTH * Byte.SIZE;
-  private static final int MOST_MAPPINGS = 16;
+  private static final int MAX_SIBLINGS = Hash.LENGTH * Byte.SIZE;
+  private static final int MAX_MAPPINGS = 16;
 
   /** The size limit of a state proof in bytes, not counting the value that it proves. */
   private static final int PATH_BYTES = 16 * Codec.SMALL_BYTES;
@@ -48,8 +48,8 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
       @Field(2) String mapping,
       @Field(3) String key,
       @Field(4) End end,
-      @Field(value = 7, max = MOST_SIBLINGS) List<Hash> siblings,
-      @Field(value = 8, max = MOST_MAPPINGS) List<Hash> mappings) {}
+      @Field(value = 7, max = MAX_SIBLINGS) List<Hash> siblings,
+      @Field(value = 8, max = MAX_MAPPINGS) List<Hash> mappings) {}
 
   /**
    * The node at which the search for a key ends in the Merkle tree: the key's own leaf, another
@@ -128,7 +128,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
     int mapping = names.indexOf(at.mapping());
     return mapping >= 0
         && names.size() == mappings.size()
-        && siblings.size() <= MOST_SIBLINGS
+        && siblings.size() <= MAX_SIBLINGS
         && isPossible(path)
         && root(path).equals(mappings.get(mapping))
         && Mappings.root(at.program(), mappings).equals(stateRoot);

@@ -16,13 +16,13 @@ import org.alphadelta.core.Rejection;
  */
 public final class FrameReader {
   /** The minimum length of a frame's content in bytes: a protobuf tag byte and a length byte. */
-  static final int LEAST_CONTENT = 2;
+  static final int MIN_CONTENT = 2;
 
   /**
    * The maximum length of a protobuf tag in bytes. A tag takes one byte up to frame kind 15, and
    * two up to kind 2047.
    */
-  private static final int MOST_TAG_BYTES = 2;
+  private static final int MAX_TAG_BYTES = 2;
 
   private static final int FIRST_CAPACITY = 1024;
 
@@ -78,7 +78,7 @@ public final class FrameReader {
       return new FrameRead.NeedsMore();
     }
     long length = declaredLength();
-    if (length < LEAST_CONTENT) {
+    if (length < MIN_CONTENT) {
       return new FrameRead.Broken(FrameRejections.tooShort(length));
     }
     int tagBytes = tagBytes(available - Frames.LENGTH_BYTES);
@@ -126,7 +126,7 @@ public final class FrameReader {
     if (available >= 1 && held[at] >= 0) {
       return 1;
     }
-    return available >= MOST_TAG_BYTES ? MOST_TAG_BYTES : 0;
+    return available >= MAX_TAG_BYTES ? MAX_TAG_BYTES : 0;
   }
 
   /**
@@ -136,7 +136,7 @@ public final class FrameReader {
   private int declaredKind(int tagBytes) {
     int at = start + Frames.LENGTH_BYTES;
     int tag = held[at] & 0x7F;
-    if (tagBytes == MOST_TAG_BYTES) {
+    if (tagBytes == MAX_TAG_BYTES) {
       if (held[at + 1] <= 0) {
         return 0;
       }

@@ -16,7 +16,7 @@ final class FrameRejections {
     return Rejection.of(
         "frame-too-short",
         "a frame of " + length + " bytes",
-        "at least " + FrameReader.LEAST_CONTENT + " bytes");
+        "at least " + FrameReader.MIN_CONTENT + " bytes");
   }
 
   /**

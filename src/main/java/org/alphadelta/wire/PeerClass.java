@@ -3,7 +3,7 @@ package org.alphadelta.wire;
 /** The trust level of a peer, which determines how much of this node's resources it may use. */
 public enum PeerClass {
   /** An untrusted peer. Anybody can create a node key, including attackers. */
-  STRANGER,
+  UNTRUSTED,
   /** A peer whose address the operator configured. */
   PINNED,
   /**

@@ -39,9 +39,9 @@ class FairQueueTest {
   @Test
   void servesPeersRoundRobin() {
     for (int i = 0; i < 1000; i++) {
-      queue.add(PeerClass.STRANGER, "flood", "f" + i);
+      queue.add(PeerClass.UNTRUSTED, "flood", "f" + i);
     }
-    queue.add(PeerClass.STRANGER, "honest", "h");
+    queue.add(PeerClass.UNTRUSTED, "honest", "h");
     assertThat(next()).contains("f0");
     assertThat(next()).contains("h");
     assertThat(next()).contains("f1");
@@ -49,9 +49,9 @@ class FairQueueTest {
 
   @Test
   void unfinishedWorkIsTheNextOfItsPeerAfterTheOthers() {
-    queue.add(PeerClass.STRANGER, "a", "a0");
-    queue.add(PeerClass.STRANGER, "a", "a1");
-    queue.add(PeerClass.STRANGER, "b", "b0");
+    queue.add(PeerClass.UNTRUSTED, "a", "a0");
+    queue.add(PeerClass.UNTRUSTED, "a", "a1");
+    queue.add(PeerClass.UNTRUSTED, "b", "b0");
     queue.again(queue.next(now).orElseThrow());
     assertThat(next()).contains("b0");
     assertThat(next()).contains("a0");
@@ -63,25 +63,25 @@ class FairQueueTest {
   @Test
   void aClassThatWasIdleForLongHasNoMoreThanItsShare() {
     now = TimeUnit.HOURS.toNanos(1);
-    queue.add(PeerClass.STRANGER, "stranger", "s");
+    queue.add(PeerClass.UNTRUSTED, "stranger", "s");
     assertThat(work()).hasSizeBetween(190, 220);
   }
 
   @Test
   void membersComeFirstAndNeitherClassTakesMoreThanItsShare() {
-    queue.add(PeerClass.STRANGER, "stranger", "s");
+    queue.add(PeerClass.UNTRUSTED, "stranger", "s");
     queue.add(PeerClass.MEMBER, "member", "m");
     assertThat(queue.next(now).map(FairQueue.Turn::from)).contains(PeerClass.MEMBER);
     queue.add(PeerClass.MEMBER, "member", "m");
     work(); // uses up the initial credit
     List<PeerClass> second = work();
-    assertThat(second.stream().filter(PeerClass.STRANGER::equals).count()).isBetween(190L, 210L);
+    assertThat(second.stream().filter(PeerClass.UNTRUSTED::equals).count()).isBetween(190L, 210L);
     assertThat(second.stream().filter(PeerClass.MEMBER::equals).count()).isBetween(380L, 420L);
   }
 
   @Test
   void dropsTheWorkOfADisconnectedPeer() {
-    queue.add(PeerClass.STRANGER, "gone", "g");
+    queue.add(PeerClass.UNTRUSTED, "gone", "g");
     queue.forget("gone");
     assertThat(next()).isEmpty();
   }

@@ -34,7 +34,7 @@ public final class FakePeer {
   private int handled;
 
   public FakePeer(ActorSystemRun life, String name, Consumer<PeerConnection.Event> to) {
-    this(life, name, PeerClass.STRANGER, to);
+    this(life, name, PeerClass.UNTRUSTED, to);
   }
 
   public FakePeer(

@@ -51,7 +51,8 @@ class SignatureChecksTest {
 
   private SignatureChecks.Checked<SignedTransaction> check(SignedTransaction... claims)
       throws InterruptedException {
-    checks.check(PeerClass.STRANGER, "peer", List.of(claims), SignedTransaction::verify, told::add);
+    checks.check(
+        PeerClass.UNTRUSTED, "peer", List.of(claims), SignedTransaction::verify, told::add);
     SignatureChecks.Checked<SignedTransaction> result =
         told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     assertThat(result).isNotNull();
@@ -89,7 +90,7 @@ class SignatureChecksTest {
     List<Integer> claims = Collections.nCopies(30, 1);
     CountDownLatch done = new CountDownLatch(1);
     long start = System.nanoTime();
-    slow.check(PeerClass.STRANGER, "peer", claims, costly, result -> done.countDown());
+    slow.check(PeerClass.UNTRUSTED, "peer", claims, costly, result -> done.countDown());
     assertThat(done.await(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
   }
@@ -113,7 +114,7 @@ class SignatureChecksTest {
   void exceptionInOneCheckDoesNotBlockOtherChecks() throws InterruptedException {
     CountDownLatch waiting = new CountDownLatch(1);
     checks.check(
-        PeerClass.STRANGER,
+        PeerClass.UNTRUSTED,
         "bug",
         List.of(1),
         (claim, with) -> {
@@ -124,7 +125,7 @@ class SignatureChecksTest {
           throw new IllegalStateException("a bug");
         },
         result -> {});
-    checks.check(PeerClass.STRANGER, "p", List.of(pay(0)), SignedTransaction::verify, told::add);
+    checks.check(PeerClass.UNTRUSTED, "p", List.of(pay(0)), SignedTransaction::verify, told::add);
     waiting.countDown();
     assertThat(told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isNotNull();
   }

@@ -12,7 +12,7 @@ public final class EventClient implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 60_000;
 
   /** Limits the lines that are skipped, or keep-alive comments could make a test wait forever. */
-  private static final int MOST_SKIPPED = 30;
+  private static final int MAX_SKIPPED = 30;
 
   private final Socket socket;
   private final BufferedReader lines;
@@ -29,7 +29,7 @@ public final class EventClient implements AutoCloseable {
 
   /** Returns the rest of the next line that starts with the prefix. */
   public String next(String beginning) throws IOException {
-    for (int skipped = 0; skipped < MOST_SKIPPED; skipped++) {
+    for (int skipped = 0; skipped < MAX_SKIPPED; skipped++) {
       String line = lines.readLine();
       if (line == null) {
         throw new IOException("the stream has ended");

@@ -102,7 +102,7 @@ class EventTopicsTest {
             Scope.FULL,
             true,
             "10.1.2.3:4130",
-            new PeerClassification(PeerClass.STRANGER, List.of(Actors.v(2)), Optional.empty()));
+            new PeerClassification(PeerClass.UNTRUSTED, List.of(Actors.v(2)), Optional.empty()));
     Departure why = new Departure(Optional.of(GoodbyeReason.STOPPING), true);
     node.feed().peers().add(new PeerChange(peer, Optional.of(why), 1));
   }

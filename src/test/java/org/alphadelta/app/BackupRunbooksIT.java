@@ -200,7 +200,7 @@ class BackupRunbooksIT {
       await(
           kind + " is signed",
           () -> !network.isAlive(member) || signatures.newest(kind, key).height() > from + 1);
-      assertThat(network.isAlive(member)).as(network.lastWords(member)).isTrue();
+      assertThat(network.isAlive(member)).as(network.logTail(member)).isTrue();
     }
   }
 

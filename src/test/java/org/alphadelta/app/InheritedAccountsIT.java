@@ -73,14 +73,12 @@ class InheritedAccountsIT {
 
   private static ProposedUpgrade upgrade(
       LiveNetwork network, GenesisPairId source, List<LiveMember> nodes) {
-    network.pacemaker(source.chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE + 1);
+    network.trigger(source.chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE + 1);
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(network, source, TIMING, network.members(), TIMING.inheriting());
     upgrade.approve(network.members());
     upgrade.activate();
-    network
-        .pacemaker(upgrade.target().chain(ChainKind.ALPHA))
-        .advanceTo(ChainTiming.DELTA_GATE + 1);
+    network.trigger(upgrade.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE + 1);
     nodes.forEach(node -> awaitDelta(node, upgrade));
     return upgrade;
   }

@@ -71,7 +71,7 @@ class LateSignerIT {
       network.start(node, testnet);
       upgrade.activate();
       ProposedUpgrade.await("the handover", () -> !network.isAlive(node));
-      assertThat(network.exitCode(node)).as(network.lastWords(node)).contains(ExitCode.OTHER_BUILD);
+      assertThat(network.exitCode(node)).as(network.logTail(node)).contains(ExitCode.OTHER_BUILD);
 
       network.start(node, HandoverIT.compileMainnet(directory));
       ProposedUpgrade.await(
@@ -108,7 +108,7 @@ class LateSignerIT {
         submitted.path("proposal_id").asText(),
         InputFile.read(next.resolve("genesis.pair"), GenesisPair.CODEC).id(),
         activation,
-        network.pacemaker(network.pair().chain(ChainKind.ALPHA)));
+        network.trigger(network.pair().chain(ChainKind.ALPHA)));
   }
 
   private static JsonNode adn(String line, Object... values) {

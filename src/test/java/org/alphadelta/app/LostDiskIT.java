@@ -106,7 +106,7 @@ class LostDiskIT {
     await(
         "the upgrade",
         () -> !network.isAlive(lost) || (moved.hasUpgraded() && signed(ChainKind.DELTA) > 1));
-    assertThat(network.isAlive(lost)).as(network.lastWords(lost)).isTrue();
+    assertThat(network.isAlive(lost)).as(network.logTail(lost)).isTrue();
     network.stop(List.of(lost));
     SoleValidator.command("journal", "verify", "--home", lost.home().toString());
   }
@@ -152,7 +152,7 @@ class LostDiskIT {
     for (ChainKind kind : ChainKind.values()) {
       long from = other.height(kind);
       await(kind + " is signed again", () -> !network.isAlive(lost) || signed(kind) > from + 1);
-      assertThat(network.isAlive(lost)).as(network.lastWords(lost)).isTrue();
+      assertThat(network.isAlive(lost)).as(network.logTail(lost)).isTrue();
     }
     assertThat(other.status().orElseThrow().evidence()).isZero();
   }

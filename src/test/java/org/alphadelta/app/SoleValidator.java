@@ -43,12 +43,12 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.OperatorCommands;
-import org.alphadelta.harness.Pacemaker;
 import org.alphadelta.harness.PreparedHomes;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.ledger.Payload;
@@ -82,7 +82,7 @@ final class SoleValidator implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private Optional<Adn.RunningNode> node = Optional.empty();
-  private Optional<Pacemaker> pacemaker = Optional.empty();
+  private Optional<BlockTrigger> trigger = Optional.empty();
 
   private SoleValidator(Path directory, Path home) {
     this.directory = directory;
@@ -273,8 +273,8 @@ final class SoleValidator implements AutoCloseable {
   }
 
   void stop() {
-    pacemaker.ifPresent(Pacemaker::close);
-    pacemaker = Optional.empty();
+    trigger.ifPresent(BlockTrigger::close);
+    trigger = Optional.empty();
     node.ifPresent(Adn.RunningNode::close);
     node = Optional.empty();
   }
@@ -429,23 +429,25 @@ final class SoleValidator implements AutoCloseable {
 
   /** Drives Alpha far enough for Delta to start and for proposals to be accepted. */
   void startDelta() {
-    pacemaker().advanceTo(ChainTiming.DELTA_GATE + 1);
+    trigger().advanceTo(ChainTiming.DELTA_GATE + 1);
     until("/network/delta/block/1", answer -> answer.status() == 200);
   }
 
   /** Drives Alpha to this height in the background. */
   void runTo(long height) {
-    pacemaker().runTo(height);
+    trigger().runTo(height);
   }
 
-  private Pacemaker pacemaker() {
-    if (pacemaker.isEmpty()) {
-      pacemaker =
+  private BlockTrigger trigger() {
+    if (trigger.isEmpty()) {
+      trigger =
           Optional.of(
-              Pacemaker.start(
-                  alpha(), List.of(NodeHttpClient.at(URI.create(node().rest()))), Pacemaker.FAST));
+              BlockTrigger.start(
+                  alpha(),
+                  List.of(NodeHttpClient.at(URI.create(node().rest()))),
+                  BlockTrigger.FAST));
     }
-    return pacemaker.get();
+    return trigger.get();
   }
 
   /** Waits until the chain has more than {@code before} proposals, and returns the newest. */

@@ -19,8 +19,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.ChainTiming;
-import org.alphadelta.harness.Pacemaker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,8 +143,8 @@ class UpgradeRunbookIT {
     validator.runTo(activation);
     validator.until("/devnet/alpha/height/latest?generation=1", open -> open.status() == 200);
     assertThat(balance("alpha", RICH, 1)).isEqualTo(2_000_000);
-    try (Pacemaker pacemaker = Pacemaker.start(alpha, List.of(node), Pacemaker.FAST)) {
-      pacemaker.runTo(ChainTiming.DELTA_GATE + 1);
+    try (BlockTrigger trigger = BlockTrigger.start(alpha, List.of(node), BlockTrigger.FAST)) {
+      trigger.runTo(ChainTiming.DELTA_GATE + 1);
       validator.until("/devnet/delta/block/1?generation=1", block -> block.status() == 200);
     }
   }

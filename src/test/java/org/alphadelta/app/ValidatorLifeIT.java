@@ -66,7 +66,7 @@ class ValidatorLifeIT extends OnPostgres {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final String HOST = "127.0.0.1:";
 
-  /** Voting stays open for minutes, until a pacemaker hurries the chain to its end. */
+  /** Voting stays open for minutes, until a trigger hurries the chain to its end. */
   private static final ChainTiming TIMING = new ChainTiming(2000, 60);
 
   /** For each machine: its peer, public, cluster and signer port. */
@@ -191,7 +191,7 @@ class ValidatorLifeIT extends OnPostgres {
         () ->
             adn("keys list --home %s", holder.home()).toString().contains(next.publicKey().hex()));
     approved("validator rotate-key --yes --home %s", holder.home());
-    network.pacemaker(network.pair().chain(ChainKind.ALPHA)).runTo(other.newestHeight() + 14);
+    network.trigger(network.pair().chain(ChainKind.ALPHA)).runTo(other.newestHeight() + 14);
     await(
         "the rotation",
         () ->
@@ -251,7 +251,7 @@ class ValidatorLifeIT extends OnPostgres {
             .path("proposal_id")
             .asText();
     ProposedUpgrade upgrade =
-        new ProposedUpgrade(id, pair, activation, network.pacemaker(source.chain(ChainKind.ALPHA)));
+        new ProposedUpgrade(id, pair, activation, network.trigger(source.chain(ChainKind.ALPHA)));
     upgrade.vote(other, "yes");
     upgrade.awaitRebuild(holder);
     approved("proposal vote %s yes --yes --home %s --wait", id, holder.home());
@@ -270,7 +270,7 @@ class ValidatorLifeIT extends OnPostgres {
     Path mainnet = HandoverIT.compileMainnet(directory);
     for (LiveMember node : List.of(holder, other)) {
       await("the handover of " + node.name(), () -> !network.isAlive(node));
-      assertThat(network.exitCode(node)).as(network.lastWords(node)).contains(20);
+      assertThat(network.exitCode(node)).as(network.logTail(node)).contains(20);
       network.start(node, mainnet);
     }
     await("mainnet", () -> other.ask("/mainnet/delta/block/1").isPresent());

@@ -104,7 +104,7 @@ class DepartedKeyIT {
         provesItsStateFromTheGenesis(stayer, kind);
       }
       for (ChainKind kind : ChainKind.values()) {
-        network.pacemaker(pair.chain(kind)).runTo(stayer.height(kind) + SNAPSHOT_HEIGHTS + 2);
+        network.trigger(pair.chain(kind)).runTo(stayer.height(kind) + SNAPSHOT_HEIGHTS + 2);
       }
       isJoinedFromASnapshotAfterTheSplit(network, stayer);
     }
@@ -202,7 +202,7 @@ class DepartedKeyIT {
         for (ChainKind kind : ChainKind.values()) {
           String block = "/network/" + kind.label() + "/block/";
           long later = stayer.height(kind) + 3;
-          network.pacemaker(pair.chain(kind)).advanceTo(later);
+          network.trigger(pair.chain(kind)).advanceTo(later);
           assertThat(Waiting.until(PATIENCE, () -> joiner.ask(block + later).isPresent()))
               .as(joiner.said())
               .isTrue();
@@ -229,11 +229,11 @@ class DepartedKeyIT {
             leavers,
             ChainTiming.ON_DEMAND.options(NetworkId.DEVNET));
     upgrade.approve(leavers);
-    upgrade.pacemaker().advanceTo(upgrade.activation() + 2);
+    upgrade.trigger().advanceTo(upgrade.activation() + 2);
     // Delta's first block is followed at once by its closing block.
     ProposedUpgrade.await("closing block", () -> stayer.height(ChainKind.DELTA) >= 2);
     leavers.forEach(network::kill);
-    network.pacemaker(network.pair().chain(ChainKind.DELTA)).advanceTo(4);
+    network.trigger(network.pair().chain(ChainKind.DELTA)).advanceTo(4);
   }
 
   /**

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.Pacemaker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,11 +30,11 @@ class MinBlockIntervalIT {
         List.of(
             "--block-interval-ms", String.valueOf(Duration.ofDays(1).toMillis()),
             "--min-block-interval-ms", String.valueOf(MINIMUM.toMillis()),
-            "--account", Pacemaker.account(NetworkId.DEVNET));
+            "--account", BlockTrigger.account(NetworkId.DEVNET));
     try (LiveNetwork network = LiveNetwork.found(directory, 1, List.of(), parameters)) {
       LiveMember validator = network.members().getFirst();
       network.start(validator);
-      Pacemaker outsider = network.pacemaker(network.pair().chain(ChainKind.ALPHA));
+      BlockTrigger outsider = network.trigger(network.pair().chain(ChainKind.ALPHA));
       outsider.advanceTo(1);
 
       long beforeBlockTwo = System.nanoTime();

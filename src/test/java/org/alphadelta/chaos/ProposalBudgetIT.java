@@ -40,7 +40,7 @@ class ProposalBudgetIT {
   private static final ChainTiming TIMING = ChainTiming.running(500);
 
   /** The accounts that fill a parameter file to within one percent of its limit. */
-  private static final int MOST_LISTED = 55_000;
+  private static final int MAX_LISTED = 55_000;
 
   @TempDir private Path directory;
 
@@ -84,11 +84,11 @@ class ProposalBudgetIT {
                   byRoot.activation()))
           .contains("--accounts");
 
-      list(successor, MOST_LISTED);
+      list(successor, MAX_LISTED);
       ProposedUpgrade.propose(network, proposer, byRoot.activation() + 1);
       await("the second proposal", () -> !open(voter).isEmpty());
       String id = open(voter);
-      new ProposedUpgrade(id, byRoot.target(), byRoot.activation(), byRoot.pacemaker())
+      new ProposedUpgrade(id, byRoot.target(), byRoot.activation(), byRoot.trigger())
           .awaitRebuild(voter);
       withdraw(id, proposer, home);
 

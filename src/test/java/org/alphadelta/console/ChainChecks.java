@@ -103,7 +103,7 @@ final class ChainChecks implements PageChecks {
     marksATransferAfterTheSplit(scene);
   }
 
-  /** The pacemaker has sent a transfer for most blocks of both generations. */
+  /** The trigger has sent a transfer for most blocks of both generations. */
   private static void pagesThroughAnAccount(Scene scene) throws Exception {
     String address =
         scene.node().node().get("/network/alpha/transactions").findPath("sender").asText();

@@ -101,7 +101,7 @@ class ConsoleIT {
     }
     scene
         .network()
-        .pacemaker(scene.proposal().target().chain(ChainKind.ALPHA))
+        .trigger(scene.proposal().target().chain(ChainKind.ALPHA))
         .advanceTo(scene.node().newestHeight() + ChangeRules.DELAY_BLOCKS + 3);
     assertThat(tab.main().locator("tbody tr:has(.badge.good):has-text('Make')"))
         .containsText("Effective");
@@ -138,7 +138,7 @@ class ConsoleIT {
     await("the restarted node", () -> node.newestHeight() > 0);
     assertThat(tab.page().locator("#connection")).hasText("Live");
     long height = node.newestHeight() + 1;
-    scene.network().pacemaker(scene.proposal().target().chain(ChainKind.ALPHA)).advanceTo(height);
+    scene.network().trigger(scene.proposal().target().chain(ChainKind.ALPHA)).advanceTo(height);
     assertThat(tab.main().locator("a[href^='#/blocks/alpha/" + height + "']").first()).isVisible();
     browser.assertNoProblems();
   }

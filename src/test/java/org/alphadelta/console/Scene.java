@@ -94,8 +94,8 @@ final class Scene {
   void begin() {
     movers().forEach(mover -> network.start(mover, Map.of("ADN_LEDGER_ACCOUNT_INDEX", "true")));
     network.start(stayer());
-    network.pacemaker(network.pair().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
-    network.pacemaker(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
+    network.trigger(network.pair().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
+    network.trigger(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
     for (LiveMember member : network.members()) {
       await("Delta at " + member.name(), () -> member.height(ChainKind.DELTA) >= 2);
     }
@@ -133,10 +133,10 @@ final class Scene {
 
   void upgrade() {
     proposal().activate();
-    network.pacemaker(proposal().target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
+    network.trigger(proposal().target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
     movers().forEach(mover -> await("upgrade of " + mover.name(), mover::hasUpgraded));
-    proposal().pacemaker().runTo(0);
-    network.pacemaker(proposal().target().chain(ChainKind.DELTA)).advanceTo(2);
+    proposal().trigger().runTo(0);
+    network.trigger(proposal().target().chain(ChainKind.DELTA)).advanceTo(2);
     movers().forEach(mover -> await("new Delta at " + mover.name(), () -> deltaHeight(mover) >= 2));
     await("activation at the stayer", () -> stayer().newestHeight() >= proposal().activation());
   }

@@ -74,7 +74,7 @@ class NativeEd25519Test {
   void aLongMessageIsLeftToBouncyCastle() {
     KeyPair pair = KeyPair.ofSeed(Bytes.of(SEED));
     for (int excess = 0; excess <= 1; excess++) {
-      Bytes message = Bytes.of(new byte[NativeEd25519.MOST_MESSAGE_BYTES + excess]);
+      Bytes message = Bytes.of(new byte[NativeEd25519.MAX_MESSAGE_BYTES + excess]);
       Signature signature = pair.sign(message);
       assertThat(Ed25519.acceptsNatively(pair.publicKey(), message, signature))
           .isEqualTo(excess == 0);

@@ -70,13 +70,13 @@ class NodeTlsTest {
   /** Peers are charged per byte at a rate that only ChaCha20 meets before JIT compilation. */
   @Test
   void aServerChoosesChaChaThoughTheClientPrefersAes() throws Exception {
-    SSLEngine stranger = Stranger.honest(CLIENT).engine("TLSv1.3", true);
-    stranger.setEnabledCipherSuites(
+    SSLEngine outsider = ForeignTlsPeer.honest(CLIENT).engine("TLSv1.3", true);
+    outsider.setEnabledCipherSuites(
         new String[] {"TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256"});
 
-    asClient(stranger).client().get(20, TimeUnit.SECONDS);
+    asClient(outsider).client().get(20, TimeUnit.SECONDS);
 
-    assertThat(stranger.getSession().getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
+    assertThat(outsider.getSession().getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
   }
 
   @Test
@@ -94,7 +94,7 @@ class NodeTlsTest {
   /** A control for the rejection tests: the same test peer is accepted with a valid certificate. */
   @Test
   void acceptsAnUnknownPeerWithAValidCertificate() throws Exception {
-    Stranger honest = Stranger.honest(CLIENT);
+    ForeignTlsPeer honest = ForeignTlsPeer.honest(CLIENT);
     Future<Seen> server = asClient(honest.engine("TLSv1.3", true)).server();
     assertThat(server.get(20, TimeUnit.SECONDS).key()).isEqualTo(CLIENT.publicKey());
     Future<Seen> client = asServer(honest.engine("TLSv1.3", false)).client();
@@ -103,13 +103,13 @@ class NodeTlsTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void bothSidesRefuseAPeerWith(Stranger stranger) throws Exception {
-    assertRefusedInBothRoles(stranger, "TLSv1.3");
+  void bothSidesRefuseAPeerWith(ForeignTlsPeer outsider) throws Exception {
+    assertRefusedInBothRoles(outsider, "TLSv1.3");
   }
 
   @Test
   void rejectsTls12() throws Exception {
-    assertRefusedInBothRoles(Stranger.honest(CLIENT), "TLSv1.2");
+    assertRefusedInBothRoles(ForeignTlsPeer.honest(CLIENT), "TLSv1.2");
   }
 
   /**
@@ -118,13 +118,13 @@ class NodeTlsTest {
    */
   @ParameterizedTest
   @MethodSource("refused")
-  void theTrustManagerItselfRefuses(Stranger stranger) {
-    assertThatThrownBy(() -> TRUST.checkClientTrusted(stranger.certificates(), "UNKNOWN"))
+  void theTrustManagerItselfRefuses(ForeignTlsPeer outsider) {
+    assertThatThrownBy(() -> TRUST.checkClientTrusted(outsider.certificates(), "UNKNOWN"))
         .isInstanceOf(CertificateException.class);
-    assertThatThrownBy(() -> TRUST.checkServerTrusted(stranger.certificates(), "UNKNOWN"))
+    assertThatThrownBy(() -> TRUST.checkServerTrusted(outsider.certificates(), "UNKNOWN"))
         .isInstanceOf(CertificateException.class);
     assertThatCode(
-            () -> TRUST.checkClientTrusted(Stranger.honest(CLIENT).certificates(), "UNKNOWN"))
+            () -> TRUST.checkClientTrusted(ForeignTlsPeer.honest(CLIENT).certificates(), "UNKNOWN"))
         .doesNotThrowAnyException();
   }
 
@@ -151,36 +151,44 @@ class NodeTlsTest {
 
   @Test
   void aCopiedCertificateFailsTheHandshake() throws Exception {
-    Stranger thief =
-        new Stranger(
+    ForeignTlsPeer thief =
+        new ForeignTlsPeer(
             "another's certificate",
             Optional.of(NodeCertificate.of(SERVER).privateKey()),
-            Stranger.honest(CLIENT).chain());
+            ForeignTlsPeer.honest(CLIENT).chain());
     assertRefusedInBothRoles(thief, "TLSv1.3");
   }
 
-  static List<Stranger> refused() throws Exception {
-    java.security.KeyPair rsa = Stranger.generate("RSA");
-    java.security.KeyPair ec = Stranger.generate("EC");
-    java.security.KeyPair one = Stranger.generate("Ed25519");
-    java.security.KeyPair two = Stranger.generate("Ed25519");
+  static List<ForeignTlsPeer> refused() throws Exception {
+    java.security.KeyPair rsa = ForeignTlsPeer.generate("RSA");
+    java.security.KeyPair ec = ForeignTlsPeer.generate("EC");
+    java.security.KeyPair one = ForeignTlsPeer.generate("Ed25519");
+    java.security.KeyPair two = ForeignTlsPeer.generate("Ed25519");
     return List.of(
-        new Stranger("no certificate", Optional.empty(), List.of()),
-        Stranger.with("an RSA key", rsa, Stranger.selfSigned(rsa, rsa, "SHA256withRSA", 0)),
-        Stranger.with("an EC key", ec, Stranger.selfSigned(ec, ec, "SHA256withECDSA", 0)),
-        Stranger.with(
-            "an RSA signature over it", one, Stranger.selfSigned(one, rsa, "SHA256withRSA", 0)),
-        Stranger.with("another key's signature", one, Stranger.selfSigned(one, two, "Ed25519", 0)),
-        Stranger.with("another issuer", one, Stranger.certificate("CN=b", one, one, "Ed25519", 0)),
-        Stranger.with(
-            "an expired certificate", one, Stranger.selfSigned(one, one, "Ed25519", -1000)),
-        Stranger.with(
-            "a certificate of the future", one, Stranger.selfSigned(one, one, "Ed25519", 1000)),
-        Stranger.with(
+        new ForeignTlsPeer("no certificate", Optional.empty(), List.of()),
+        ForeignTlsPeer.with(
+            "an RSA key", rsa, ForeignTlsPeer.selfSigned(rsa, rsa, "SHA256withRSA", 0)),
+        ForeignTlsPeer.with(
+            "an EC key", ec, ForeignTlsPeer.selfSigned(ec, ec, "SHA256withECDSA", 0)),
+        ForeignTlsPeer.with(
+            "an RSA signature over it",
+            one,
+            ForeignTlsPeer.selfSigned(one, rsa, "SHA256withRSA", 0)),
+        ForeignTlsPeer.with(
+            "another key's signature", one, ForeignTlsPeer.selfSigned(one, two, "Ed25519", 0)),
+        ForeignTlsPeer.with(
+            "another issuer", one, ForeignTlsPeer.certificate("CN=b", one, one, "Ed25519", 0)),
+        ForeignTlsPeer.with(
+            "an expired certificate", one, ForeignTlsPeer.selfSigned(one, one, "Ed25519", -1000)),
+        ForeignTlsPeer.with(
+            "a certificate of the future",
+            one,
+            ForeignTlsPeer.selfSigned(one, one, "Ed25519", 1000)),
+        ForeignTlsPeer.with(
             "two certificates",
             one,
-            Stranger.selfSigned(one, one, "Ed25519", 0),
-            Stranger.selfSigned(two, two, "Ed25519", 0)));
+            ForeignTlsPeer.selfSigned(one, one, "Ed25519", 0),
+            ForeignTlsPeer.selfSigned(two, two, "Ed25519", 0)));
   }
 
   private record Both(Future<Seen> server, Future<Seen> client) {}
@@ -195,7 +203,7 @@ class NodeTlsTest {
     return connect(peer, NodeTls.of(SERVER).clientEngine(), new byte[1], new byte[1]);
   }
 
-  private void assertRefusedInBothRoles(Stranger peer, String protocol) throws Exception {
+  private void assertRefusedInBothRoles(ForeignTlsPeer peer, String protocol) throws Exception {
     for (Both both :
         List.of(asClient(peer.engine(protocol, true)), asServer(peer.engine(protocol, false)))) {
       assertRefused(both.server());

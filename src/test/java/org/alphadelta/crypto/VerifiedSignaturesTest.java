@@ -18,7 +18,7 @@ import org.alphadelta.core.SignatureVerifier;
 import org.junit.jupiter.api.Test;
 
 class VerifiedSignaturesTest {
-  private static final int MOST = 4;
+  private static final int MAX = 4;
   private static final Set<Thread.State> WAITS = Set.of(Thread.State.BLOCKED, Thread.State.WAITING);
   private static final KeyPair PAIR = pair(1);
 
@@ -29,7 +29,7 @@ class VerifiedSignaturesTest {
             checked.incrementAndGet();
             return Ed25519.verifier().verify(key, message, signature);
           },
-          MOST);
+          MAX);
 
   private static KeyPair pair(int seed) {
     byte[] bytes = new byte[KeyPair.SEED_LENGTH];
@@ -93,16 +93,16 @@ class VerifiedSignaturesTest {
     verify(1);
     Signature valid = PAIR.sign(message(1));
     Signature other = pair(2).sign(message(1));
-    PublicKey stranger = pair(2).publicKey();
+    PublicKey outsider = pair(2).publicKey();
     assertThat(verifier.verify(PAIR.publicKey(), message(1), other)).isFalse();
-    assertThat(verifier.verify(stranger, message(1), valid)).isFalse();
+    assertThat(verifier.verify(outsider, message(1), valid)).isFalse();
     assertThat(verifier.verify(PAIR.publicKey(), message(2), valid)).isFalse();
   }
 
   @Test
   void doesNotCacheAnInvalidSignature() {
     verify(1);
-    for (int i = 0; i < 10 * MOST; i++) {
+    for (int i = 0; i < 10 * MAX; i++) {
       verifier.verify(PAIR.publicKey(), message(i), pair(2).sign(message(i)));
     }
     checked.set(0);
@@ -112,13 +112,13 @@ class VerifiedSignaturesTest {
 
   @Test
   void keepsWhatIsUsedAndForgetsTheOldest() {
-    for (int i = 1; i <= 10 * MOST; i++) {
+    for (int i = 1; i <= 10 * MAX; i++) {
       assertThat(verify(i)).isTrue();
       assertThat(verify(0)).isTrue();
     }
-    assertThat(checked).as("the one in use is checked once").hasValue(10 * MOST + 1);
+    assertThat(checked).as("the one in use is checked once").hasValue(10 * MAX + 1);
     verify(1);
-    assertThat(checked).as("the oldest is checked again").hasValue(10 * MOST + 2);
+    assertThat(checked).as("the oldest is checked again").hasValue(10 * MAX + 2);
   }
 
   /** Each check ends only when a second thread has begun one. */

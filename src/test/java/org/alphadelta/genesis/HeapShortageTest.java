@@ -15,7 +15,7 @@ class HeapShortageTest {
     long running = 74 * MIB;
     long enough = HeapShortage.of(genesis, 0).orElseThrow().needed();
     assertThat(enough).isGreaterThanOrEqualTo(atStart);
-    long forPeers = enough * HeapShortage.MOST_FOR_PEERS / 100;
+    long forPeers = enough * HeapShortage.MAX_FOR_PEERS / 100;
     assertThat(enough - forPeers).isGreaterThanOrEqualTo(running);
     assertThat(HeapShortage.of(genesis, enough)).isEmpty();
     assertThat(HeapShortage.of(genesis, enough - 1)).isPresent();

@@ -67,7 +67,7 @@ class GovernanceTest {
   }
 
   @Test
-  void strangersAndUnknownOrClosedProposalsGetNoVote() {
+  void outsidersAndUnknownOrClosedProposalsGetNoVote() {
     assertThat(polls.tryVote(v(6), id, Ballot.YES)).isEqualTo("not-a-member");
     assertThat(polls.tryVote(v(2), OTHER, Ballot.YES)).isEqualTo("unknown-proposal");
     polls.state = polls.state.closed(polls.proposal(id), ProposalStatus.WITHDRAWN, 11);

@@ -31,7 +31,7 @@ class PaidOnceTest {
   private static final ChainParameters PRICES =
       Records.with(TestChains.PARAMETERS, "newAccountFee", 100L);
   private static final TransferPublic INVOICE = payOnce(v(2), 250, "invoice 17");
-  private static final Source STRANGER = new Source("stranger", false);
+  private static final Source UNTRUSTED = new Source("stranger", false);
 
   private final TestChains chains = TestChains.with(Actors.committee(4, 0), PRICES);
   private final List<String> drops = new ArrayList<>();
@@ -182,15 +182,15 @@ class PaidOnceTest {
   }
 
   @Test
-  void aStrangerCannotHaveATransferRelayedThatIsAboutToExpire() {
-    assertThat(add(0, payUntil(v(2), 1, 2), STRANGER)).isEqualTo("expires-too-soon");
-    assertThat(add(0, payUntil(v(2), 1, 3), STRANGER)).isEqualTo("accepted");
+  void anOutsiderCannotHaveATransferRelayedThatIsAboutToExpire() {
+    assertThat(add(0, payUntil(v(2), 1, 2), UNTRUSTED)).isEqualTo("expires-too-soon");
+    assertThat(add(0, payUntil(v(2), 1, 3), UNTRUSTED)).isEqualTo("accepted");
     assertThat(add(1, payUntil(v(2), 1, 1), new Source("member", true))).isEqualTo("accepted");
   }
 
   @Test
   void aKeyWaitsOnlyOnce() {
-    assertThat(pool.check(List.of(signed(0, INVOICE), signed(1, INVOICE)), STRANGER))
+    assertThat(pool.check(List.of(signed(0, INVOICE), signed(1, INVOICE)), UNTRUSTED))
         .hasExactlyElementsOfTypes(Check.Applies.class, Check.Refused.class);
     assertThat(add(0, INVOICE)).isEqualTo("accepted");
     assertThat(add(1, INVOICE)).isEqualTo("nonce-pending");

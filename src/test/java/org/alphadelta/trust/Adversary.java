@@ -36,7 +36,7 @@ record Adversary(Story truth, Keyring keys, Dice dice, Coverage coverage) {
             i ->
                 new Remote.Identity(
                     "liar " + i,
-                    dice.chance(40) ? PeerClass.PINNED : PeerClass.STRANGER,
+                    dice.chance(40) ? PeerClass.PINNED : PeerClass.UNTRUSTED,
                     List.of()))
         .map(
             identity ->

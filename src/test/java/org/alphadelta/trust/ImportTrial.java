@@ -100,7 +100,7 @@ final class ImportTrial {
     List<Remote> peers = new ArrayList<>(adversary.peers(index - 1, index));
     peers.add(
         adversary.peer(
-            new Remote.Identity("former member", PeerClass.STRANGER, List.of()),
+            new Remote.Identity("former member", PeerClass.UNTRUSTED, List.of()),
             3,
             () ->
                 dice.chance(60)

@@ -66,7 +66,7 @@ final class JoinTrial {
     if (snapshots && dice.chance(70)) {
       liars.add(
           adversary.peer(
-              new Remote.Identity("snapshot forger", PeerClass.STRANGER, List.of()),
+              new Remote.Identity("snapshot forger", PeerClass.UNTRUSTED, List.of()),
               2,
               adversary.forger(target)::forgeSnapshot));
     }

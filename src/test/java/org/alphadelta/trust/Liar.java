@@ -79,7 +79,7 @@ final class Liar implements Remote {
                     StateMessage.HeadersRequest.class));
     arrived.clear();
     connections++;
-    return identity.peerClass() == PeerClass.STRANGER
+    return identity.peerClass() == PeerClass.UNTRUSTED
         ? new Identity(identity.name() + "." + connections, identity.peerClass(), identity.keys())
         : identity;
   }

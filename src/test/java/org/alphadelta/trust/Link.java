@@ -38,7 +38,7 @@ final class Link {
             new PublicKey(Hashes.hash(peer.name()).bytes()),
             pair.<Wanted>map(Wanted.Pair::new).orElse(new Wanted.Unknown(NetworkId.TESTNET, 0)),
             pair.isPresent() ? Scope.FULL : Scope.BOOTSTRAP,
-            pair.isPresent() && peer.peerClass() == PeerClass.STRANGER,
+            pair.isPresent() && peer.peerClass() == PeerClass.UNTRUSTED,
             peer.name(),
             new PeerClassification(peer.peerClass(), peer.keys(), Optional.empty()));
     tell(recipients, new PeerConnection.Opened(connection));

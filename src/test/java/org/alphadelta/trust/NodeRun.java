@@ -92,7 +92,7 @@ final class NodeRun {
     configured =
         (int)
             remotes.stream()
-                .filter(peer -> peer.identity().peerClass() != PeerClass.STRANGER)
+                .filter(peer -> peer.identity().peerClass() != PeerClass.UNTRUSTED)
                 .count();
     fetcher =
         actors.spawn(

@@ -95,7 +95,7 @@ final class Veteran {
 
   private Remote liar(int index) {
     return adversary.peer(
-        new Remote.Identity("liar " + index, PeerClass.STRANGER, List.of()),
+        new Remote.Identity("liar " + index, PeerClass.UNTRUSTED, List.of()),
         3,
         () -> adversary.forger(index).forge());
   }
@@ -109,7 +109,7 @@ final class Veteran {
   private Link link() {
     return new Link(
         node,
-        new Remote.Identity("client", PeerClass.STRANGER, List.of()),
+        new Remote.Identity("client", PeerClass.UNTRUSTED, List.of()),
         Optional.of(truth.get(0).id()));
   }
 

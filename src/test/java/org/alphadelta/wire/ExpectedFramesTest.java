@@ -17,7 +17,7 @@ class ExpectedFramesTest {
   @EnumSource(FrameKind.class)
   void nobodyButAMemberSendsMoreThanALittleUnasked(FrameKind kind) {
     for (Phase phase : Phase.values()) {
-      for (PeerClass sender : new PeerClass[] {PeerClass.STRANGER, PeerClass.PINNED}) {
+      for (PeerClass sender : new PeerClass[] {PeerClass.UNTRUSTED, PeerClass.PINNED}) {
         assertThat(expected.refuse(phase, sender, kind, Limits.UNASKED_BYTES + 1)).isPresent();
       }
     }
@@ -35,11 +35,11 @@ class ExpectedFramesTest {
   void aRequestAllowsOneResponseUpToItsSizeLimit() {
     expected.asked(FrameKind.BLOCKS_REQUEST);
     int most = Limits.BLOCKS_RESPONSE_BYTES;
-    assertThat(takes(PeerClass.STRANGER, FrameKind.BLOCKS_RESPONSE, most)).isTrue();
-    assertThat(takes(PeerClass.STRANGER, FrameKind.BLOCKS_RESPONSE, most + 1)).isFalse();
-    assertThat(takes(PeerClass.STRANGER, FrameKind.GENESIS_CHUNK, 100)).isFalse();
+    assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, most)).isTrue();
+    assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, most + 1)).isFalse();
+    assertThat(takes(PeerClass.UNTRUSTED, FrameKind.GENESIS_CHUNK, 100)).isFalse();
     expected.arrived(FrameKind.BLOCKS_RESPONSE);
-    assertThat(takes(PeerClass.STRANGER, FrameKind.BLOCKS_RESPONSE, 100)).isFalse();
+    assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, 100)).isFalse();
   }
 
   @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class MutatedFramesTest {
   private static final int FRAMES = 1_000_000;
   private static final int SAMPLES_PER_KIND = 20;
-  private static final int MOST_BYTES = 4096;
+  private static final int MAX_BYTES = 4096;
 
   @Test
   void aMillionMutatedFramesEndInAMessageOrARefusal() {
@@ -47,7 +47,7 @@ class MutatedFramesTest {
     for (Class<?> type : Samples.leaves(WireMessage.class)) {
       for (int seed = 0; seed < SAMPLES_PER_KIND; seed++) {
         byte[] frame = Frames.encode(WireMessage.class.cast(new Samples(seed).of(type))).toArray();
-        if (frame.length <= MOST_BYTES) {
+        if (frame.length <= MAX_BYTES) {
           frames.add(frame);
         }
       }

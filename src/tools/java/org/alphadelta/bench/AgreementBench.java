@@ -31,14 +31,14 @@ import picocli.CommandLine.Option;
       "  adn bench agreement --timing default --delay-ms 50 --uplink-kbit 2000 --rate 100"
     })
 final class AgreementBench extends Benchmark {
-  private static final int MOST_OVERLOAD = 10;
-  private static final int MOST_RATE = 100_000;
+  private static final int MAX_OVERLOAD = 10;
+  private static final int MAX_RATE = 100_000;
   private static final int LATER_WARM_UP = 8;
   private static final int LATER_SECONDS = 15;
-  private static final int MOST_ACCOUNTS = 1_000_000;
+  private static final int MAX_ACCOUNTS = 1_000_000;
 
   /** More keys would take long to derive, and a run of minutes would not reach them. */
-  private static final int MOST_SENDERS = 200_000;
+  private static final int MAX_SENDERS = 200_000;
 
   @Mixin private final LoadOptions load = new LoadOptions();
   @Mixin private final NetworkOptions shape = new NetworkOptions();
@@ -98,7 +98,7 @@ final class AgreementBench extends Benchmark {
           "Maximum seconds for each of the warm-up and the measurement of the baseline "
               + "('adn bench floor'), which runs first; 0 skips the baseline (default: the same "
               + "times as for the main benchmark).")
-  private int floorSeconds = RunOptions.MOST_SECONDS;
+  private int floorSeconds = RunOptions.MAX_SECONDS;
 
   /**
    * The benchmark's results for one load of transfers. One run can measure several loads, and the
@@ -125,7 +125,7 @@ final class AgreementBench extends Benchmark {
         floors.add(floor(one));
       }
     }
-    List<KeyPair> keys = Senders.accounts(Math.min(accounts, MOST_SENDERS));
+    List<KeyPair> keys = Senders.accounts(Math.min(accounts, MAX_SENDERS));
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
             shape.found(folder.path(), load.validators, Senders.padded(keys, accounts))) {
@@ -181,15 +181,15 @@ final class AgreementBench extends Benchmark {
     load.checkOptions();
     loads().forEach(Load::checkOptions);
     shape.checkOptions(load.validators);
-    requireWithin("--rate", rate, 0, MOST_RATE);
+    requireWithin("--rate", rate, 0, MAX_RATE);
     if (rate > 0 && hasLaterLoads()) {
       throw OperatorError.usage("--rate allows no later load. Leave out --then and --overload.");
     }
-    requireWithin("--overload", overload, 0, MOST_OVERLOAD);
-    requireWithin("--floor-seconds", floorSeconds, 0, RunOptions.MOST_SECONDS);
+    requireWithin("--overload", overload, 0, MAX_OVERLOAD);
+    requireWithin("--floor-seconds", floorSeconds, 0, RunOptions.MAX_SECONDS);
     int least = loads().stream().mapToInt(Load::window).reduce(2, Math::max);
-    if (accounts < least || accounts > MOST_ACCOUNTS) {
-      String range = least + " (one account per transfer in --window) to " + MOST_ACCOUNTS;
+    if (accounts < least || accounts > MAX_ACCOUNTS) {
+      String range = least + " (one account per transfer in --window) to " + MAX_ACCOUNTS;
       throw wrong("--accounts", accounts, range);
     }
   }

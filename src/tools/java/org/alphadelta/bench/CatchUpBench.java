@@ -42,9 +42,9 @@ import picocli.CommandLine.Option;
 final class CatchUpBench extends Benchmark {
   private static final int VALIDATORS = 4;
   private static final int ACCOUNTS = 1_000;
-  private static final int LEAST_BLOCKS = 100;
-  private static final int MOST_BLOCKS = 1_000_000;
-  private static final int MOST_TRANSFERS = 5_000;
+  private static final int MIN_BLOCKS = 100;
+  private static final int MAX_BLOCKS = 1_000_000;
+  private static final int MAX_TRANSFERS = 5_000;
   private static final long BLOCK_INTERVAL_MILLIS = 1_000;
   private static final Duration POLL = Duration.ofMillis(100);
 
@@ -88,8 +88,8 @@ final class CatchUpBench extends Benchmark {
 
   @Override
   void checkOptions() {
-    requireWithin("--blocks", blocks, LEAST_BLOCKS, MOST_BLOCKS);
-    transfers.forEach(count -> requireWithin("--transfers", count, 0, MOST_TRANSFERS));
+    requireWithin("--blocks", blocks, MIN_BLOCKS, MAX_BLOCKS);
+    transfers.forEach(count -> requireWithin("--transfers", count, 0, MAX_TRANSFERS));
   }
 
   @Override
@@ -207,7 +207,7 @@ final class CatchUpBench extends Benchmark {
           Waiting.until(STALL, POLL, () -> node.newestHeight() >= wanted || !network.isAlive(node));
       if (!network.isAlive(node) || (!reached && node.newestHeight() <= before)) {
         throw new IOException(
-            node.name() + " did not reach height " + wanted + ": " + network.lastWords(node));
+            node.name() + " did not reach height " + wanted + ": " + network.logTail(node));
       }
     }
   }

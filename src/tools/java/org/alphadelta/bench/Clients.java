@@ -32,7 +32,7 @@ final class Clients implements AutoCloseable {
    * The maximum length of one node's send queue when transfers are sent at a fixed rate. While the
    * queue is full, new transfers for that node are skipped.
    */
-  private static final int MOST_QUEUED = 100;
+  private static final int MAX_QUEUED = 100;
 
   private enum Loop {
     CLOSED,
@@ -137,7 +137,7 @@ final class Clients implements AutoCloseable {
     long begun = clock.nanos();
     Optional<Senders.Transfer> next = senders.next(bytes);
     if (next.isEmpty()
-        || (loop == Loop.OPEN && queues.get(next.get().node()).size() >= MOST_QUEUED)) {
+        || (loop == Loop.OPEN && queues.get(next.get().node()).size() >= MAX_QUEUED)) {
       unsent++;
       next.ifPresent(senders::takeBack);
       return;

@@ -25,8 +25,8 @@ final class FloorBench extends Benchmark {
   /** The approximate size of a signed transfer. */
   static final int TRANSACTION_BYTES = 256;
 
-  private static final int MOST_TRANSACTIONS = 10_000;
-  private static final int MOST_BYTES = 36 * 1024;
+  private static final int MAX_TRANSACTIONS = 10_000;
+  private static final int MAX_BYTES = 36 * 1024;
 
   @Mixin private final LoadOptions load = new LoadOptions();
 
@@ -54,7 +54,7 @@ final class FloorBench extends Benchmark {
   @Override
   void checkOptions() {
     load.checkOptions();
-    requireWithin("--transactions", transactions, 1, MOST_TRANSACTIONS);
-    requireWithin("--bytes", bytes, FloorBlock.SIGNED_BYTES + 1, MOST_BYTES);
+    requireWithin("--transactions", transactions, 1, MAX_TRANSACTIONS);
+    requireWithin("--bytes", bytes, FloorBlock.SIGNED_BYTES + 1, MAX_BYTES);
   }
 }

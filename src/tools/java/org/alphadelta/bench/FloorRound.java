@@ -32,7 +32,7 @@ import org.alphadelta.store.disk.FileDisk;
  */
 final class FloorRound {
   private static final int VOTE_BYTES = 64;
-  private static final long MOST_BLOCK_BYTES = 64L << 20;
+  private static final long MAX_BLOCK_BYTES = 64L << 20;
 
   private final int self;
   private final List<KeyPair> validators;
@@ -164,7 +164,7 @@ final class FloorRound {
   private void decide(Bytes decided) {
     blocks.write(stored, decided);
     sync(blocks);
-    stored = stored > MOST_BLOCK_BYTES ? 0 : stored + decided.length();
+    stored = stored > MAX_BLOCK_BYTES ? 0 : stored + decided.length();
     latencies.add(clock.nanos() - begun);
     next();
   }

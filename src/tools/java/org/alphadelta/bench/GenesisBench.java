@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
             + "start, a new node that downloads the genesis from them, and that node's restart.",
     footer = {"  adn bench genesis --accounts 1000,100000"})
 final class GenesisBench extends Benchmark {
-  private static final int MOST_VALIDATORS = 16;
-  private static final int MOST_ACCOUNTS = 5_000_000;
+  private static final int MAX_VALIDATORS = 16;
+  private static final int MAX_ACCOUNTS = 5_000_000;
 
   /**
    * The block interval of the benchmark's network. It is long so that the validators leave CPU time
@@ -63,8 +63,8 @@ final class GenesisBench extends Benchmark {
 
   @Override
   void checkOptions() {
-    accounts.forEach(count -> requireWithin("--accounts", count, 1, MOST_ACCOUNTS));
-    requireWithin("--validators", validators, 1, MOST_VALIDATORS);
+    accounts.forEach(count -> requireWithin("--accounts", count, 1, MAX_ACCOUNTS));
+    requireWithin("--validators", validators, 1, MAX_VALIDATORS);
   }
 
   /**

@@ -10,7 +10,7 @@ import org.alphadelta.core.Digits;
  * {@code bytes} long and is submitted over the protocol {@code via}.
  */
 record Load(int window, Via via, int bytes) {
-  private static final int MOST_WINDOW = 50_000;
+  private static final int MAX_WINDOW = 50_000;
   private static final Pattern FORM = Pattern.compile("([0-9]{1,9}),(rest|batch|p2p),([0-9]{1,9})");
 
   /** Parses text such as {@code 1000,p2p,256}. Throws a usage error if it is malformed. */
@@ -24,7 +24,7 @@ record Load(int window, Via via, int bytes) {
   }
 
   void checkOptions() {
-    Benchmark.requireWithin("--window", window, 1, MOST_WINDOW);
-    Benchmark.requireWithin("--bytes", bytes, Senders.LEAST_BYTES, Senders.MOST_BYTES);
+    Benchmark.requireWithin("--window", window, 1, MAX_WINDOW);
+    Benchmark.requireWithin("--bytes", bytes, Senders.MIN_BYTES, Senders.MAX_BYTES);
   }
 }

@@ -4,7 +4,7 @@ import picocli.CommandLine.Option;
 
 /** The command-line options that {@code adn bench agreement} and {@code adn bench floor} share. */
 final class LoadOptions extends RunOptions {
-  static final int MOST_VALIDATORS = 100;
+  static final int MAX_VALIDATORS = 100;
 
   @Option(
       names = "--validators",
@@ -13,7 +13,7 @@ final class LoadOptions extends RunOptions {
 
   @Override
   void checkOptions() {
-    Benchmark.requireWithin("--validators", validators, 1, MOST_VALIDATORS);
+    Benchmark.requireWithin("--validators", validators, 1, MAX_VALIDATORS);
     super.checkOptions();
   }
 

@@ -38,8 +38,8 @@ record LoadedNetwork(
     List<LiveMember> entryNodes,
     Senders senders) {
   static final long BLOCK_INTERVAL_MILLIS = 100;
-  private static final int MOST_CONNECTIONS = 16;
-  private static final int MOST_DIALS = 10;
+  private static final int MAX_CONNECTIONS = 16;
+  private static final int MAX_DIALS = 10;
 
   /**
    * The number of HTTP connections that the overload test opens to each node. It is just below a
@@ -99,7 +99,7 @@ record LoadedNetwork(
                 || members.stream().anyMatch(m -> network.exitCode(m).isPresent()));
     for (LiveMember member : members) {
       if (!hasBlocks(member)) {
-        throw new IOException(member.name() + " has no blocks: " + network.lastWords(member));
+        throw new IOException(member.name() + " has no blocks: " + network.logTail(member));
       }
     }
   }
@@ -150,7 +150,7 @@ record LoadedNetwork(
   }
 
   private Clients clients(Load load) throws IOException {
-    int connections = Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MOST_CONNECTIONS);
+    int connections = Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MAX_CONNECTIONS);
     return new Clients(senders, load.bytes(), entries(load.via(), connections, status -> {}));
   }
 
@@ -259,7 +259,7 @@ record LoadedNetwork(
       try {
         return WireClient.dial(member.p2pPort(), network.pair(), own, Optional.empty());
       } catch (IOException e) {
-        if (attempt == MOST_DIALS) {
+        if (attempt == MAX_DIALS) {
           String refused =
               member.name() + " did not accept a connection in " + attempt + " attempts";
           throw new IOException(refused + ": " + e.getMessage(), e);

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
       "  adn bench member --committee 100 --rate 0 --warm-up 5"
     })
 final class MemberBench extends Benchmark {
-  private static final int MOST_RATE = 5_000;
+  private static final int MAX_RATE = 5_000;
   private static final int REST_CONNECTIONS = 8;
 
   /** An account sends once in this time, so its previous transfer has long been committed. */
@@ -61,8 +61,8 @@ final class MemberBench extends Benchmark {
   @Override
   void checkOptions() {
     run.checkOptions();
-    requireWithin("--committee", committee, 2, LoadOptions.MOST_VALIDATORS);
-    requireWithin("--rate", rate, 0, MOST_RATE);
+    requireWithin("--committee", committee, 2, LoadOptions.MAX_VALIDATORS);
+    requireWithin("--rate", rate, 0, MAX_RATE);
   }
 
   @Override

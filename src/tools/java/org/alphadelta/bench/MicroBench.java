@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
             + "mempool admission, execution, the state root update, encoding and decoding.",
     footer = {"  adn bench micro --millis 500"})
 final class MicroBench extends Benchmark {
-  private static final int MOST_FORKS = 20;
-  private static final int MOST_MILLIS = 60_000;
+  private static final int MAX_FORKS = 20;
+  private static final int MAX_MILLIS = 60_000;
 
   @Option(
       names = "--millis",
@@ -38,8 +38,8 @@ final class MicroBench extends Benchmark {
 
   @Override
   void checkOptions() {
-    requireWithin("--millis", millis, 1, MOST_MILLIS);
-    requireWithin("--forks", forks, 0, MOST_FORKS);
+    requireWithin("--millis", millis, 1, MAX_MILLIS);
+    requireWithin("--forks", forks, 0, MAX_FORKS);
   }
 
   /** The median, minimum and maximum nanoseconds per operation. */

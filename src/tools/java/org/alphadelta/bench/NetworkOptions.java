@@ -24,8 +24,8 @@ final class NetworkOptions {
   /** The genesis options of a network with default timing. Only Delta starts sooner. */
   static final List<String> DEFAULT_TIMING = List.of("--delta-min-alpha-blocks", "1");
 
-  private static final int MOST_DELAY_MILLIS = 1_000;
-  private static final int MOST_KBIT = 1_000_000;
+  private static final int MAX_DELAY_MILLIS = 1_000;
+  private static final int MAX_KBIT = 1_000_000;
 
   enum Timing implements Labeled {
     FAST,
@@ -78,8 +78,8 @@ final class NetworkOptions {
 
   /** Throws a usage error for the first invalid option, if there is one. */
   void checkOptions(int validators) {
-    Benchmark.requireWithin("--delay-ms", delayMillis, 0, MOST_DELAY_MILLIS);
-    Benchmark.requireWithin("--uplink-kbit", uplinkKbit, 0, MOST_KBIT);
+    Benchmark.requireWithin("--delay-ms", delayMillis, 0, MAX_DELAY_MILLIS);
+    Benchmark.requireWithin("--uplink-kbit", uplinkKbit, 0, MAX_KBIT);
     Benchmark.requireWithin(
         "--stopped", stopped, 0, validators - (int) Quorum.agreementNeeded(validators));
   }

@@ -24,7 +24,7 @@ final class RestConnection implements AutoCloseable {
   private static final int OK = 200;
   private static final Set<Integer> BUSY = Set.of(429, 503);
   private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
-  private static final int MOST_READS = 200;
+  private static final int MAX_READS = 200;
 
   private final Socket socket;
   private final InputStream in;
@@ -44,7 +44,7 @@ final class RestConnection implements AutoCloseable {
   /** Returns the body of a resource. It waits while the node is too busy to serve it. */
   Bytes read(String path) throws IOException {
     Response response = get(path);
-    for (int tried = 1; BUSY.contains(response.status()) && tried < MOST_READS; tried++) {
+    for (int tried = 1; BUSY.contains(response.status()) && tried < MAX_READS; tried++) {
       Uninterruptibles.sleepUninterruptibly(BUSY_PAUSE);
       response = get(path);
     }

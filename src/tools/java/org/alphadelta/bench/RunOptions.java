@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 
 /** The command-line options that say how long a benchmark runs its validators, and on what JVM. */
 class RunOptions {
-  static final int MOST_SECONDS = 3_600;
+  static final int MAX_SECONDS = 3_600;
 
   @Option(
       names = "--seconds",
@@ -30,8 +30,8 @@ class RunOptions {
   /** Throws a usage error for the first invalid option, if there is one. */
   void checkOptions() {
 
-    Benchmark.requireWithin("--seconds", seconds, 1, MOST_SECONDS);
-    Benchmark.requireWithin("--warm-up", warmUp, 0, MOST_SECONDS);
+    Benchmark.requireWithin("--seconds", seconds, 1, MAX_SECONDS);
+    Benchmark.requireWithin("--warm-up", warmUp, 0, MAX_SECONDS);
   }
 
   /**

@@ -29,9 +29,9 @@ final class Senders {
    * The smallest transfer size in bytes. It leaves space for any sequence number and the header of
    * a memo field.
    */
-  static final int LEAST_BYTES = 200;
+  static final int MIN_BYTES = 200;
 
-  static final int MOST_BYTES = 1_024;
+  static final int MAX_BYTES = 1_024;
 
   private final ChainId chain;
   private final List<KeyPair> accounts;

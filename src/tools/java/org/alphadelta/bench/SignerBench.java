@@ -31,7 +31,7 @@ final class SignerBench extends Benchmark {
   private static final double TARGET = 1.25;
 
   private static final long BLOCK_INTERVAL_MILLIS = 1;
-  private static final int MOST_ROUNDS = 100;
+  private static final int MAX_ROUNDS = 100;
 
   @Mixin private final LoadOptions load = new LoadOptions();
 
@@ -52,7 +52,7 @@ final class SignerBench extends Benchmark {
   @Override
   void checkOptions() {
     load.checkOptions();
-    requireWithin("--rounds", rounds, 1, MOST_ROUNDS);
+    requireWithin("--rounds", rounds, 1, MAX_ROUNDS);
   }
 
   @Override

@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
     footer = {"  adn bench state --accounts 1000,100000"})
 final class StateBench extends Benchmark {
   private static final List<Integer> TRANSFERS = List.of(1, 100, 1_000);
-  private static final int MOST_ACCOUNTS = 5_000_000;
-  private static final int MOST_PROPOSALS = 10_000;
+  private static final int MAX_ACCOUNTS = 5_000_000;
+  private static final int MAX_PROPOSALS = 10_000;
   private static final int WARM_UP = 5;
   private static final int BLOCKS = 20;
   private static final int PROOFS = 1_000;
@@ -60,8 +60,8 @@ final class StateBench extends Benchmark {
 
   @Override
   void checkOptions() {
-    accounts.forEach(count -> requireWithin("--accounts", count, 1, MOST_ACCOUNTS));
-    requireWithin("--proposals", proposals, 0, MOST_PROPOSALS);
+    accounts.forEach(count -> requireWithin("--accounts", count, 1, MAX_ACCOUNTS));
+    requireWithin("--proposals", proposals, 0, MAX_PROPOSALS);
   }
 
   /**

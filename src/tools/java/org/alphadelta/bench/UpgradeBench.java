@@ -55,7 +55,7 @@ final class UpgradeBench extends ToolCommand {
   /** The voting period is one block longer for this many accounts, so that nodes can copy them. */
   private static final int ACCOUNTS_PER_BLOCK = 2_500;
 
-  private static final int MOST_ACCOUNTS = 5_000_000;
+  private static final int MAX_ACCOUNTS = 5_000_000;
 
   /** The time that nodes get to load their genesis accounts. */
   private static final Duration FIRST_START = Duration.ofMinutes(10);
@@ -102,7 +102,7 @@ final class UpgradeBench extends ToolCommand {
   @Override
   public Integer call() throws IOException {
     List<UpgradeScenario> situations = situations();
-    accounts.forEach(count -> Benchmark.requireWithin("--accounts", count, 1, MOST_ACCOUNTS));
+    accounts.forEach(count -> Benchmark.requireWithin("--accounts", count, 1, MAX_ACCOUNTS));
     Path base = homes.directory("adn-bench");
     say("homes and logs: " + base);
 
@@ -170,7 +170,7 @@ final class UpgradeBench extends ToolCommand {
           () ->
               leavers.stream().allMatch(network::hasStagedAccounts)
                   || nodes.getFirst().newestHeight() >= unhurried);
-      upgrade.pacemaker().advanceTo(unhurried);
+      upgrade.trigger().advanceTo(unhurried);
       if (situation.oneDies()) {
         network.kill(nodes.getLast());
       }

@@ -18,7 +18,7 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
 
   /**
    * The timing of a chain that creates a block only when a transaction is waiting, because its
-   * block interval is a day. A test uses a {@link Pacemaker} to advance the chain to the height
+   * block interval is a day. A test uses a {@link BlockTrigger} to advance the chain to the height
    * that it needs.
    *
    * <p>If a block proposer is down, the other validators also wait a day for its block. The voting
@@ -45,16 +45,16 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
 
   /**
    * Returns the {@code adn genesis create} options for this timing, including the account that the
-   * {@link Pacemaker} needs. There is no minimum block interval, so that a transfer makes a block
-   * at once.
+   * {@link BlockTrigger} needs. There is no minimum block interval, so that a transfer makes a
+   * block at once.
    */
   public List<String> options(NetworkId network) {
-    return options("--account", Pacemaker.account(network));
+    return options("--account", BlockTrigger.account(network));
   }
 
   /**
    * Returns the {@code adn genesis create} options for target chains with this timing that inherit
-   * their accounts, the {@link Pacemaker}'s among them, from the source chains.
+   * their accounts, the {@link BlockTrigger}'s among them, from the source chains.
    */
   public List<String> inheriting() {
     return options("--inherit-accounts");

@@ -186,19 +186,19 @@ public record Launch(
   /**
    * Returns the command line that starts a node.
    *
-   * @param archivist whether this node writes the JVM's class-data archive when it exits, unless a
-   *     valid archive exists. The archive speeds up later node starts.
+   * @param archiveWriter whether this node writes the JVM's class-data archive when it exits,
+   *     unless a valid archive exists. The archive speeds up later node starts.
    */
-  public List<String> node(Path home, boolean archivist) {
-    return adn(List.of("start", "--home", home.toString()), archivist);
+  public List<String> node(Path home, boolean archiveWriter) {
+    return adn(List.of("start", "--home", home.toString()), archiveWriter);
   }
 
   /** Returns the command line of any adn command, like {@link #node}. */
-  public List<String> adn(List<String> arguments, boolean archivist) {
+  public List<String> adn(List<String> arguments, boolean archiveWriter) {
     List<String> command = new ArrayList<>();
     command.add(java.toString());
     if (options.stream().noneMatch(OWN_CHOICE.asPredicate())) {
-      archive.ifPresent(file -> command.addAll(sharing(file, archivist)));
+      archive.ifPresent(file -> command.addAll(sharing(file, archiveWriter)));
     }
     command.addAll(options);
     command.addAll(List.of("-Dadn.launcher=" + launcher, "-cp", classPath, MAIN));
@@ -220,14 +220,14 @@ public record Launch(
   }
 
   /** Returns the options with which the launcher script uses an AOT cache or an archive. */
-  private static List<String> sharing(Path file, boolean archivist) {
+  private static List<String> sharing(Path file, boolean archiveWriter) {
     List<String> sharing = new ArrayList<>();
     int feature = Runtime.version().feature();
     if (file.toString().endsWith(CACHE_SUFFIX)) {
       sharing.add("-XX:AOTCache=" + file);
       sharing.addAll(JvmOptionsFile.options(feature, "aot-cache"));
-    } else if (archivist || Files.exists(file)) {
-      boolean writes = archivist && String.valueOf(file.getFileName()).startsWith(OWN_ARCHIVE);
+    } else if (archiveWriter || Files.exists(file)) {
+      boolean writes = archiveWriter && String.valueOf(file.getFileName()).startsWith(OWN_ARCHIVE);
       sharing.add("-XX:SharedArchiveFile=" + file);
       sharing.addAll(JvmOptionsFile.options(feature, writes ? "own-archive" : "archive"));
     }

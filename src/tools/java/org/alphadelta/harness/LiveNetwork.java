@@ -37,7 +37,7 @@ import org.alphadelta.log.LogCode;
 public final class LiveNetwork implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private static final int MOST_NAMED_ACCOUNTS = 5_000;
+  private static final int MAX_NAMED_ACCOUNTS = 5_000;
 
   /** The genesis balance of each validator and each funded account. */
   public static final long CREDITS = 1_000_000_000_000L;
@@ -48,7 +48,7 @@ public final class LiveNetwork implements AutoCloseable {
   private final Launch launch;
   private final Processes processes;
   private final Thread atExit = new Thread(this::end, "stop-nodes");
-  private final Map<ChainId, Pacemaker> pacemakers = new LinkedHashMap<>();
+  private final Map<ChainId, BlockTrigger> triggers = new LinkedHashMap<>();
   private final SlowLinks links;
 
   private LiveNetwork(
@@ -104,8 +104,8 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /**
-   * Creates a devnet with this timing. Its genesis funds the account with which a {@link Pacemaker}
-   * triggers blocks.
+   * Creates a devnet with this timing. Its genesis funds the account with which a {@link
+   * BlockTrigger} triggers blocks.
    */
   public static LiveNetwork found(Path directory, int validators, ChainTiming timing)
       throws IOException {
@@ -148,7 +148,7 @@ public final class LiveNetwork implements AutoCloseable {
       create.addAll(List.of("--governor", member.name() + "=" + member.address()));
       create.addAll(List.of("--account", member.address() + "=" + CREDITS));
     }
-    if (accounts.size() > MOST_NAMED_ACCOUNTS) {
+    if (accounts.size() > MAX_NAMED_ACCOUNTS) {
       create.addAll(List.of("--accounts", write(network, accounts, directory).toString()));
     } else {
       accounts.forEach(account -> create.addAll(List.of("--account", line(network, account))));
@@ -306,14 +306,15 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the {@link Pacemaker} that makes this chain produce blocks on demand. The pacemaker
+   * Returns the {@link BlockTrigger} that makes this chain produce blocks on demand. The trigger
    * stops when the network is closed.
    */
-  public synchronized Pacemaker pacemaker(ChainId chain) {
-    return pacemakers.computeIfAbsent(
+  public synchronized BlockTrigger trigger(ChainId chain) {
+    return triggers.computeIfAbsent(
         chain,
         key ->
-            Pacemaker.start(key, members.stream().map(LiveMember::node).toList(), Pacemaker.FAST));
+            BlockTrigger.start(
+                key, members.stream().map(LiveMember::node).toList(), BlockTrigger.FAST));
   }
 
   public List<LiveMember> members() {
@@ -376,7 +377,7 @@ public final class LiveNetwork implements AutoCloseable {
    * Starts a node that creates the JVM's class-data archive when it exits gracefully, unless a
    * valid archive exists. The archive speeds up later node starts.
    */
-  public void startArchivist(LiveMember member) {
+  public void startArchiveWriter(LiveMember member) {
     start(member, launch.node(member.home(), true), Map.of());
   }
 
@@ -386,7 +387,7 @@ public final class LiveNetwork implements AutoCloseable {
    */
   public void archiveClasses() {
     LiveMember first = members.getFirst();
-    startArchivist(first);
+    startArchiveWriter(first);
     if (!Waiting.until(PATIENCE, () -> first.status().isPresent())) {
       throw new IllegalStateException(
           "no response from " + first.name() + " within " + PATIENCE.toSeconds() + " s");
@@ -420,7 +421,7 @@ public final class LiveNetwork implements AutoCloseable {
    * Returns the last three lines of a node's log. Error messages quote these lines when the log
    * file is about to be deleted.
    */
-  public String lastWords(LiveMember member) throws IOException {
+  public String logTail(LiveMember member) throws IOException {
     return String.join(
         "; ", Files.readAllLines(log(member)).reversed().stream().limit(3).toList().reversed());
   }
@@ -482,7 +483,7 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   private synchronized void end() {
-    pacemakers.values().forEach(Pacemaker::close);
+    triggers.values().forEach(BlockTrigger::close);
     stop(members);
     processes.names().forEach(processes::kill);
     processes.close();

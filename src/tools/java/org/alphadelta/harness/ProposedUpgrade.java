@@ -24,7 +24,7 @@ import org.alphadelta.core.chain.NetworkId;
  * @param activation the Alpha height at which the upgrade takes effect
  */
 public record ProposedUpgrade(
-    String id, GenesisPairId target, long activation, Pacemaker pacemaker) {
+    String id, GenesisPairId target, long activation, BlockTrigger trigger) {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   /**
@@ -79,8 +79,8 @@ public record ProposedUpgrade(
     GenesisPairId target = HomeSetup.QUIET.genesis(parameters, next, Optional.of(source), all);
 
     LiveMember proposer = network.members().getFirst();
-    Pacemaker pacemaker = network.pacemaker(source.chain(ChainKind.ALPHA));
-    pacemaker.advanceTo(ChainTiming.DELTA_GATE + 1);
+    BlockTrigger trigger = network.trigger(source.chain(ChainKind.ALPHA));
+    trigger.advanceTo(ChainTiming.DELTA_GATE + 1);
     await("Alpha that accepts proposals", () -> proposer.newestHeight() > ChainTiming.DELTA_GATE);
     // Rounded up to a height that leaves out one proposer, see holdBeforeActivation.
     int members = network.members().size();
@@ -89,7 +89,7 @@ public record ProposedUpgrade(
     propose(network, proposer, activation);
     await("proposal in a block", () -> !proposals(proposer).isEmpty());
     return new ProposedUpgrade(
-        proposals(proposer).getFirst().proposalId().hex(), target, activation, pacemaker);
+        proposals(proposer).getFirst().proposalId().hex(), target, activation, trigger);
   }
 
   /**
@@ -167,7 +167,7 @@ public record ProposedUpgrade(
    */
   public void holdBeforeActivation(LiveMember member) {
     long height = activation - 3;
-    pacemaker.runTo(height);
+    trigger.runTo(height);
     await(
         "Alpha block " + height + " and Delta block 1 at " + member.name(),
         () -> member.height(ChainKind.ALPHA) >= height && member.height(ChainKind.DELTA) > 0);
@@ -178,7 +178,7 @@ public record ProposedUpgrade(
    * returns at once.
    */
   public void activate() {
-    pacemaker.runTo(activation);
+    trigger.runTo(activation);
   }
 
   public static void adn(Object... arguments) {

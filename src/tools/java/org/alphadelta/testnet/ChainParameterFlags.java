@@ -16,12 +16,12 @@ import picocli.CommandLine.Option;
  */
 final class ChainParameterFlags {
 
-  private static final long LEAST_INTERVAL_MS = 50;
-  private static final long MOST_INTERVAL_MS = 10_000;
+  private static final long MIN_INTERVAL_MS = 50;
+  private static final long MAX_INTERVAL_MS = 10_000;
 
-  private static final long LEAST_VOTING = 10;
+  private static final long MIN_VOTING = 10;
   private static final long BLOCKS_TO_VERIFY = 30;
-  private static final long MOST_BLOCKS = 10_000;
+  private static final long MAX_BLOCKS = 10_000;
 
   @Option(
       names = "--block-interval-ms",
@@ -124,12 +124,12 @@ final class ChainParameterFlags {
     List<String> lines = new ArrayList<>();
     long interval = intervalMillis();
     long least = leastNotice(validators);
-    within(lines, "--block-interval-ms", interval, LEAST_INTERVAL_MS, MOST_INTERVAL_MS);
+    within(lines, "--block-interval-ms", interval, MIN_INTERVAL_MS, MAX_INTERVAL_MS);
     minBlockInterval.ifPresent(ms -> within(lines, "--min-block-interval-ms", ms, 0, interval));
-    within(lines, "--voting-period", votingPeriod(validators), LEAST_VOTING, MOST_BLOCKS);
-    within(lines, "--freeze", blocks(freeze), 1, MOST_BLOCKS);
-    within(lines, "--delta-min-alpha-blocks", blocks(deltaMinAlphaBlocks), 1, MOST_BLOCKS);
-    within(lines, "--notice", notice(validators), least, MOST_BLOCKS);
+    within(lines, "--voting-period", votingPeriod(validators), MIN_VOTING, MAX_BLOCKS);
+    within(lines, "--freeze", blocks(freeze), 1, MAX_BLOCKS);
+    within(lines, "--delta-min-alpha-blocks", blocks(deltaMinAlphaBlocks), 1, MAX_BLOCKS);
+    within(lines, "--notice", notice(validators), least, MAX_BLOCKS);
     long activation = votingPeriod(validators) + notice(validators) + spareBlocks;
     within(lines, "--horizon", blocks(horizon), activation, Long.MAX_VALUE);
     return lines;

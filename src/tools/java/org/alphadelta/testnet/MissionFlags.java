@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
  * number of validators, and how they vote.
  */
 final class MissionFlags {
-  private static final int LEAST_VALIDATORS = 4;
+  private static final int MIN_VALIDATORS = 4;
 
   /** The maximum number of validators. It is low because each is a process on this machine. */
-  private static final int MOST_VALIDATORS = 16;
+  private static final int MAX_VALIDATORS = 16;
 
   /** The Yes voters must be a quorum of the new chains before the newcomer has joined. */
-  private static final int LEAST_LEAVERS = 3;
+  private static final int MIN_LEAVERS = 3;
 
   private static final int VALIDATORS = 5;
   private static final int MORE_VALIDATORS = 7;
@@ -110,7 +110,7 @@ final class MissionFlags {
 
   int size() {
     if (changeValidators || (late && endsInMainnet())) {
-      return validators.orElse(LEAST_VALIDATORS);
+      return validators.orElse(MIN_VALIDATORS);
     }
     return validators.orElse(staying.isPresent() || late ? MORE_VALIDATORS : VALIDATORS);
   }
@@ -134,17 +134,17 @@ final class MissionFlags {
     } else if (!Progression.allows(from, 0, to, to == from ? 1 : 0)) {
       lines.add("--to: found " + to + ", expected " + from + " or a network that follows it");
     }
-    if (size() < LEAST_VALIDATORS || size() > MOST_VALIDATORS) {
+    if (size() < MIN_VALIDATORS || size() > MAX_VALIDATORS) {
       lines.add(
           "--validators: found "
               + size()
               + ", expected "
-              + LEAST_VALIDATORS
+              + MIN_VALIDATORS
               + " to "
-              + MOST_VALIDATORS);
+              + MAX_VALIDATORS);
       return lines;
     }
-    int fewest = endsInMainnet() ? LEAST_VALIDATORS : MORE_VALIDATORS;
+    int fewest = endsInMainnet() ? MIN_VALIDATORS : MORE_VALIDATORS;
     int staysWhenLate = endsInMainnet() ? 0 : 1;
     if (late && (oneShort || stay() != staysWhenLate || size() < fewest)) {
       lines.add(
@@ -154,7 +154,7 @@ final class MissionFlags {
               + staysWhenLate
               + ", and cannot be combined with --one-short.");
     }
-    int most = size() - LEAST_LEAVERS - (oneShort ? 1 : 0);
+    int most = size() - MIN_LEAVERS - (oneShort ? 1 : 0);
     int stay = stay();
     if (stay < 0 || stay > most) {
       lines.add(
@@ -165,7 +165,7 @@ final class MissionFlags {
               + ", expected 0 to "
               + most
               + ", because at least "
-              + LEAST_LEAVERS
+              + MIN_LEAVERS
               + " validators must move to the target chains");
     }
     return lines;

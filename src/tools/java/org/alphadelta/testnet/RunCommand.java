@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     })
 final class RunCommand extends AdnCommand {
   /** A node cannot run in less memory, so a lower limit must be a mistake. */
-  private static final long LEAST_RESIDENT_MIB = 64;
+  private static final long MIN_RESIDENT_MIB = 64;
 
   private final CliContext context;
 
@@ -108,12 +108,9 @@ final class RunCommand extends AdnCommand {
 
   private List<String> mistakes() {
     List<String> lines = new ArrayList<>();
-    if (maxResidentMib < LEAST_RESIDENT_MIB) {
+    if (maxResidentMib < MIN_RESIDENT_MIB) {
       lines.add(
-          "--max-resident-mb: found "
-              + maxResidentMib
-              + ", expected at least "
-              + LEAST_RESIDENT_MIB);
+          "--max-resident-mb: found " + maxResidentMib + ", expected at least " + MIN_RESIDENT_MIB);
     }
     if (keep && flags.endsInMainnet() && until.equals(Optional.of(ScenarioStep.VOTES))) {
       lines.add("Nothing restarts a kept node at its handover to mainnet. Use --until swap.");

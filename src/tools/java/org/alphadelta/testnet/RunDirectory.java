@@ -23,7 +23,7 @@ record RunDirectory(Path root) {
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
   private static final String LOCAL = "local";
   private static final String LATEST = "latest";
-  private static final int MOST_IN_ONE_SECOND = 100;
+  private static final int MAX_IN_ONE_SECOND = 100;
 
   /**
    * Creates the directory for a new test run below {@code base}, and makes {@code base/latest}
@@ -32,7 +32,7 @@ record RunDirectory(Path root) {
   static RunDirectory create(Path base, LocalDateTime now) throws IOException {
     Files.createDirectories(base);
     String name = NAME.format(now);
-    for (int i = 1; i <= MOST_IN_ONE_SECOND; i++) {
+    for (int i = 1; i <= MAX_IN_ONE_SECOND; i++) {
       Path root = base.resolve(i == 1 ? name : name + "-" + i);
       if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
         Files.createDirectory(root);
@@ -45,7 +45,7 @@ record RunDirectory(Path root) {
     throw new IOException(
         base
             + ": too many runs in one second ("
-            + MOST_IN_ONE_SECOND
+            + MAX_IN_ONE_SECOND
             + " are named "
             + name
             + "). Try again.");

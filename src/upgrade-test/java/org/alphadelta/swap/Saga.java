@@ -34,7 +34,7 @@ import org.alphadelta.store.disk.DiskFailure;
  * after any event.
  */
 final class Saga {
-  private static final int MOST_COMMANDS = 200;
+  private static final int MAX_COMMANDS = 200;
 
   private final SwapWorld world;
   private final SwapWork work;
@@ -109,7 +109,7 @@ final class Saga {
 
   private void drain() {
     for (int handled = 0; !mailbox.isEmpty(); handled++) {
-      if (handled > MOST_COMMANDS) {
+      if (handled > MAX_COMMANDS) {
         throw new AssertionError("the upgrade runs in circles at " + state);
       }
       handle(mailbox.remove());

@@ -128,7 +128,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
     this.sync =
-        new BlockSync<>(own, peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
+        new BlockSync<>(own, peer -> peer.peerClass() == PeerClass.UNTRUSTED, clock.millis());
     this.announcer = new HeightAnnouncer(clock, sync, this::status, this::reportClock);
     this.trust = environment.node().trust();
     this.trail = new HeaderTrail<>(head.chain());
@@ -242,7 +242,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
           warnMissingBlock(connection);
         }
         List<CertifiedBlock> buffered = sync.answered(connection, ok.value(), head, clock.millis());
-        if (connection.peerClass() != PeerClass.STRANGER) {
+        if (connection.peerClass() != PeerClass.UNTRUSTED) {
           early.start(head, buffered);
         }
         applyNext();
@@ -256,7 +256,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    * peer has pruned the block or has started from a later snapshot.
    */
   private void warnMissingBlock(PeerConnection peer) {
-    if (peer.peerClass() != PeerClass.STRANGER) {
+    if (peer.peerClass() != PeerClass.UNTRUSTED) {
       LogCode.CHAIN_BLOCK_MISSING.log(
           "{} does not keep block {} of {}; if no peer does, see docs/runbooks/node-behind.md",
           peer.address(),

@@ -99,7 +99,7 @@ final class ConsensusPeers {
         Streams.concat(
                 of(PeerClass.MEMBER).filter(peer -> !says(peer, Verdict.MEMBER)),
                 of(PeerClass.PINNED),
-                of(PeerClass.STRANGER).limit(MAX_OBSERVERS))
+                of(PeerClass.UNTRUSTED).limit(MAX_OBSERVERS))
             .toList(),
         message instanceof ConsensusMessage.ProposalMessage whole ? whole.withoutBody() : message);
   }

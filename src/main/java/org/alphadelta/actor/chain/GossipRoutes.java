@@ -58,7 +58,7 @@ final class GossipRoutes {
 
   /** Returns whether a peer can get new transactions. Other peers would only send them back. */
   static boolean receivesGossip(PeerConnection peer) {
-    return peer.peerClass() != PeerClass.STRANGER || !peer.sentryOf().isEmpty();
+    return peer.peerClass() != PeerClass.UNTRUSTED || !peer.sentryOf().isEmpty();
   }
 
   /** Returns the recipients of each new transaction from this source, for the current peers. */

@@ -50,7 +50,7 @@ public final class MemberHeights {
    * The part of the block interval that may have passed on a chain when a pause begins. It is a
    * little over half, so that one of two evenly alternating chains always qualifies.
    */
-  private static final double MOST_OF_INTERVAL = 0.55;
+  private static final double MAX_OF_INTERVAL = 0.55;
 
   private record Announced(long height, long atMillis) {}
 
@@ -309,7 +309,7 @@ public final class MemberHeights {
 
   private static boolean leavesTime(
       ChainHeights chain, ChainHeights last, ValidatorKeys validator) {
-    return last.storedMillis - chain.storedMillis <= MOST_OF_INTERVAL * last.intervalMillis
+    return last.storedMillis - chain.storedMillis <= MAX_OF_INTERVAL * last.intervalMillis
         && !chain.awaitsProposalOf(validator);
   }
 

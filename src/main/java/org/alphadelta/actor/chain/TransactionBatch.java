@@ -128,7 +128,7 @@ sealed interface TransactionBatch {
      */
     @Override
     public PeerClass from() {
-      return isLocal ? PeerClass.PINNED : PeerClass.STRANGER;
+      return isLocal ? PeerClass.PINNED : PeerClass.UNTRUSTED;
     }
 
     @Override

@@ -92,7 +92,7 @@ final class GenesisDownloads {
   private Map<Hash, Agreed> admit(Map<Hash, Agreed> agreed, Collection<PeerConnection> peers) {
     Set<Hash> reserved =
         peers.stream()
-            .filter(peer -> peer.peerClass() != PeerClass.STRANGER)
+            .filter(peer -> peer.peerClass() != PeerClass.UNTRUSTED)
             .flatMap(
                 peer ->
                     offered.mostAttested(peer).filter(agreed::containsKey).limit(PER_KNOWN_PEER))

@@ -124,7 +124,7 @@ final class HistorySearch {
   void opened(PeerConnection peer) {
     ask(peer);
     poll.ifPresent(clock -> clock.asked(peer));
-    if (!peer.inbound() || peer.peerClass() != PeerClass.STRANGER) {
+    if (!peer.inbound() || peer.peerClass() != PeerClass.UNTRUSTED) {
       catchUps.forEach(clock -> clock.asked(peer));
     }
   }

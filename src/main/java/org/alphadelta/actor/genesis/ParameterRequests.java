@@ -42,7 +42,7 @@ final class ParameterRequests {
     if (!contains(cid)) {
       Missing file =
           new Missing(
-              new ChunkRequests<>(List.of(cid), peer -> peer.peerClass() != PeerClass.STRANGER),
+              new ChunkRequests<>(List.of(cid), peer -> peer.peerClass() != PeerClass.UNTRUSTED),
               ticks);
       missing.put(cid, file);
       ask(file);

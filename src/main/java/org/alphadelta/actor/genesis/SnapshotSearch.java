@@ -145,7 +145,7 @@ final class SnapshotSearch {
   private boolean isHeard(PeerConnection peer) {
     boolean known =
         openedAfter.containsKey(peer)
-            || (!peer.inbound() && peer.peerClass() != PeerClass.STRANGER);
+            || (!peer.inbound() && peer.peerClass() != PeerClass.UNTRUSTED);
     return (known ? emptyOffers.count(peer.address()) : emptyOffers.size()) < MAX_EMPTY_OFFERS;
   }
 

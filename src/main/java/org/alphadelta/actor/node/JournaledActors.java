@@ -4,7 +4,7 @@ import java.util.List;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.genesis.GenesisFetcher;
-import org.alphadelta.actor.governance.CommitteeClerk;
+import org.alphadelta.actor.governance.ChangeVoter;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.core.chain.ChainKind;
@@ -19,7 +19,7 @@ public final class JournaledActors {
   /** Returns the initial state of each actor. */
   public static List<Journaled<?, ?>> start() {
     return List.of(
-        CommitteeClerk.start(),
+        ChangeVoter.start(),
         EvidenceKeeper.start(ChainKind.ALPHA),
         EvidenceKeeper.start(ChainKind.DELTA),
         GenesisFetcher.start(),

@@ -25,7 +25,7 @@ import org.alphadelta.actor.chain.OpenRelays;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
-import org.alphadelta.actor.governance.CommitteeClerk;
+import org.alphadelta.actor.governance.ChangeVoter;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.mesh.PeerLog;
@@ -94,7 +94,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   record FromPair(ChainPair.Notification notification) implements Command {}
 
-  record FromInheritor(Inheritor.Progress progress) implements Command {}
+  record FromStateMigrator(StateMigrator.Progress progress) implements Command {}
 
   /** Peers have proven that the Delta of the pair with this Alpha genesis hash has closed. */
   record ClosingFound(Hash source) implements Command {}
@@ -254,11 +254,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       }
       case FromGenesisStore from -> onGenesisStore(from.notification());
       case FromPair from -> onPair(from.notification());
-      case FromInheritor(Inheritor.Progress progress) -> {
+      case FromStateMigrator(StateMigrator.Progress progress) -> {
         board.awaited(progress.pair().id(), progress.awaited());
-        launcher.inheritors().progressed(progress);
+        launcher.migrators().progressed(progress);
       }
-      case ClosingFound(Hash source) -> launcher.inheritors().closed(source);
+      case ClosingFound(Hash source) -> launcher.migrators().closed(source);
       case Fetched file -> children.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
       case FromKeeper from -> board.kept(from.notification());
     }
@@ -298,7 +298,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
           pairs.of(start.pair()).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
       case UpgradeProtocol.FetchParameters fetch ->
           children.genesisStore().tell(new GenesisStore.Fetch(fetch.cid(), fetched));
-      case UpgradeProtocol.FindClosing find -> launcher.inheritors().findClosing(find.target());
+      case UpgradeProtocol.FindClosing find -> launcher.migrators().findClosing(find.target());
       case UpgradeProtocol.Progress progress -> board.upgrade(progress);
       case UpgradeProtocol.Foreseen foreseen -> board.foreseen(foreseen);
       case UpgradeProtocol.NoUpgrade none -> board.noUpgrade();
@@ -369,7 +369,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     switch (notification) {
       case ChainPair.Advanced advanced -> {
         board.advanced(advanced);
-        launcher.inheritors().advanced(advanced);
+        launcher.migrators().advanced(advanced);
         if (advanced.kind() == ChainKind.ALPHA) {
           children
               .assembler()
@@ -377,9 +377,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         }
         boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
         children
-            .clerk()
+            .changeVoter()
             .tell(
-                new CommitteeClerk.Observe(
+                new ChangeVoter.Observe(
                     advanced.pair().alpha(),
                     advanced.view().head(),
                     advanced.freshness().isBehind(advanced.clockAheadMillis()),

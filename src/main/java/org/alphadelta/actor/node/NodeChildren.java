@@ -16,7 +16,7 @@ import org.alphadelta.actor.chain.PairLinks;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
-import org.alphadelta.actor.governance.CommitteeClerk;
+import org.alphadelta.actor.governance.ChangeVoter;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.mesh.Peers;
@@ -33,7 +33,7 @@ record NodeChildren(
     OpenRelays relays,
     ActorRef<Governor.Command> governor,
     ActorRef<Ratifier.Command> ratifier,
-    ActorRef<CommitteeClerk.Command> clerk,
+    ActorRef<ChangeVoter.Command> changeVoter,
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
     Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence) {
   NodeChildren {
@@ -84,7 +84,7 @@ record NodeChildren(
                 node,
                 Ratifier.create(listeners.ratifier(), setup.journaling(), assembler),
                 "ratifier"),
-            onDisk(node, CommitteeClerk.create(environment, setup.journaling()), "committee-clerk"),
+            onDisk(node, ChangeVoter.create(environment, setup.journaling()), "committee-clerk"),
             upgrade,
             keepers(node, setup, listeners.evidence()));
     node.watch(peers);

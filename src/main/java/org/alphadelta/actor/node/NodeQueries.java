@@ -12,7 +12,7 @@ import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
-import org.alphadelta.actor.governance.CommitteeClerk;
+import org.alphadelta.actor.governance.ChangeVoter;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.Hash;
@@ -81,10 +81,10 @@ record NodeQueries(
       case Broadcast broadcast -> broadcast(broadcast);
       case Submit(var kind, Draft draft, var replyTo)
           when draft.payload() instanceof Payload.ProposeChange asked ->
-          children.clerk().tell(new CommitteeClerk.Propose(asked.change(), replyTo));
+          children.changeVoter().tell(new ChangeVoter.Propose(asked.change(), replyTo));
       case Submit(var kind, Draft draft, var replyTo)
           when draft.payload() instanceof Payload.VoteOnChange vote ->
-          children.clerk().tell(new CommitteeClerk.Vote(vote.change(), vote.ballot(), replyTo));
+          children.changeVoter().tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), replyTo));
       case Submit submit -> submit(submit);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade());
     }

@@ -34,7 +34,7 @@ final class PairLauncher {
   private final NodeChildren children;
   private final OpenPairs pairs;
   private final Runnable started;
-  private final Inheritors inheritors;
+  private final StateMigrators migrators;
   private StartGate gate;
   private boolean searched;
 
@@ -51,20 +51,20 @@ final class PairLauncher {
     this.children = children;
     this.pairs = pairs;
     this.started = started;
-    this.inheritors =
-        new Inheritors(
+    this.migrators =
+        new StateMigrators(
             node, new ChainEnvironment(environment, setup.chains()), children.fetcher(), pairs);
     this.gate = StartGate.closed(children.upgrade().isPresent());
   }
 
-  Inheritors inheritors() {
-    return inheritors;
+  StateMigrators migrators() {
+    return migrators;
   }
 
   /** Records that the search for a snapshot of the upgraded chain has ended. */
   void snapshotSearched() {
     searched = true;
-    inheritors.snapshotSearched();
+    migrators.snapshotSearched();
     update(UnaryOperator.identity());
   }
 
@@ -177,7 +177,7 @@ final class PairLauncher {
       ref.tell(new ChainPair.StartDelta());
     }
     pairs.hold(id, ref);
-    inheritors.opened(pair);
+    migrators.opened(pair);
     children.assembler().tell(new CertificateAssembler.Opened(id, ref));
   }
 

@@ -50,6 +50,6 @@ record ConnectionLog(RemotePeer other) {
   }
 
   private boolean isUntrusted() {
-    return other.peerClass() == PeerClass.STRANGER;
+    return other.peerClass() == PeerClass.UNTRUSTED;
   }
 }

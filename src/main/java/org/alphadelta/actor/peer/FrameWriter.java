@@ -43,7 +43,7 @@ final class FrameWriter {
    * written to the socket.
    */
   boolean send(SharedFrame frame, Runnable then) {
-    boolean untrusted = other.holder().peerClass() == PeerClass.STRANGER;
+    boolean untrusted = other.holder().peerClass() == PeerClass.UNTRUSTED;
     if (queue.size() >= (untrusted ? MAX_UNTRUSTED_FRAMES : MAX_FRAMES)) {
       return false;
     }

@@ -35,7 +35,7 @@ public final class PeerMemory {
 
     private static Part of(PeerClass peerClass) {
       return switch (peerClass) {
-        case STRANGER -> UNTRUSTED;
+        case UNTRUSTED -> UNTRUSTED;
         case PINNED, MEMBER -> TRUSTED;
       };
     }

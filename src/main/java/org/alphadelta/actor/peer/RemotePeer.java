@@ -43,12 +43,12 @@ final class RemotePeer {
 
   /** Returns the peer's trust level. Every peer is untrusted until its handshake is complete. */
   PeerClass peerClass() {
-    return connection.map(PeerConnection::peerClass).orElse(PeerClass.STRANGER);
+    return connection.map(PeerConnection::peerClass).orElse(PeerClass.UNTRUSTED);
   }
 
   /** Returns whether this is an untrusted inbound peer. */
   boolean isUntrustedInbound() {
-    return origin.side() == Side.LISTENER && peerClass() == PeerClass.STRANGER;
+    return origin.side() == Side.LISTENER && peerClass() == PeerClass.UNTRUSTED;
   }
 
   /**
@@ -61,8 +61,8 @@ final class RemotePeer {
     if (account.isPresent()) {
       return new CostOwner(PeerClass.MEMBER, CostAccount.single(account.get()), peer);
     }
-    return peerClass() == PeerClass.STRANGER
-        ? new CostOwner(PeerClass.STRANGER, origin.account(), peer)
+    return peerClass() == PeerClass.UNTRUSTED
+        ? new CostOwner(PeerClass.UNTRUSTED, origin.account(), peer)
         : new CostOwner(
             PeerClass.PINNED, CostAccount.single(connection.orElseThrow().nodeKey()), peer);
   }
@@ -79,7 +79,7 @@ final class RemotePeer {
             origin.side() == Side.LISTENER,
             origin.address(),
             new PeerClassification(
-                PeerClass.STRANGER,
+                PeerClass.UNTRUSTED,
                 shaken.validatorKeys(),
                 origin instanceof ConnectionOrigin.Listened from
                     ? Optional.of(from.range())

@@ -3,7 +3,7 @@
  * use a connection through {@link org.alphadelta.actor.peer.PeerConnection}.
  *
  * <p>Peers fall into three classes: committee members ({@code MEMBER}), peers that the operator
- * configured ({@code PINNED}) and untrusted peers ({@code STRANGER}). Each class has its own
+ * configured ({@code PINNED}) and untrusted peers ({@code UNTRUSTED}). Each class has its own
  * limits.
  *
  * <p>This package must not depend on the other actor subpackages or interpret chain and genesis

@@ -20,7 +20,7 @@ final class ClientTimeShare {
    * The rate limit counts every request as taking at least this many nanoseconds. The minimum
    * accounts for reading from and writing to the socket.
    */
-  static final long LEAST_NANOS = 125_000;
+  static final long MIN_NANOS = 125_000;
 
   /**
    * The burst allowance of the rate limit, in nanoseconds. While a port is idle it saves up at most
@@ -99,7 +99,7 @@ final class ClientTimeShare {
     lock.lock();
     try {
       long now = clock.nanos();
-      long price = (long) (part * Math.max(LEAST_NANOS, now - begunNanos));
+      long price = (long) (part * Math.max(MIN_NANOS, now - begunNanos));
       nextNanos = now + debt.charge(Math.min(price, LONGEST_NANOS - debt.owedNanos(now)), now);
     } finally {
       wakeFirstAndUnlock();

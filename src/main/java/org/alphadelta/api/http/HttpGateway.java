@@ -33,14 +33,14 @@ public final class HttpGateway {
   /** A whole 503 response, for a connection that is closed to make room. */
   static final Bytes BUSY_RESPONSE = withoutJetty(busy());
 
-  private static final int MOST_SERVED = 4;
+  private static final int MAX_SERVED = 4;
   private static final int QUEUE_SECONDS = 10;
 
   /**
    * The maximum number of requests with a body that one client may have pending. Further requests
    * get status 429.
    */
-  static final int MOST_SUBMITTED = 50;
+  static final int MAX_SUBMITTED = 50;
 
   /** Reading requests gets this many times less time than working on them. */
   private static final int READING_PART = 2;
@@ -54,13 +54,13 @@ public final class HttpGateway {
   private final Optional<HttpMetrics> metrics;
   private final RequestSlots requests;
   private final AtomicBoolean hasReportedProxy = new AtomicBoolean();
-  private final Semaphore served = new Semaphore(MOST_SERVED, true);
+  private final Semaphore served = new Semaphore(MAX_SERVED, true);
 
   /**
    * An extra queue that requests with a body must pass before they join the main request queue. It
    * keeps them from crowding out read-only queries.
    */
-  private final Semaphore submitting = new Semaphore(MOST_SERVED, true);
+  private final Semaphore submitting = new Semaphore(MAX_SERVED, true);
 
   private final Map<Client, Integer> submitted = new ConcurrentHashMap<>();
   private final LargeAnswers large = new LargeAnswers(MonotonicClock.system());
@@ -232,8 +232,8 @@ public final class HttpGateway {
     Client client = exchange.connection().client();
     int waiting = submitted.merge(client, 1, Integer::sum);
     try {
-      return waiting > MOST_SUBMITTED
-          ? overloaded(MOST_SUBMITTED)
+      return waiting > MAX_SUBMITTED
+          ? overloaded(MAX_SUBMITTED)
           : inTurns(operation.forOneRequest(), whole, exchange);
     } finally {
       submitted.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);

@@ -15,7 +15,7 @@ final class LargeAnswers {
   /** A response with more bytes than this is large. */
   static final int BYTES = 64 * 1024;
 
-  private static final int MOST = 4;
+  private static final int MAX = 4;
   private static final Duration FAIR_TIME = Duration.ofSeconds(2);
 
   private final MonotonicClock clock;
@@ -31,7 +31,7 @@ final class LargeAnswers {
    */
   synchronized boolean begin(Exchange exchange) {
     long now = clock.nanos();
-    if (sending.size() >= MOST) {
+    if (sending.size() >= MAX) {
       Iterator<Map.Entry<Exchange, Long>> all = sending.entrySet().iterator();
       Map.Entry<Exchange, Long> oldest = all.next();
       if (now - oldest.getValue() < FAIR_TIME.toNanos()) {

@@ -4,7 +4,7 @@ import java.util.List;
 import org.alphadelta.core.codec.DecodingRejection;
 import org.alphadelta.governance.ChangeOutlook;
 import org.alphadelta.governance.ChangeRejections;
-import org.alphadelta.governance.ClerkState;
+import org.alphadelta.governance.ChangeVoterState;
 import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.ledger.LedgerRejections;
 
@@ -40,7 +40,7 @@ public final class Refusals {
           ChangeRejections.ALREADY_OPEN,
           ChangeRejections.ALREADY_VOTED,
           ChangeOutlook.NO_QUORUM,
-          ClerkState.STILL_SENDING,
+          ChangeVoterState.STILL_SENDING,
           LedgerRejections.WRONG_SEQUENCE,
           LedgerRejections.INSUFFICIENT_BALANCE,
           LedgerRejections.SEQUENCE_EXHAUSTED,

@@ -17,7 +17,7 @@ import org.alphadelta.core.condition.ConditionCode;
  */
 public final class FullDiskRoutes {
   /** No route has a path with more segments. */
-  private static final int MOST_SEGMENTS = 8;
+  private static final int MAX_SEGMENTS = 8;
 
   private FullDiskRoutes() {}
 
@@ -29,7 +29,7 @@ public final class FullDiskRoutes {
             "/metrics",
             "The full disk",
             call -> completedFuture(Metrics.ofFullDisk(freeBytes.getAsLong()))));
-    for (int segments = 1; segments <= MOST_SEGMENTS; segments++) {
+    for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
       all.add(
           Operation.get(
               "/{any}".repeat(segments), "Any other query", call -> completedFuture(refusal())));

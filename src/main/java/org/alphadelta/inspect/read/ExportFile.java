@@ -95,7 +95,7 @@ public final class ExportFile implements RecordSource {
   }
 
   private void add(long offset, String what) {
-    if (findings.size() < Findings.MOST_OF_A_KIND) {
+    if (findings.size() < Findings.MAX_OF_A_KIND) {
       findings.add(Finding.of(Finding.Kind.DAMAGED, file, offset, what));
     }
   }

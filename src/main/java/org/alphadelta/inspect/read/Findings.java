@@ -10,13 +10,13 @@ import java.util.Map;
  * a limited number of each kind, because a forged journal can have a problem in every event.
  */
 public final class Findings {
-  static final int MOST_OF_A_KIND = 200;
+  static final int MAX_OF_A_KIND = 200;
 
   private final List<Finding> all = new ArrayList<>();
   private final Map<Finding.Kind, Integer> counts = new EnumMap<>(Finding.Kind.class);
 
   public void add(Finding finding) {
-    if (counts.getOrDefault(finding.kind(), 0) < MOST_OF_A_KIND && !all.contains(finding)) {
+    if (counts.getOrDefault(finding.kind(), 0) < MAX_OF_A_KIND && !all.contains(finding)) {
       counts.merge(finding.kind(), 1, Integer::sum);
       all.add(finding);
     }

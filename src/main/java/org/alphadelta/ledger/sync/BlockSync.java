@@ -45,7 +45,7 @@ public final class BlockSync<P> {
 
   static final long ANSWER_MILLIS = 3_000;
   static final long REST_MILLIS = 3_000;
-  private static final int MOST_DOUBLINGS = 4;
+  private static final int MAX_DOUBLINGS = 4;
 
   /**
    * A timestamp that is earlier than all others. Zero cannot serve, because a monotonic clock may
@@ -99,7 +99,7 @@ public final class BlockSync<P> {
     }
 
     PeerState failed(long nowMillis) {
-      long rest = REST_MILLIS << Math.min(failures, MOST_DOUBLINGS);
+      long rest = REST_MILLIS << Math.min(failures, MAX_DOUBLINGS);
       return new PeerState(claim, turn, failures + 1, nowMillis + rest, askedFrom);
     }
   }

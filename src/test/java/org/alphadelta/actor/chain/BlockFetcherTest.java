@@ -73,7 +73,7 @@ class BlockFetcherTest extends ActorSystemTest {
 
   /** Connects, and claims a height. */
   private FakePeer peer(String name, long height) {
-    return peer(name, PeerClass.STRANGER, height);
+    return peer(name, PeerClass.UNTRUSTED, height);
   }
 
   private FakePeer peer(String name, PeerClass peerClass, long height) {
@@ -234,7 +234,7 @@ class BlockFetcherTest extends ActorSystemTest {
   }
 
   @Test
-  void strangersThatClaimHeightsCostNoTimeWhileAMemberCanHelp() {
+  void outsidersThatClaimHeightsCostNoTimeWhileAMemberCanHelp() {
     for (int i = 0; i < 20; i++) {
       peer("silent " + i, Long.MAX_VALUE);
     }

@@ -199,8 +199,8 @@ class ConsensusTest extends ActorSystemTest {
   }
 
   @Test
-  void fewStrangersSeeAProposalAndNoneItsBlock() {
-    List<FakePeer> strangers =
+  void fewOutsidersSeeAProposalAndNoneItsBlock() {
+    List<FakePeer> outsiders =
         IntStream.rangeClosed(0, ConsensusPeers.MAX_OBSERVERS)
             .mapToObj(
                 i ->
@@ -208,10 +208,10 @@ class ConsensusTest extends ActorSystemTest {
                         .connects())
             .toList();
     propose();
-    assertThat(strangers.getFirst().hears(PeerMessage.ConsensusFrame.class).message())
+    assertThat(outsiders.getFirst().hears(PeerMessage.ConsensusFrame.class).message())
         .isInstanceOfSatisfying(
             ConsensusMessage.ProposalMessage.class, seen -> assertThat(seen.body()).isEmpty());
-    strangers.getLast().hearsNothing();
+    outsiders.getLast().hearsNothing();
   }
 
   /** A member that is behind would disconnect this validator for a large block. */

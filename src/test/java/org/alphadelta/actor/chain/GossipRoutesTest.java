@@ -100,7 +100,7 @@ class GossipRoutesTest {
   @Test
   void aSentryStandsForItsMemberButPassesTransfersOnlyToMembers() {
     List<PeerConnection> before = entries();
-    PeerConnection sentry = PeerRoles.sentryOf(Actors.v(3), connect("sentry", PeerClass.STRANGER));
+    PeerConnection sentry = PeerRoles.sentryOf(Actors.v(3), connect("sentry", PeerClass.UNTRUSTED));
     assertThat(entries()).as("a direct link is better").isEqualTo(before);
     peers.remove(members.getLast());
     assertThat(entries())

@@ -378,7 +378,7 @@ class MempoolTest extends ActorSystemTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, PINNED", "false, STRANGER"})
+  @CsvSource({"true, PINNED", "false, UNTRUSTED"})
   void onlyRemoteClientsShareTheBudgetOfUntrustedPeers(boolean isLocal, PeerClass budget) {
     var batch = new TransactionBatch.Submitted(List.of(pay(2, 0)), isLocal, results -> {});
     assertThat(batch.from()).isEqualTo(budget);
@@ -615,7 +615,7 @@ class MempoolTest extends ActorSystemTest {
   @ParameterizedTest
   @ValueSource(longs = {40, 1})
   void anUnsignedProposalInAMembersNameEndsTheConnection(long activation) {
-    FakePeer from = peer("outsider", PeerClass.STRANGER);
+    FakePeer from = peer("outsider", PeerClass.UNTRUSTED);
     from.says(gossip(unsigned(proposalWithInvalidKey(activation))));
     assertThat(from.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
   }
@@ -637,7 +637,7 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void aTransactionOfAnotherNetworkEndsTheConnection() {
     ChainId foreign = Pairs.testnet(5).id().chain(ChainKind.ALPHA);
-    FakePeer from = peer("outsider", PeerClass.STRANGER);
+    FakePeer from = peer("outsider", PeerClass.UNTRUSTED);
     from.says(gossip(TestChains.sign(foreign, Actors.pair(2), 0, TestChains.pay(Actors.v(3), 1))));
     assertThat(from.isClosed(GoodbyeReason.MISBEHAVED)).contains("wrong-chain");
   }
@@ -667,7 +667,7 @@ class MempoolTest extends ActorSystemTest {
     TransactionGossip first = gossip(pay(2, 0));
     TransactionGossip second = gossip(pay(2, 1));
     for (int i = 0; i < peers; i++) {
-      peer("flood " + i, PeerClass.STRANGER).says(first).says(second);
+      peer("flood " + i, PeerClass.UNTRUSTED).says(first).says(second);
     }
     int questions = 0;
     for (int left = 2 * peers; left > 0; questions++) {
@@ -689,7 +689,7 @@ class MempoolTest extends ActorSystemTest {
   void joinsAPeersWaitingMessagesUpToTheSizeOfOneMessage() {
     TestProbe<Mempool.Command> busy = relayToProbe();
     busy.expectMessageClass(Mempool.Listen.class);
-    FakePeer peer = peer("peer", PeerClass.STRANGER);
+    FakePeer peer = peer("peer", PeerClass.UNTRUSTED);
     int messages = Limits.MAX_GOSSIPED_TRANSACTIONS + 3;
     List<SignedTransaction> sent = LongStream.range(0, messages).mapToObj(i -> pay(2, i)).toList();
     sent.forEach(transaction -> peer.says(gossip(transaction)));
@@ -734,15 +734,15 @@ class MempoolTest extends ActorSystemTest {
   }
 
   @Test
-  void strangersBringTransactionsAndAreToldNone() {
-    FakePeer follower = peer("follower", PeerClass.STRANGER);
+  void outsidersBringTransactionsAndAreToldNone() {
+    FakePeer follower = peer("follower", PeerClass.UNTRUSTED);
     FakePeer member = peer("member", PeerClass.MEMBER);
 
-    peer("wallet", PeerClass.STRANGER).says(gossip(pay(2, 0)));
+    peer("wallet", PeerClass.UNTRUSTED).says(gossip(pay(2, 0)));
 
     assertThat(member.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
     follower.hearsNothing();
-    peer("newcomer", PeerClass.STRANGER).hearsNothing();
+    peer("newcomer", PeerClass.UNTRUSTED).hearsNothing();
   }
 
   private void awaitWaiting(int transactions) {

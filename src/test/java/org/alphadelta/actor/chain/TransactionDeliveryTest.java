@@ -201,14 +201,14 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   @Test
   void anUntrustedPeerGetsOffersOnlyAsTheLastResort() {
-    FakePeer stranger = peer("stranger", PeerClass.STRANGER);
+    FakePeer outsider = peer("stranger", PeerClass.UNTRUSTED);
     post(pay(2, 0));
     pass(PAUSE);
-    assertThat(reads(stranger)).containsExactly(pay(2, 0));
+    assertThat(reads(outsider)).containsExactly(pay(2, 0));
 
     peer("validator", PeerClass.MEMBER);
     pass(PAUSE);
-    stranger.hearsNothing();
+    outsider.hearsNothing();
   }
 
   @Test
@@ -225,7 +225,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(fate(pay(2, 0))).isEqualTo("expired");
     assertThat(fate(pay(2, 1))).isEqualTo("earlier-dropped");
     assertThat(fate(pay(3, 0))).isEqualTo("pending");
-    gossips(peer("echo", PeerClass.STRANGER), pay(2, 0));
+    gossips(peer("echo", PeerClass.UNTRUSTED), pay(2, 0));
     assertThat(post(pay(2, 0, 7))).as("a peer has not brought it back").isEqualTo("accepted");
     assertThat(post(pay(2, 1))).isEqualTo("accepted");
     assertThat(fate(pay(2, 1))).isEqualTo("pending");
@@ -307,7 +307,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     block(TestChains.sign(chains.alpha, Actors.pair(1), once));
     SignedTransaction repeat = TestChains.sign(chains.alpha, Actors.pair(1), once);
     gossips(
-        peer("behind", PeerClass.STRANGER), payUntil(2, chains.alpha.height()), repeat, pay(3, 0));
+        peer("behind", PeerClass.UNTRUSTED), payUntil(2, chains.alpha.height()), repeat, pay(3, 0));
     assertThat(fate(payUntil(2, chains.alpha.height()))).isEqualTo("none");
     assertThat(fate(repeat)).isEqualTo("none");
     assertThat(fate(pay(3, 0))).isEqualTo("pending");

@@ -42,6 +42,6 @@ class BlockSupplyTest {
     ActorRef<Peer.Command> actor = TestInbox.<Peer.Command>create().getRef();
     return Character.isDigit(kind)
         ? FakePeer.ofMember(actor, kind - '0', PAIR)
-        : FakePeer.connection(actor, "peer", kind == 'c' ? PeerClass.PINNED : PeerClass.STRANGER);
+        : FakePeer.connection(actor, "peer", kind == 'c' ? PeerClass.PINNED : PeerClass.UNTRUSTED);
   }
 }

@@ -108,7 +108,7 @@ class DishonestStatePeerTest {
     String reason = "";
 
     Server(String name) {
-      this(name, PeerClass.STRANGER);
+      this(name, PeerClass.UNTRUSTED);
     }
 
     Server(String name, PeerClass peerClass) {

@@ -53,7 +53,7 @@ class GenesisSearchTest {
 
   private static long requestedChunks(Path home, long heapBytes) {
     TestInbox<Peer.Command> heard = TestInbox.create();
-    PeerConnection peer = FakePeer.connection(heard.getRef(), "peer", PeerClass.STRANGER);
+    PeerConnection peer = FakePeer.connection(heard.getRef(), "peer", PeerClass.UNTRUSTED);
     GenesisSearch search = search(home, heapBytes);
     search.opened(peer);
     search.count(peer, Pairs.attestations(RIGHT, 1, 5), TestChains.VERIFIER);
@@ -64,7 +64,7 @@ class GenesisSearchTest {
   @Test
   void remembersABoundedNumberOfGovernorsOutsideThePinFile(@TempDir Path home) {
     PeerConnection peer =
-        FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.STRANGER);
+        FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.UNTRUSTED);
     GenesisSearch search = search(home, Long.MAX_VALUE);
     search.news(peer, Pairs.attestations(RIGHT, 1, 1));
     assertThat(search.progress().unpinned()).isEmpty();
@@ -83,7 +83,7 @@ class GenesisSearchTest {
   void backsOffFromAPeerWithoutAttestationsButKeepsAsking(@TempDir Path home) {
     TestInbox<Peer.Command> heard = TestInbox.create();
     GenesisSearch search = search(home, Long.MAX_VALUE);
-    search.opened(FakePeer.connection(heard.getRef(), "peer", PeerClass.STRANGER));
+    search.opened(FakePeer.connection(heard.getRef(), "peer", PeerClass.UNTRUSTED));
     for (long passed = 0; passed < 60_000; passed += ChunkRequests.TICK_MILLIS) {
       search.tick();
     }

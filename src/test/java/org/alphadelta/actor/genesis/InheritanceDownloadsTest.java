@@ -100,7 +100,7 @@ class InheritanceDownloadsTest {
     List<Header> headers = List.of();
 
     Server(String name) {
-      connection = FakePeer.connection(inbox.getRef(), name, PeerClass.STRANGER);
+      connection = FakePeer.connection(inbox.getRef(), name, PeerClass.UNTRUSTED);
       connect();
     }
 

@@ -46,7 +46,7 @@ class OldFounderSearchTest {
     final Bytes alpha;
 
     Server(String name, Bytes alpha) {
-      this(name, alpha, PeerClass.STRANGER);
+      this(name, alpha, PeerClass.UNTRUSTED);
     }
 
     Server(String name, Bytes alpha, PeerClass rank) {
@@ -159,10 +159,10 @@ class OldFounderSearchTest {
         new GenesisSearch(
             Pins.of(TRUE), new ChunkFiles(new FileDisk(), new HomeLayout(home)), Long.MAX_VALUE);
     for (int shorter = 5; shorter > 2; shorter--) {
-      assertThat(isAskedForAHugeFile(PeerClass.STRANGER, shorter)).isTrue();
+      assertThat(isAskedForAHugeFile(PeerClass.UNTRUSTED, shorter)).isTrue();
     }
 
-    assertThat(isAskedForAHugeFile(PeerClass.STRANGER, 2)).isFalse();
+    assertThat(isAskedForAHugeFile(PeerClass.UNTRUSTED, 2)).isFalse();
     assertThat(isAskedForAHugeFile(PeerClass.PINNED, 1)).isTrue();
     finishesWith(honest());
   }

@@ -140,7 +140,7 @@ public final class ListeningNode implements AutoCloseable {
   }
 
   /** Connects an untrusted peer from this address. */
-  public Dialer stranger(String from) throws IOException {
+  public Dialer outsider(String from) throws IOException {
     return keep(Dialer.established(from, port, Optional.empty()));
   }
 

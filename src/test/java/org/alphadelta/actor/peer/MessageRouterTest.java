@@ -27,7 +27,7 @@ class MessageRouterTest {
   private static final PeerMessage DELTA = new PeerMessage.BlocksRequest(ChainKind.DELTA, 1, 1);
 
   private final PeerConnection connection =
-      FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.STRANGER);
+      FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.UNTRUSTED);
   private final TestInbox<PeerConnection.Event> alpha = TestInbox.create("alpha");
   private final TestInbox<PeerConnection.Event> delta = TestInbox.create("delta");
   private final TestInbox<PeerConnection.Event> mempool = TestInbox.create("mempool");
@@ -37,7 +37,7 @@ class MessageRouterTest {
   private final ReadGate gate = new ReadGate();
   private int found;
   private final CostOwner holder =
-      new CostOwner(PeerClass.STRANGER, CostAccount.single("peer"), connection.peer());
+      new CostOwner(PeerClass.UNTRUSTED, CostAccount.single("peer"), connection.peer());
   private final MessageRouter router = new MessageRouter(memory, () -> holder, () -> found++, gate);
   private long last;
 

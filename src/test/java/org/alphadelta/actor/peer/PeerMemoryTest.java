@@ -27,25 +27,25 @@ class PeerMemoryTest {
         holder, bytes, () -> served.add(holder.account().holder() + " " + bytes));
   }
 
-  private static CostOwner stranger(String key) {
-    return holder(PeerClass.STRANGER, key);
+  private static CostOwner outsider(String key) {
+    return holder(PeerClass.UNTRUSTED, key);
   }
 
   @Test
   void untrustedPeersCannotUseTheMembersPool() {
-    assertThat(ask(stranger("a"), 100).isHeld()).isTrue();
-    assertThat(ask(stranger("b"), 1).isHeld()).isFalse();
+    assertThat(ask(outsider("a"), 100).isHeld()).isTrue();
+    assertThat(ask(outsider("b"), 1).isHeld()).isFalse();
     assertThat(ask(holder(PeerClass.MEMBER, "m"), 60).isHeld()).isTrue();
     assertThat(ask(holder(PeerClass.PINNED, "p"), 40).isHeld()).isTrue();
   }
 
   @Test
   void grantsWaitingLeasesRoundRobin() {
-    PeerMemory.Lease all = ask(stranger("a"), 100);
+    PeerMemory.Lease all = ask(outsider("a"), 100);
     for (int i = 1; i <= 3; i++) {
-      ask(stranger("greedy"), 50 + i);
+      ask(outsider("greedy"), 50 + i);
     }
-    PeerMemory.Lease honest = ask(stranger("honest"), 40);
+    PeerMemory.Lease honest = ask(outsider("honest"), 40);
     all.release();
     assertThat(served).containsExactly("greedy 51", "honest 40");
     assertThat(honest.isHeld()).isTrue();
@@ -53,19 +53,19 @@ class PeerMemoryTest {
 
   @Test
   void aLargeRequestIsNotPassedBySmallOnesForEver() {
-    PeerMemory.Lease first = ask(stranger("a"), 60);
-    ask(stranger("large"), 90);
-    assertThat(ask(stranger("small"), 10).isHeld()).isFalse();
+    PeerMemory.Lease first = ask(outsider("a"), 60);
+    ask(outsider("large"), 90);
+    assertThat(ask(outsider("small"), 10).isHeld()).isFalse();
     first.release();
     assertThat(served).containsExactly("large 90", "small 10");
   }
 
   @Test
   void ignoresADoubleReleaseAndSkipsCancelledLeases() {
-    PeerMemory.Lease first = ask(stranger("a"), 60);
-    PeerMemory.Lease second = ask(stranger("b"), 40);
-    PeerMemory.Lease gone = ask(stranger("c"), 50);
-    ask(stranger("d"), 60);
+    PeerMemory.Lease first = ask(outsider("a"), 60);
+    PeerMemory.Lease second = ask(outsider("b"), 40);
+    PeerMemory.Lease gone = ask(outsider("c"), 50);
+    ask(outsider("d"), 60);
     gone.release();
     first.release();
     first.release();
@@ -76,20 +76,20 @@ class PeerMemoryTest {
 
   @Test
   void aSlowPeerLosesItsMemoryOnlyWhenOthersWaitForIt() {
-    CostOwner slow = stranger("slow");
-    CostOwner busy = stranger("busy");
+    CostOwner slow = outsider("slow");
+    CostOwner busy = outsider("busy");
     ask(slow, 40);
     ask(busy, 60).arrived();
     nowNanos.addAndGet((PeerMemory.GRACE_MILLIS + 1) * 1_000_000);
     assertThat(memory.slowest()).isEmpty();
-    ask(stranger("waits"), 10);
+    ask(outsider("waits"), 10);
     assertThat(memory.slowest()).contains(slow.peer());
   }
 
   @Test
   void countsAFinishedResponseEvenIfThePoolIsFull() {
-    ask(stranger("a"), 100);
-    PeerMemory.Lease answer = memory.ofAnswer(stranger("b"), 30);
+    ask(outsider("a"), 100);
+    PeerMemory.Lease answer = memory.ofAnswer(outsider("b"), 30);
     assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isEqualTo(130);
     answer.release();
     assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isEqualTo(100);
@@ -97,6 +97,6 @@ class PeerMemoryTest {
 
   @Test
   void throwsForALeaseLargerThanThePool() {
-    assertThatThrownBy(() -> ask(stranger("a"), 101)).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> ask(outsider("a"), 101)).isInstanceOf(IllegalStateException.class);
   }
 }

@@ -84,16 +84,16 @@ class PeerOverSocketsTest {
               assertThat(opened.connection().nodeKey()).isEqualTo(member.nodeKey.publicKey());
             });
     assertThat(node.next(PeerConnection.Received.class).message()).isEqualTo(BLOCKS);
-    node.stranger(HERE).send(BLOCKS);
+    node.outsider(HERE).send(BLOCKS);
     assertThat(node.next(PeerConnection.Received.class).connection().peerClass())
-        .isEqualTo(PeerClass.STRANGER);
+        .isEqualTo(PeerClass.UNTRUSTED);
   }
 
   @Test
   void reportsWhyAPeerHasLeft() throws IOException {
     TestProbe<PeerChange> changes = node.kit.createTestProbe();
     node.peers.tell(new Peers.Report(changes.getRef()::tell));
-    Dialer polite = node.stranger(HERE);
+    Dialer polite = node.outsider(HERE);
     assertThat(changes.receiveMessage(ListeningNode.PATIENCE).departure()).isEmpty();
     polite.send(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "bye"));
     assertThat(changes.receiveMessage(ListeningNode.PATIENCE).departure())
@@ -101,14 +101,14 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void forgetsStrangersThatComeAndGoWithNewKeys() throws IOException {
+  void forgetsOutsidersThatComeAndGoWithNewKeys() throws IOException {
     TestProbe<PeerChange> changes = node.kit.createTestProbe();
     node.peers.tell(new Peers.Report(changes.getRef()::tell));
     for (int i = 0; i < 3; i++) {
-      try (Dialer stranger =
+      try (Dialer outsider =
           Dialer.established(HERE, node.port, Optional.of(Actors.pair(20 + i)))) {
         PeerConnection peer = changes.receiveMessage(ListeningNode.PATIENCE).peer();
-        assertThat(peer.nodeKey()).isEqualTo(stranger.nodeKey.publicKey());
+        assertThat(peer.nodeKey()).isEqualTo(outsider.nodeKey.publicKey());
         assertThat(peer.member()).isEmpty();
       }
       assertThat(changes.receiveMessage(ListeningNode.PATIENCE).departure())
@@ -131,11 +131,11 @@ class PeerOverSocketsTest {
   @Test
   void rejectsALargeFrameOfAnUntrustedPeerOnItsFirstBytes() throws IOException {
     for (FrameKind kind : List.of(FrameKind.PROPOSAL, FrameKind.BLOCKS_RESPONSE)) {
-      Dialer stranger = node.stranger(HERE);
-      stranger.begin(kind, Limits.UNASKED_BYTES + 1, 0);
-      assertThat(stranger.read(PeerMessage.Goodbye.class).reason())
+      Dialer outsider = node.outsider(HERE);
+      outsider.begin(kind, Limits.UNASKED_BYTES + 1, 0);
+      assertThat(outsider.read(PeerMessage.Goodbye.class).reason())
           .isEqualTo(GoodbyeReason.MALFORMED);
-      stranger.readToTheEnd();
+      outsider.readToTheEnd();
     }
   }
 
@@ -210,9 +210,9 @@ class PeerOverSocketsTest {
 
   @Test
   void aForgedAddressEndsTheConnectionAndAValidOneIsPassedOn() throws IOException {
-    Dialer liar = node.stranger(HERE);
-    Dialer honest = node.stranger(HERE);
-    Dialer listener = node.stranger(HERE);
+    Dialer liar = node.outsider(HERE);
+    Dialer honest = node.outsider(HERE);
+    Dialer listener = node.outsider(HERE);
     await().atMost(ListeningNode.PATIENCE).until(() -> node.connections().size() == 3);
     SignedEndpoint one = endpoint(1);
     SignedEndpoint two = endpoint(2);
@@ -242,7 +242,7 @@ class PeerOverSocketsTest {
     restartWith(new ListeningNode.Patience(Duration.ofSeconds(5), Duration.ofSeconds(5)));
     Dialer unencrypted = node.keep(Dialer.connected(HERE, node.port));
     Dialer silent = node.keep(Dialer.encrypted(HERE, node.port));
-    Dialer established = node.stranger(HERE);
+    Dialer established = node.outsider(HERE);
     established.begin(FrameKind.ENDPOINTS, 60_000, 0);
     long start = System.nanoTime();
     int open = 3;
@@ -289,32 +289,32 @@ class PeerOverSocketsTest {
   }
 
   @Test
-  void aStrangerIsReadAtThePaceOfItsShare() throws IOException {
-    Dialer stranger = node.stranger(HERE);
+  void anOutsiderIsReadAtThePaceOfItsShare() throws IOException {
+    Dialer outsider = node.outsider(HERE);
     int questions = 1_000;
     long start = System.nanoTime();
     for (int i = 0; i < questions; i++) {
-      stranger.send(BLOCKS);
+      outsider.send(BLOCKS);
     }
     for (int i = 0; i < questions; i++) {
       node.next(PeerConnection.Received.class).done();
     }
-    long least = questions * BLOCKS.costNanos() * 1_000 / WorkBudget.share(PeerClass.STRANGER);
+    long least = questions * BLOCKS.costNanos() * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
     assertThat(System.nanoTime() - start).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
   }
 
   @Test
   void pausesReadingUntilALargeResponseIsPaidFor() throws IOException {
-    Dialer stranger = node.stranger(HERE);
+    Dialer outsider = node.outsider(HERE);
     PeerConnection connection = node.next(PeerConnection.Opened.class).connection();
     Bytes content = Bytes.of(new byte[Limits.PARAMETERS_BYTES]);
     long start = System.nanoTime();
     connection.send(new GenesisMessage.ParametersResponse(Cid.ofContent(content), content));
-    stranger.read(GenesisMessage.ParametersResponse.class);
-    stranger.send(BLOCKS);
+    outsider.read(GenesisMessage.ParametersResponse.class);
+    outsider.send(BLOCKS);
     node.next(PeerConnection.Received.class);
     long work = content.length() * Cost.BYTE_OF_ANSWER.toNanos();
-    long least = work * 1_000 / WorkBudget.share(PeerClass.STRANGER);
+    long least = work * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
     assertThat(System.nanoTime() - start).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
   }
 
@@ -347,25 +347,25 @@ class PeerOverSocketsTest {
     for (int i = 0; i < 30; i++) {
       node.keep(Dialer.connected("127.0.1.1", node.port));
     }
-    node.stranger("127.0.1.2");
+    node.outsider("127.0.1.2");
     node.member(2);
     await().atMost(ListeningNode.PATIENCE).until(() -> node.connections().size() == 2);
   }
 
   @Test
-  void aMemberDoesNotShareTheStrangersThreadWhereverItComesFrom() throws Exception {
+  void aMemberDoesNotShareTheOutsidersThreadWhereverItComesFrom() throws Exception {
     Optional<KeyPair> validator = Optional.of(Actors.pair(1));
     Dialer first = node.keep(Dialer.established("127.0.3.1", node.port, validator));
     assertThat(first.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.SLOT_NEEDED);
     Dialer again = node.keep(Dialer.established("127.0.3.1", node.port, validator));
-    Dialer stranger = node.stranger("127.0.1.1");
+    Dialer outsider = node.outsider("127.0.1.1");
 
-    stranger.send(BLOCKS);
+    outsider.send(BLOCKS);
     node.next(PeerConnection.Received.class);
     again.send(BLOCKS);
     node.next(PeerConnection.Received.class);
 
-    assertThat(node.readers.get(PeerClass.STRANGER)).contains("adn-untrusted-dispatcher");
+    assertThat(node.readers.get(PeerClass.UNTRUSTED)).contains("adn-untrusted-dispatcher");
     assertThat(node.readers.get(PeerClass.MEMBER)).contains("adn-members-dispatcher");
   }
 
@@ -376,7 +376,7 @@ class PeerOverSocketsTest {
       node.keep(Dialer.connected("127.0.2." + (1 + i), node.port));
     }
     node.dialers.getFirst().awaitPlainEnd();
-    node.stranger("127.0.4.1");
+    node.outsider("127.0.4.1");
     for (int i = 0; i < 10 * Handshakes.MAX_WAITING_PER_RANGE; i++) {
       node.keep(Dialer.connected("127.0.1.1", node.port));
     }
@@ -392,10 +392,10 @@ class PeerOverSocketsTest {
   @Test
   void whoFindsNoPlaceIsToldAndDisconnected() throws IOException {
     for (int i = 0; i < ListeningNode.SMALL_HEAP.maxPeers() / 4; i++) {
-      node.stranger("127.0.1.1");
+      node.outsider("127.0.1.1");
       node.next(PeerConnection.Opened.class); // or the last dialer could overtake this one
     }
-    Dialer last = node.stranger("127.0.1.1");
+    Dialer last = node.outsider("127.0.1.1");
     assertThat(last.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.SLOT_NEEDED);
     last.readToTheEnd();
   }
@@ -403,7 +403,7 @@ class PeerOverSocketsTest {
   @Test
   void whoAsksAndDoesNotReadIsDisconnected() throws Exception {
     restartWith(new ListeningNode.Patience(Duration.ofSeconds(20), Duration.ofSeconds(4)));
-    Dialer stranger = node.stranger(HERE);
+    Dialer outsider = node.outsider(HERE);
     PeerConnection connection = node.next(PeerConnection.Opened.class).connection();
     PeerMessage answer =
         new GenesisMessage.ParametersResponse(
@@ -415,7 +415,7 @@ class PeerOverSocketsTest {
         .atMost(ListeningNode.PATIENCE)
         .until(
             () -> {
-              writes(() -> stranger.send(new PeerMessage.Pong(1)));
+              writes(() -> outsider.send(new PeerMessage.Pong(1)));
               return node.connections().isEmpty();
             });
   }

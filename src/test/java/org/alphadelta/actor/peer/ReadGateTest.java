@@ -67,7 +67,9 @@ class ReadGateTest {
   void memoryIsReleasedByTheLastRecipient() {
     CostOwner holder =
         new CostOwner(
-            PeerClass.STRANGER, CostAccount.single("x"), TestInbox.<Peer.Command>create().getRef());
+            PeerClass.UNTRUSTED,
+            CostAccount.single("x"),
+            TestInbox.<Peer.Command>create().getRef());
     Optional<PeerMemory.Lease> lease = Optional.of(memory.forFrame(holder, 700, () -> {}));
     long first = gate.delivered(ONE, FrameKind.ATTESTATIONS, 1, lease);
     long second = gate.delivered(OTHER, FrameKind.ATTESTATIONS, 1, lease);

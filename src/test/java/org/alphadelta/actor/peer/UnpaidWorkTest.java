@@ -34,13 +34,13 @@ class UnpaidWorkTest {
 
   @TempDir private Path home;
   private ListeningNode node;
-  private Dialer stranger;
+  private Dialer outsider;
   private PeerConnection connection;
 
   @BeforeEach
   void connect() throws IOException {
     node = new ListeningNode(home, ListeningNode.Patience.ENDLESS);
-    stranger = node.stranger("127.0.1.1");
+    outsider = node.outsider("127.0.1.1");
     connection = node.next(PeerConnection.Opened.class).connection();
   }
 
@@ -55,17 +55,17 @@ class UnpaidWorkTest {
 
   /** Asserts that the next message is not read before this much work has been paid for. */
   private void isReadAfter(long startNanos, long workNanos) throws IOException {
-    stranger.send(BLOCKS);
+    outsider.send(BLOCKS);
     node.next(PeerConnection.Received.class);
-    long least = workNanos * 1_000 / WorkBudget.share(PeerClass.STRANGER);
+    long least = workNanos * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
     assertThat(System.nanoTime() - startNanos).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
   }
 
   @Test
-  void agreementHearsNoStranger() throws IOException {
-    stranger.send(
+  void consensusReceivesNothingFromOutsiders() throws IOException {
+    outsider.send(
         new PeerMessage.ConsensusFrame(ChainKind.ALPHA, new ConsensusMessage.HeightQuery(1)));
-    stranger.send(BLOCKS);
+    outsider.send(BLOCKS);
 
     assertThat(node.next(PeerConnection.Received.class).message()).isEqualTo(BLOCKS);
   }
@@ -77,7 +77,7 @@ class UnpaidWorkTest {
     }
     String ping = Frames.encode(new PeerMessage.Ping(1)).hex();
 
-    stranger.write(Bytes.ofHex(ping.repeat(4 * FrameWriter.MAX_UNTRUSTED_FRAMES)).toArray());
+    outsider.write(Bytes.ofHex(ping.repeat(4 * FrameWriter.MAX_UNTRUSTED_FRAMES)).toArray());
 
     node.next(PeerConnection.Closed.class);
   }
@@ -87,18 +87,18 @@ class UnpaidWorkTest {
   void whoHasItselfAskedPaysForItsAnswer(boolean malformed) throws IOException {
     int bytes = Limits.PARAMETERS_BYTES;
     connection.send(new GenesisMessage.ParametersRequest(CID));
-    stranger.read(GenesisMessage.ParametersRequest.class);
+    outsider.read(GenesisMessage.ParametersRequest.class);
     byte[] frame = Frames.encode(file(bytes)).toArray();
     if (malformed) {
       Arrays.fill(frame, 10, 20, (byte) -1);
     }
     long start = System.nanoTime();
 
-    stranger.write(frame);
+    outsider.write(frame);
     if (malformed) {
-      stranger.read(PeerMessage.Goodbye.class);
-      stranger.close();
-      stranger = node.stranger("127.0.1.1");
+      outsider.read(PeerMessage.Goodbye.class);
+      outsider.close();
+      outsider = node.outsider("127.0.1.1");
     }
 
     isReadAfter(start, bytes * Cost.BYTE.toNanos());

@@ -154,7 +154,7 @@ class HttpServerTest {
             .serve()) {
       Socket other = client(roomy, "127.0.0.2", post);
       List<Socket> many = new ArrayList<>();
-      for (int i = 0; i <= HttpGateway.MOST_SUBMITTED; i++) {
+      for (int i = 0; i <= HttpGateway.MAX_SUBMITTED; i++) {
         many.add(client(roomy, "127.0.0.1", post));
       }
       await().atMost(PATIENCE).until(() -> isAnyAnswered(many));
@@ -327,7 +327,7 @@ class HttpServerTest {
       assertThat(System.nanoTime() - begin)
           .isGreaterThan(
               turns
-                      * ClientTimeShare.LEAST_NANOS
+                      * ClientTimeShare.MIN_NANOS
                       * 8 // by default, reading gets an eighth of the time
                   - 2 * ClientTimeShare.BURST_NANOS);
     }

@@ -57,7 +57,7 @@ class ChaosJoinIT {
       long goal = others.getFirst().height(ChainKind.ALPHA) + 3;
       await()
           .atMost(PATIENCE)
-          .failFast(() -> assertThat(network.isAlive(own)).as(network.lastWords(own)).isTrue())
+          .failFast(() -> assertThat(network.isAlive(own)).as(network.logTail(own)).isTrue())
           .until(() -> own.height(ChainKind.ALPHA) >= goal);
     }
   }

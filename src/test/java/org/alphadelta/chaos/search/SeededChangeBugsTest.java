@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Expects {@code adn chaos simulate --changes} to find each of the {@link SeededChangeBugs}. */
 class SeededChangeBugsTest {
-  private static final long MOST_HEIGHTS = Long.getLong("seeded-bugs.heights", 20_000);
+  private static final long MAX_HEIGHTS = Long.getLong("seeded-bugs.heights", 20_000);
 
   @ParameterizedTest
   @EnumSource
@@ -28,7 +28,7 @@ class SeededChangeBugsTest {
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void theSimulationFinds(SeededChangeBugs bug) {
     Optional<BugHunt.Catch> found =
-        BugHunt.CHANGES.in(EditedProduct.of(bug.edits()), 1, MOST_HEIGHTS, Duration.ZERO);
+        BugHunt.CHANGES.in(EditedProduct.of(bug.edits()), 1, MAX_HEIGHTS, Duration.ZERO);
     found.ifPresent(
         one -> System.out.println(bug + " | " + one.heights() + " | " + one.violation()));
     assertThat(found).isPresent();

@@ -81,8 +81,8 @@ class UpgradeMatrixTest {
         Stream.of(
                 "AccountStager mkdirs chains/alpha.staging 1",
                 "AccountStager mkdirs chains/delta.staging 1",
-                "Inheritor rename chains/alpha.staging 1",
-                "Inheritor rename chains/delta.staging 1")
+                "StateMigrator rename chains/alpha.staging 1",
+                "StateMigrator rename chains/delta.staging 1")
             .map(FaultPoint::parse)
             .toList();
 

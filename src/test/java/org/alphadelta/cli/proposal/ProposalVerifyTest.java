@@ -231,10 +231,10 @@ class ProposalVerifyTest {
     Hash id = serve(propose(terms));
     CertifiedBlock honest = last();
     List<PublicKey> few = SOURCE.committee().keys().subList(0, 2);
-    List<PublicKey> strangers = List.of(Actors.v(7), Actors.v(8), Actors.v(9));
+    List<PublicKey> outsiders = List.of(Actors.v(7), Actors.v(8), Actors.v(9));
     serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), few));
     refused(id, 3, "certificate-too-little-weight");
-    serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), strangers));
+    serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), outsiders));
     refused(id, 3, "certificate-unknown-signer");
     serveBlock(TestChains.certify(chains.delta.chain(), honest.block(), honest(honest)));
     refused(id, 3, "certificate-bad-signature");

@@ -125,7 +125,7 @@ class BoundsTest {
   void aPeerShowsALimitedNumberOfCertificates() {
     PeerLimits limits = new PeerLimits(Stage.committee(4));
     long verified =
-        IntStream.range(0, MANY).filter(i -> limits.firstShown(stranger(0), i, value(i))).count();
+        IntStream.range(0, MANY).filter(i -> limits.firstShown(outsider(0), i, value(i))).count();
     assertThat(verified).isEqualTo(PeerLimits.MAX_SHOWN);
     assertThat(limits.shown).hasSize(PeerLimits.MAX_SHOWN);
   }
@@ -133,7 +133,7 @@ class BoundsTest {
   @Test
   void aPeerGetsAFewAnswersOfAKind() {
     PeerLimits limits = new PeerLimits(Stage.committee(4));
-    long answers = IntStream.range(0, MANY).filter(i -> limits.servesHeight(stranger(0))).count();
+    long answers = IntStream.range(0, MANY).filter(i -> limits.servesHeight(outsider(0))).count();
     assertThat(answers).isEqualTo(PeerLimits.MAX_ANSWERS);
     assertThat(limits.served).hasSize(1);
   }
@@ -144,7 +144,7 @@ class BoundsTest {
     PeerLimits limits = new PeerLimits(committee);
     for (int i = 0; i < MANY; i++) {
       for (PublicKey author : committee.keys()) {
-        assertThat(limits.hasRoomFor(stranger(i), author)).isFalse();
+        assertThat(limits.hasRoomFor(outsider(i), author)).isFalse();
         limits.hasRoomFor(member(committee, i), author);
       }
     }
@@ -155,9 +155,9 @@ class BoundsTest {
   void disconnectedPeersLeaveNoState() {
     PeerLimits limits = new PeerLimits(Stage.committee(4));
     for (int i = 0; i < MANY; i++) {
-      limits.servesHeight(stranger(i));
-      limits.firstShown(stranger(i), 0, value(0));
-      limits.forget(stranger(i).name());
+      limits.servesHeight(outsider(i));
+      limits.firstShown(outsider(i), 0, value(0));
+      limits.forget(outsider(i).name());
     }
     assertThat(limits.served).isEmpty();
     assertThat(limits.shown).isEmpty();
@@ -209,7 +209,7 @@ class BoundsTest {
         "member " + name, Optional.of(committee.keys().get(name % committee.size())));
   }
 
-  private static PeerIdentity stranger(int name) {
+  private static PeerIdentity outsider(int name) {
     return new PeerIdentity("stranger " + name, Optional.of(KeeperTraces.key("stranger " + name)));
   }
 

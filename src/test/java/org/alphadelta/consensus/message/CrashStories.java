@@ -331,8 +331,8 @@ public class CrashStories {
     PeerIdentity member = new PeerIdentity("late", Optional.of(stage.keys.get(0)));
     assertThat(stage.on(new EngineInput.MeetPeer(member)).effects())
         .containsExactly(new Effect.Send(member, new ConsensusMessage.HeightQuery(1)));
-    PeerIdentity stranger = new PeerIdentity("stranger", Optional.empty());
-    assertThat(stage.on(new EngineInput.MeetPeer(stranger)).effects()).isEmpty();
+    PeerIdentity outsider = new PeerIdentity("stranger", Optional.empty());
+    assertThat(stage.on(new EngineInput.MeetPeer(outsider)).effects()).isEmpty();
     stage.on(new EngineInput.HeightSynced(1));
     assertThat(stage.on(new EngineInput.MeetPeer(member)).effects()).isEmpty();
   }

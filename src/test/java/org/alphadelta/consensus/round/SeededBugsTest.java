@@ -41,7 +41,7 @@ class SeededBugsTest {
   private static final String OUT = System.getProperty("seeded-bugs.out", "");
   private static final long HEIGHTS = Long.getLong("seeded-bugs.heights", 5_000);
   private static final long FEW_HEIGHTS = 2_000;
-  private static final int MOST_RULES = 5;
+  private static final int MAX_RULES = 5;
 
   /** The simulator cannot see these bugs, or a generated scenario does not reach their rule. */
   private static final Set<SeededBugs> ONLY_IN_STORIES =
@@ -160,7 +160,7 @@ class SeededBugsTest {
     assertThat(rows).allMatch(row -> row.storyboard().isPresent());
     assertThat(rows)
         .filteredOn(row -> !ONLY_IN_STORIES.contains(row.bug()))
-        .allMatch(row -> row.explored().filter(found -> found.rules() <= MOST_RULES).isPresent());
+        .allMatch(row -> row.explored().filter(found -> found.rules() <= MAX_RULES).isPresent());
   }
 
   @Test

@@ -13,7 +13,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.ChangeRules;
-import org.alphadelta.governance.ClerkState;
+import org.alphadelta.governance.ChangeVoterState;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.inspect.Histories;
@@ -41,9 +41,9 @@ class ChangeCheckTest {
             v(4), Application.sign(chains.alpha.chain(), Actors.pair(7), Optional.of(v(4)))));
     settle(7, new ValidatorChange.Leave(v(7)));
     events.addAll(
-        ClerkState.EMPTY.newSteps(
+        ChangeVoterState.EMPTY.newSteps(
             chain, changes(), ValidatorChanges.EMPTY, chains.alpha.committees()));
-    events.addAll(ClerkState.EMPTY.newClosings(chain, changes(), chains.delta.committees()));
+    events.addAll(ChangeVoterState.EMPTY.newClosings(chain, changes(), chains.delta.committees()));
   }
 
   private void settle(int sender, ValidatorChange request) {

@@ -41,9 +41,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests a mempool on top of a real chain. Every account starts with 1000 credits, and the fee is 1.
  */
 class TransactionPoolTest {
-  private static final int MOST = 100;
+  private static final int MAX = 100;
   private static final TransactionPool.Source MEMBER = new TransactionPool.Source("member", true);
-  private static final TransactionPool.Source STRANGER = new TransactionPool.Source("one", false);
+  private static final TransactionPool.Source UNTRUSTED = new TransactionPool.Source("one", false);
   private static final TransactionPool.Source OTHER = new TransactionPool.Source("other", false);
 
   private final TestChains chains = new TestChains(committee(4, 0), 0);
@@ -53,7 +53,7 @@ class TransactionPoolTest {
         checked.incrementAndGet();
         return TestChains.VERIFIER.verify(key, message, signature);
       };
-  private TransactionPool pool = pool(MOST);
+  private TransactionPool pool = pool(MAX);
 
   private TransactionPool pool(int most) {
     return new TransactionPool(most, chains.alpha.state(), next(), (dropped, reason) -> {});
@@ -176,8 +176,8 @@ class TransactionPoolTest {
   void neitherScreeningNorAddingNorABlockValidatesKeys() {
     SignedTransaction invalid = proposalAdding(PublicKey.of(new byte[PublicKey.LENGTH]));
     assertThat(add(invalid)).isEqualTo("invalid-key");
-    assertThat(code(pool.check(invalid, STRANGER))).isEqualTo("applies");
-    assertThat(code(pool.addVerified(invalid, STRANGER))).isEqualTo("applies");
+    assertThat(code(pool.check(invalid, UNTRUSTED))).isEqualTo("applies");
+    assertThat(code(pool.addVerified(invalid, UNTRUSTED))).isEqualTo("applies");
     block();
     assertThat(pool.candidates()).containsExactly(invalid);
     assertThat(checked).hasValue(1);
@@ -196,7 +196,7 @@ class TransactionPoolTest {
             pay(2, 3, 1));
     checked.set(0);
     for (int i = 0; i < 2; i++) {
-      assertThat(pool.check(batch, STRANGER).stream().map(TransactionPoolTest::code))
+      assertThat(pool.check(batch, UNTRUSTED).stream().map(TransactionPoolTest::code))
           .containsExactly(
               "applies", "insufficient-balance", "applies", "applies", "yes-is-final", "applies");
       assertThat(pool.size()).isZero();
@@ -245,9 +245,9 @@ class TransactionPoolTest {
   void nobodyTakesAllTheRoom() {
     pool = pool(8);
     for (int i = 0; i < 4; i++) {
-      assertThat(add(pay(1, i, 1), STRANGER)).isEqualTo("applies");
+      assertThat(add(pay(1, i, 1), UNTRUSTED)).isEqualTo("applies");
     }
-    assertThat(add(pay(1, 4, 1), STRANGER)).as("half alone").isEqualTo("mempool-full");
+    assertThat(add(pay(1, 4, 1), UNTRUSTED)).as("half alone").isEqualTo("mempool-full");
     assertThat(add(pay(2, 0, 1), OTHER)).isEqualTo("applies");
     assertThat(add(pay(2, 1, 1), OTHER)).isEqualTo("applies");
     assertThat(add(pay(2, 2, 1), OTHER)).as("three quarters together").isEqualTo("mempool-full");
@@ -255,7 +255,7 @@ class TransactionPoolTest {
     assertThat(add(pay(3, 1, 1), MEMBER)).isEqualTo("applies");
     assertThat(add(pay(3, 2, 1), MEMBER)).isEqualTo("mempool-full");
     block(pay(1, 0, 1), pay(1, 1, 1));
-    assertThat(add(pay(1, 4, 1), STRANGER)).as("a block made room").isEqualTo("applies");
+    assertThat(add(pay(1, 4, 1), UNTRUSTED)).as("a block made room").isEqualTo("applies");
   }
 
   @Test
@@ -296,7 +296,7 @@ class TransactionPoolTest {
     SignedTransaction proposal = sign(1, 0, new Payload.SubmitProposal(terms.build()));
     assertThat(CostlyCheck.of(proposal, committee(4, 0)))
         .allMatch(step -> step.run(verifier).isEmpty());
-    assertThat(pool.addVerified(proposal, STRANGER))
+    assertThat(pool.addVerified(proposal, UNTRUSTED))
         .isInstanceOf(TransactionPool.Check.Refused.class);
   }
 
@@ -318,9 +318,9 @@ class TransactionPoolTest {
       add(pay(2, i, 1));
     }
     assertThat(add(pay(3, 0, 1))).isEqualTo(LedgerRejections.MEMPOOL_FULL);
-    assertThat(add(sign(8, 0, confirm), STRANGER)).isEqualTo("confirmation-not-awaited");
-    assertThat(add(sign(9, 0, confirm), STRANGER)).isEqualTo("applies");
-    assertThat(add(sign(9, 1, confirm), STRANGER)).isEqualTo("confirmation-not-awaited");
+    assertThat(add(sign(8, 0, confirm), UNTRUSTED)).isEqualTo("confirmation-not-awaited");
+    assertThat(add(sign(9, 0, confirm), UNTRUSTED)).isEqualTo("applies");
+    assertThat(add(sign(9, 1, confirm), UNTRUSTED)).isEqualTo("confirmation-not-awaited");
     assertThat(pool.candidates()).startsWith(sign(9, 0, confirm));
   }
 

@@ -36,7 +36,7 @@ class BlockSyncTest {
   }
 
   @Test
-  void neitherStrangersNorAMinorityCanFakeALag() {
+  void neitherOutsidersNorAMinorityCanFakeALag() {
     BlockSync<String> picky = new BlockSync<>(key -> false, peer -> peer.startsWith("s"), 0);
     List<Long> lags = new ArrayList<>();
     for (String peer : List.of("s1", "s2", "honest", "liar")) {

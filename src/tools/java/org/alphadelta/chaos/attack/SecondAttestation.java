@@ -26,7 +26,7 @@ final class SecondAttestation extends Attack {
   private static final int TICKS_BETWEEN_LIES = 4;
 
   /** How often a peer may answer without the evidence. It is sent the lie before each question. */
-  private static final int MOST_ANSWERS = 30;
+  private static final int MAX_ANSWERS = 30;
 
   private final Map<String, Integer> answers = new HashMap<>();
   private final Set<String> judged = new HashSet<>();
@@ -86,7 +86,7 @@ final class SecondAttestation extends Attack {
       judged.add(peer);
       defence(context, peer, true, "passed on the evidence of a double attestation");
     } else if (served.contains(both.getFirst())
-        && answers.merge(peer, 1, Integer::sum) > MOST_ANSWERS) {
+        && answers.merge(peer, 1, Integer::sum) > MAX_ANSWERS) {
       judged.add(peer);
       defence(context, peer, false, "still serves the first of two conflicting attestations alone");
     }

@@ -272,7 +272,7 @@ abstract class Injection extends BuiltIn {
     /** More than the 64 messages that a node buffers for the next height from one peer. */
     private static final int VOTES = 80;
 
-    private static final int MOST_VOTES = 10_000;
+    private static final int MAX_VOTES = 10_000;
 
     FutureFlood() {
       super(
@@ -287,7 +287,7 @@ abstract class Injection extends BuiltIn {
     @Override
     boolean attack(Chain chain, Vote seen, Context context) {
       Optional<String> target = Targets.forRefused(context, chain);
-      long votes = Math.min(MOST_VOTES, context.arguments().number("votes").orElse(VOTES));
+      long votes = Math.min(MAX_VOTES, context.arguments().number("votes").orElse(VOTES));
       for (int i = 0; i < votes && target.isPresent(); i++) {
         long height = seen.height() + (i % 8 == 7 ? 1L << (1 + i / 8 % 60) : 1);
         VoteType type = i % 2 == 0 ? VoteType.PREVOTE : VoteType.PRECOMMIT;

@@ -27,12 +27,12 @@ import org.alphadelta.core.Signature;
  * in its answers and polkas, the votes that a behaviour has withheld from a peer.
  */
 public final class SelfFilter {
-  private static final int MOST_SIGNATURES = 256;
+  private static final int MAX_SIGNATURES = 256;
 
   private final List<PublicKey> keys;
 
   /** For each recent signature of the honest node, the peers from which it has been withheld. */
-  private final BoundedMap<Signature, Set<String>> own = new BoundedMap<>(MOST_SIGNATURES);
+  private final BoundedMap<Signature, Set<String>> own = new BoundedMap<>(MAX_SIGNATURES);
 
   SelfFilter(List<PublicKey> keys) {
     this.keys = keys;

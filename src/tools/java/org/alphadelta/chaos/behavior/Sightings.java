@@ -35,7 +35,7 @@ public final class Sightings {
   private static final int HEIGHTS_AHEAD = 2;
 
   /** The limit on the proposals, and on the prevotes, of one height. */
-  private static final int MOST_PER_HEIGHT = 1_024;
+  private static final int MAX_PER_HEIGHT = 1_024;
 
   private static final class AtHeight {
     final Set<BlockProposal> proposals = new LinkedHashSet<>();
@@ -58,15 +58,15 @@ public final class Sightings {
     AtHeight at = heights.computeIfAbsent(message.height(), any -> new AtHeight());
     if (message instanceof ProposalMessage(SignedProposal signed, Optional<Bytes> body)
         && signed.proposal().proposer().equals(sender)
-        && at.proposals.size() < MOST_PER_HEIGHT) {
+        && at.proposals.size() < MAX_PER_HEIGHT) {
       at.proposals.add(signed.proposal());
       body.ifPresent(bytes -> at.bodies.putIfAbsent(signed.proposal().value(), bytes));
     } else if (message instanceof VoteMessage(SignedVote(Vote vote, Signature signature))
         && vote.type() == VoteType.PREVOTE
         && vote.validator().equals(sender)
-        && at.prevotes.size() < MOST_PER_HEIGHT) {
+        && at.prevotes.size() < MAX_PER_HEIGHT) {
       at.prevotes.putIfAbsent(vote, signature);
-    } else if (message instanceof ValueResponse response && at.bodies.size() < MOST_PER_HEIGHT) {
+    } else if (message instanceof ValueResponse response && at.bodies.size() < MAX_PER_HEIGHT) {
       at.bodies.putIfAbsent(response.value(), response.body());
     }
   }

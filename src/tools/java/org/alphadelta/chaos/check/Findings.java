@@ -12,7 +12,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 /** Collects what one property has found in one run. */
 public final class Findings {
   /** Later findings are usually consequences of the first ones. */
-  private static final int MOST_FINDINGS = 10;
+  private static final int MAX_FINDINGS = 10;
 
   private final RunFacts run;
   private final List<Result.Finding> violations = new ArrayList<>();
@@ -88,7 +88,7 @@ public final class Findings {
   }
 
   private static void add(List<Result.Finding> findings, Result.Finding finding) {
-    if (findings.size() < MOST_FINDINGS
+    if (findings.size() < MAX_FINDINGS
         && findings.stream().noneMatch(known -> known.sentence().equals(finding.sentence()))) {
       findings.add(finding);
     }

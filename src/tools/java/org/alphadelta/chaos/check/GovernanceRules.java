@@ -25,7 +25,7 @@ import org.alphadelta.ledger.Transaction;
  * governance code, with which {@link ValidBlocks} executes the blocks.
  */
 final class GovernanceRules extends NamedProperty {
-  private static final int MOST_CHANGES = 3;
+  private static final int MAX_CHANGES = 3;
   private static final int GOVERNANCE_PERCENT = 67;
 
   /** One proposal, with what the blocks say about it. */
@@ -110,7 +110,7 @@ final class GovernanceRules extends NamedProperty {
     if (afterYes) {
       return Optional.of("a vote after a Yes");
     }
-    return ballot != Ballot.YES && ballots.size() > 1 + MOST_CHANGES
+    return ballot != Ballot.YES && ballots.size() > 1 + MAX_CHANGES
         ? Optional.of("a fourth change of a vote")
         : Optional.empty();
   }

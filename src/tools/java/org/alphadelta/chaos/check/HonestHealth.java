@@ -28,7 +28,7 @@ final class HonestHealth extends NamedProperty {
   private static final long PATIENCE_MILLIS = 30_000;
 
   /** Time alone is not enough, because a frozen node can notice nothing. */
-  private static final int LEAST_REPORTS = 20;
+  private static final int MIN_REPORTS = 20;
 
   private static final int UNSIGNED_BLOCKS = 20;
 
@@ -82,7 +82,7 @@ final class HonestHealth extends NamedProperty {
             Maps.toMap(run.chains(), chain -> chain.stored(node)),
             Maps.toMap(run.chains(), ChainFacts::height)));
     long millis = run.millis() - reports.getFirst().millis();
-    if (reports.size() >= LEAST_REPORTS
+    if (reports.size() >= MIN_REPORTS
         && millis >= PATIENCE_MILLIS + 3 * run.scenario().network().blockInterval().toMillis()) {
       Optional<String> stuck = whyStuck(node, reports.removeFirst(), run);
       if (stuck.isPresent()) {

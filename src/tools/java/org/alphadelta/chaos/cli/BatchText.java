@@ -11,8 +11,8 @@ import org.alphadelta.chaos.run.ResultText;
 
 /** The text for the result of one or several runs: the worst run in full, and then the totals. */
 final class BatchText {
-  private static final int MOST_LISTED_RUNS = 20;
-  private static final int MOST_DETAILED_RUNS = 4;
+  private static final int MAX_LISTED_RUNS = 20;
+  private static final int MAX_DETAILED_RUNS = 4;
   private static final String INDENT = " ".repeat(11);
 
   private BatchText() {}
@@ -23,8 +23,8 @@ final class BatchText {
     if (runs.size() > 1) {
       lines.addAll(List.of("", totals(runs)));
       runs.stream()
-          .filter(run -> runs.size() <= MOST_LISTED_RUNS || !verdict(run).equals("valid"))
-          .limit(MOST_LISTED_RUNS)
+          .filter(run -> runs.size() <= MAX_LISTED_RUNS || !verdict(run).equals("valid"))
+          .limit(MAX_LISTED_RUNS)
           .forEach(run -> lines.addAll(listed(run, runs.size())));
     }
     lines.add("");
@@ -41,7 +41,7 @@ final class BatchText {
 
   private static List<String> listed(JsonNode run, int runs) {
     String headline = "  " + ResultText.headline(run);
-    return runs > MOST_DETAILED_RUNS
+    return runs > MAX_DETAILED_RUNS
         ? List.of(headline)
         : List.of(
             headline, INDENT + run.path("summary").asText(), INDENT + run.path("report").asText());

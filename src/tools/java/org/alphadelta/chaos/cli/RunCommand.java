@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
       "  adn chaos run split-brain --runs 20 --out results -o json"
     })
 public final class RunCommand extends ChaosCommand {
-  private static final int MOST_RUNS = 10_000;
+  private static final int MAX_RUNS = 10_000;
   private static final Duration SHRINK_TIME = Duration.ofSeconds(30);
 
   /** The values of {@code --on}. */
@@ -105,7 +105,7 @@ public final class RunCommand extends ChaosCommand {
 
   @Override
   public Integer call() throws IOException {
-    require(runs >= 1 && runs <= MOST_RUNS, "--runs must be from 1 to " + MOST_RUNS + ".");
+    require(runs >= 1 && runs <= MAX_RUNS, "--runs must be from 1 to " + MAX_RUNS + ".");
     ChaosCatalog catalog = catalog();
     List<Job> jobs = jobs(scenarios(catalog));
     RunDirectory directory = RunDirectory.create(out, jobs.getFirst().scenario().name());

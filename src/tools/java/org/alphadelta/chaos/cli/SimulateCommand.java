@@ -50,7 +50,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
   private static final long MAX_BLOCK_INTERVAL_MILLIS = 10_000;
 
   /** Later failures only say how to repeat them, because each directory takes megabytes. */
-  private static final int MOST_RUN_DIRECTORIES = 3;
+  private static final int MAX_RUN_DIRECTORIES = 3;
 
   /** The text output, with the keys of the JSON output in braces. */
   private static final String SUMMARY =
@@ -143,7 +143,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
     double seconds = (System.nanoTime() - start) / 1e9;
     List<SeedRun> failed = totals.failed();
     for (int i = 0; i < failed.size(); i++) {
-      report(failed.get(i), campaign, i < MOST_RUN_DIRECTORIES);
+      report(failed.get(i), campaign, i < MAX_RUN_DIRECTORIES);
     }
     JsonNode json = json(totals, seconds);
     spec.commandLine().getOut().println(output.json() ? json.toString() : text(json));

@@ -14,7 +14,7 @@ import org.alphadelta.consensus.message.ConsensusMessage;
  */
 public final class MessageKeys {
   /** The counts are forgotten at this size. By then, nearly all of them belong to past heights. */
-  private static final int MOST_COUNTS = 16_384;
+  private static final int MAX_COUNTS = 16_384;
 
   private final Map<Long, Integer> counts = new HashMap<>();
 
@@ -26,7 +26,7 @@ public final class MessageKeys {
             .of(transmission.chain().map(ChainName::ordinal).orElse(-1))
             .of(transmission.consensus().map(ConsensusMessage::height).orElse(0L))
             .of(transmission.round().orElse(-1));
-    if (counts.size() == MOST_COUNTS) {
+    if (counts.size() == MAX_COUNTS) {
       counts.clear();
     }
     return key.of(counts.merge(key.state(), 1, Integer::sum)).state();

@@ -31,7 +31,7 @@ final class AttackSession {
   /**
    * Rate limit per connection, so that the attackers leave CPU time for the nodes on this machine.
    */
-  private static final long MOST_BYTES_PER_SECOND = 4 << 20;
+  private static final long MAX_BYTES_PER_SECOND = 4 << 20;
 
   private static final int CONNECT_MILLIS = 5_000;
 
@@ -79,10 +79,10 @@ final class AttackSession {
 
   /**
    * Waits after {@code bytes} bytes have been sent, so that the attacker stays within {@link
-   * #MOST_BYTES_PER_SECOND}.
+   * #MAX_BYTES_PER_SECOND}.
    */
   void pace(long bytes) throws InterruptedException {
-    pause(bytes * 1000 / MOST_BYTES_PER_SECOND);
+    pause(bytes * 1000 / MAX_BYTES_PER_SECOND);
   }
 
   /** Records that the attacked node has handled {@code count} more messages or connections. */

@@ -14,7 +14,7 @@ final class Bystander implements FloodAttack {
   private static final long PAUSE_MILLIS = 2_000;
 
   /** Each failure is followed by a pause, so this many take a minute or more. */
-  private static final int MOST_FAILURES = 30;
+  private static final int MAX_FAILURES = 30;
 
   private final BooleanSupplier floodHasBegun;
   private int failures;
@@ -32,7 +32,7 @@ final class Bystander implements FloodAttack {
     if (isAnswered(session)) {
       failures = 0;
       session.defence(true, "answered a new peer during the flood");
-    } else if (++failures >= MOST_FAILURES) {
+    } else if (++failures >= MAX_FAILURES) {
       session.defence(false, "has answered no new peer for a minute of the flood");
     }
     session.pause(PAUSE_MILLIS);

@@ -25,7 +25,7 @@ import org.alphadelta.wire.PeerMessage;
 /** Creates the attack for each kind of flood. Not thread-safe. */
 final class FloodAttacks {
   private static final int REQUESTS = 64;
-  private static final int MOST_BLOCKS = 50;
+  private static final int MAX_BLOCKS = 50;
   private static final long SLOWLY_MILLIS = 100;
 
   /**
@@ -150,7 +150,7 @@ final class FloodAttacks {
   }
 
   private static List<PeerMessage> blocks() {
-    return requests(i -> new PeerMessage.BlocksRequest(chain(i), 1 + i / 2, MOST_BLOCKS));
+    return requests(i -> new PeerMessage.BlocksRequest(chain(i), 1 + i / 2, MAX_BLOCKS));
   }
 
   private List<PeerMessage> chunks() {

@@ -15,7 +15,7 @@ import org.alphadelta.wire.PeerMessage;
  * counts the block's transfers as handled.
  */
 record FloodBlocks(FullBlocks chain) implements FloodAttack {
-  private static final int MOST_BLOCKS = 50;
+  private static final int MAX_BLOCKS = 50;
 
   @Override
   public void at(AttackSession session) throws IOException, InterruptedException {
@@ -26,7 +26,7 @@ record FloodBlocks(FullBlocks chain) implements FloodAttack {
           case PeerMessage.ChainStatus status
               when status.chain() == ChainKind.ALPHA && status.height() >= chain.nextHeight() ->
               connection.send(
-                  new PeerMessage.BlocksRequest(ChainKind.ALPHA, chain.nextHeight(), MOST_BLOCKS));
+                  new PeerMessage.BlocksRequest(ChainKind.ALPHA, chain.nextHeight(), MAX_BLOCKS));
           case PeerMessage.BlocksResponse answer
               when answer.decode() instanceof Decoded.Ok<List<CertifiedBlock>>(var blocks) ->
               blocks.forEach(chain::follow);

@@ -17,12 +17,12 @@ final class FloodDeadlines {
   private static final int PIECE = 64 * 1024;
 
   /** Far more than the buffers of two sockets hold. */
-  private static final int MOST_PIECES = 1_024;
+  private static final int MAX_PIECES = 1_024;
 
   private static final long DRIP_MILLIS = 50;
 
   /** Two minutes of drips. A node waits 30 s for a whole frame. */
-  private static final int MOST_DRIPS = 2_400;
+  private static final int MAX_DRIPS = 2_400;
 
   /** A node waits 10 s for a handshake. */
   private static final int HANDSHAKE_MILLIS = 60_000;
@@ -45,7 +45,7 @@ final class FloodDeadlines {
             session,
             "a frame that claims 1 GiB",
             () -> {
-              for (int i = 0; i < MOST_PIECES; i++) {
+              for (int i = 0; i < MAX_PIECES; i++) {
                 connection.write(piece);
                 session.pace(PIECE);
               }
@@ -65,7 +65,7 @@ final class FloodDeadlines {
             session,
             "a frame that never ends",
             () -> {
-              for (int i = 0; i < MOST_DRIPS; i++) {
+              for (int i = 0; i < MAX_DRIPS; i++) {
                 connection.write(new byte[1]);
                 session.pause(DRIP_MILLIS);
               }

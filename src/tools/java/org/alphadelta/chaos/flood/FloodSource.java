@@ -26,8 +26,8 @@ import org.alphadelta.wire.PeerMessage;
 final class FloodSource {
   private static final int BATCH = 64;
   private static final int READY_MADE = 512;
-  private static final int MOST_ROUND = 1_000_000_000;
-  private static final int MOST_GARBAGE_BYTES = 4096;
+  private static final int MAX_ROUND = 1_000_000_000;
+  private static final int MAX_GARBAGE_BYTES = 4096;
   private static final int ROUNDS_WITH_DOUBLES = 3;
   private static final int GARBAGE_IN = 50;
   private static final List<FloodKind> CORRECTLY_SIGNED =
@@ -101,7 +101,7 @@ final class FloodSource {
   /** Returns one signed vote as an encoded frame. */
   byte[] futureRound() {
     ChainKind kind = anyChain();
-    int round = random.nextBoolean() ? random.nextInt(MOST_ROUND) : random.nextInt(20);
+    int round = random.nextBoolean() ? random.nextInt(MAX_ROUND) : random.nextInt(20);
     return signed(kind, height(kind), round);
   }
 
@@ -115,7 +115,7 @@ final class FloodSource {
 
   private FloodBatch garbage() {
     if (random.nextBoolean()) {
-      byte[] noise = new byte[1 + random.nextInt(MOST_GARBAGE_BYTES)];
+      byte[] noise = new byte[1 + random.nextInt(MAX_GARBAGE_BYTES)];
       random.nextBytes(noise);
       return FloodBatch.of(Stream.of(noise), 1);
     }

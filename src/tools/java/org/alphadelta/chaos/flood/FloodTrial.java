@@ -20,7 +20,7 @@ final class FloodTrial implements AutoCloseable {
    * The minimum length of one attack period. A shorter period contains too few blocks and
    * overstates the cost of the attackers' initial handshakes.
    */
-  private static final int LEAST_BURST_SECONDS = 3;
+  private static final int MIN_BURST_SECONDS = 3;
 
   /** The time after a flood within which the block rate must recover. */
   private static final Duration RECOVERY = Duration.ofSeconds(5);
@@ -33,7 +33,7 @@ final class FloodTrial implements AutoCloseable {
    * The maximum number of evidence items that a node may hold after a flood. A node keeps at most
    * 16 items per offending validator on each of its two chains.
    */
-  private static final long MOST_EVIDENCE = 32;
+  private static final long MAX_EVIDENCE = 32;
 
   private final FloodResources resources;
   private final FloodMeter meter;
@@ -138,7 +138,7 @@ final class FloodTrial implements AutoCloseable {
   private record Paces(double before, double during, long handled) {}
 
   private Paces paces(FloodKind kind, int seconds, FloodEffort effort) {
-    int bursts = Math.max(1, seconds / LEAST_BURST_SECONDS);
+    int bursts = Math.max(1, seconds / MIN_BURST_SECONDS);
     Duration burst = Duration.ofSeconds(seconds).dividedBy(bursts);
     double before = 0;
     double during = 0;
@@ -166,7 +166,7 @@ final class FloodTrial implements AutoCloseable {
     double pace = 0;
     do {
       pace = Math.max(pace, meter.pace(RECOVERY_STEP));
-    } while (pace < FloodVerdict.LEAST_AFTER * before
+    } while (pace < FloodVerdict.MIN_AFTER * before
         && System.nanoTime() - begin + RECOVERY_STEP.toNanos() <= RECOVERY.toNanos());
     return pace;
   }
@@ -187,10 +187,10 @@ final class FloodTrial implements AutoCloseable {
     if (kind == FloodKind.EVIDENCE && evidence == 0) {
       problems.add("no victim recorded evidence of the conflicting votes");
     }
-    if (evidence > MOST_EVIDENCE) {
-      problems.add("evidence: found " + evidence + ", expected at most " + MOST_EVIDENCE);
+    if (evidence > MAX_EVIDENCE) {
+      problems.add("evidence: found " + evidence + ", expected at most " + MAX_EVIDENCE);
     }
-    healthy = together && after >= FloodVerdict.LEAST_DURING * reference;
+    healthy = together && after >= FloodVerdict.MIN_DURING * reference;
   }
 
   @Override

@@ -27,11 +27,11 @@ public record FloodVerdict(
     double joinerSeconds,
     long statusMillis,
     List<String> problems) {
-  static final double LEAST_DURING = 0.5;
-  static final double LEAST_AFTER = 0.9;
-  static final long MOST_MIB = 400;
-  static final double MOST_JOINER_SECONDS = 30;
-  static final long MOST_STATUS_MILLIS = 5_000;
+  static final double MIN_DURING = 0.5;
+  static final double MIN_AFTER = 0.9;
+  static final long MAX_MIB = 400;
+  static final double MAX_JOINER_SECONDS = 30;
+  static final long MAX_STATUS_MILLIS = 5_000;
 
   /**
    * The block rates before, during and after one flood, in blocks per second on Alpha and Delta
@@ -44,9 +44,9 @@ public record FloodVerdict(
     /** Returns one error line for each block rate that is below its required minimum. */
     public List<String> misses() {
       List<String> misses = new ArrayList<>();
-      compare(misses, "before", before, LEAST_DURING * initial);
-      compare(misses, "during", during, LEAST_DURING * before);
-      compare(misses, "after", after, LEAST_AFTER * before);
+      compare(misses, "before", before, MIN_DURING * initial);
+      compare(misses, "during", during, MIN_DURING * before);
+      compare(misses, "after", after, MIN_AFTER * before);
       return misses;
     }
 
@@ -62,12 +62,12 @@ public record FloodVerdict(
     expect(all, pace.before() > 0, "before", pace.before(), "more than 0 blocks/s");
     expect(all, pace.during() > 0, "during", pace.during(), "more than 0 blocks/s");
     expect(all, pace.after() > 0, "after", pace.after(), "more than 0 blocks/s");
-    boolean fits = residentMib > 0 && residentMib < MOST_MIB;
-    expect(all, fits, "resident_mb", residentMib, "less than " + MOST_MIB);
-    boolean joined = joinerSeconds < MOST_JOINER_SECONDS;
-    expect(all, joined, "joiner_seconds", joinerSeconds, "less than " + MOST_JOINER_SECONDS);
-    boolean answered = statusMillis < MOST_STATUS_MILLIS;
-    expect(all, answered, "status_ms", statusMillis, "less than " + MOST_STATUS_MILLIS);
+    boolean fits = residentMib > 0 && residentMib < MAX_MIB;
+    expect(all, fits, "resident_mb", residentMib, "less than " + MAX_MIB);
+    boolean joined = joinerSeconds < MAX_JOINER_SECONDS;
+    expect(all, joined, "joiner_seconds", joinerSeconds, "less than " + MAX_JOINER_SECONDS);
+    boolean answered = statusMillis < MAX_STATUS_MILLIS;
+    expect(all, answered, "status_ms", statusMillis, "less than " + MAX_STATUS_MILLIS);
     problems = List.copyOf(all);
   }
 

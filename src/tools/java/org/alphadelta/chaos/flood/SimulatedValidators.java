@@ -42,7 +42,7 @@ import org.alphadelta.wire.PeerMessage;
  */
 final class SimulatedValidators implements AutoCloseable {
   private static final long RECONNECT_MILLIS = 250;
-  private static final int MOST_BLOCKS = 50;
+  private static final int MAX_BLOCKS = 50;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final LiveNetwork network;
@@ -185,7 +185,7 @@ final class SimulatedValidators implements AutoCloseable {
   private void fetch(ChainKind kind, WireClient link, long committed) throws IOException {
     long next = nextHeight(kind);
     if (committed >= next) {
-      link.send(new PeerMessage.BlocksRequest(kind, next, MOST_BLOCKS));
+      link.send(new PeerMessage.BlocksRequest(kind, next, MAX_BLOCKS));
     }
   }
 

@@ -19,8 +19,8 @@ final class EarlierLines {
   /** Byte strings up to this length are shorter than a reference to them. */
   private static final int INLINE_BYTES = 96;
 
-  private static final long MOST_BYTES = 32 << 20;
-  private static final int MOST_MESSAGES = 20_000;
+  private static final long MAX_BYTES = 32 << 20;
+  private static final int MAX_MESSAGES = 20_000;
 
   private final SequencedMap<Hash, Bytes> bodies = new LinkedHashMap<>();
   private final SequencedMap<Long, Event.MessageSent> messages = new LinkedHashMap<>();
@@ -60,7 +60,7 @@ final class EarlierLines {
 
   void remember(Event.MessageSent sent) {
     messages.putLast(sent.id(), sent);
-    if (messages.size() > MOST_MESSAGES) {
+    if (messages.size() > MAX_MESSAGES) {
       messages.pollFirstEntry();
     }
   }
@@ -100,7 +100,7 @@ final class EarlierLines {
     if (bodies.putLast(digest, bytes) == null) {
       bodyBytes += bytes.length();
     }
-    while (bodyBytes > MOST_BYTES && bodies.size() > 1) {
+    while (bodyBytes > MAX_BYTES && bodies.size() > 1) {
       bodyBytes -= bodies.pollFirstEntry().getValue().length();
     }
   }

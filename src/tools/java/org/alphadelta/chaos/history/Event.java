@@ -57,7 +57,9 @@ public sealed interface Event {
 
   record NodeStarted(String node) implements Event {}
 
-  /** A node's process has ended. {@code detail} gives the exit code or the node's last words. */
+  /**
+   * A node's process has ended. {@code detail} gives the exit code or the end of the node's log.
+   */
   record NodeStopped(String node, StopCause cause, String detail) implements Event {}
 
   /**

@@ -31,7 +31,7 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
   static final int FEWEST_VALIDATORS = 4;
 
   private static final int TRANSFERS_PER_SECOND = 10;
-  private static final int MOST_BLOCKS_BETWEEN = 3;
+  private static final int MAX_BLOCKS_BETWEEN = 3;
 
   /** The fewest blocks between two kills of one validator, in which it comes back. */
   private static final int BLOCKS_TO_RETURN = 5;
@@ -78,7 +78,7 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
             height + BLOCKS_TO_RETURN * (rule.does().equals(HostFault.KILL.label()) ? 1 : 3));
       }
       boolean pair = !running.isEmpty() && draws.of("pair").below(PAIR_IN) == 0;
-      height += pair ? 0 : 1 + draws.of("blocks").below(MOST_BLOCKS_BETWEEN);
+      height += pair ? 0 : 1 + draws.of("blocks").below(MAX_BLOCKS_BETWEEN);
     }
     return scenario(names, rules, Collections.max(backAt.values()) + BLOCKS_TO_RETURN);
   }

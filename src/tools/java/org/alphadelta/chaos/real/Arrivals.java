@@ -20,10 +20,10 @@ import org.alphadelta.consensus.message.SigningStep;
  */
 record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule) {
   /** How long a node that is up again may take to sign. A fault may keep it from signing. */
-  private static final long MOST_CATCH_UP_MILLIS = 10_000;
+  private static final long MAX_CATCH_UP_MILLIS = 10_000;
 
   /** How long the chain stays held for a joiner that is up, and has no block yet. */
-  private static final long MOST_SEARCH_MILLIS = 40_000;
+  private static final long MAX_SEARCH_MILLIS = 40_000;
 
   /** Call this whenever a node or the height of a chain may have changed. */
   void update() {
@@ -99,8 +99,8 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
       return false;
     }
     return node.home().node().part() == Roster.Part.JOINER
-        ? node.ageMillis() < MOST_SEARCH_MILLIS
+        ? node.ageMillis() < MAX_SEARCH_MILLIS
             && node.record().heights().values().stream().allMatch(height -> height == 0)
-        : node.starts() > 1 && !node.hasSigned() && node.ageMillis() < MOST_CATCH_UP_MILLIS;
+        : node.starts() > 1 && !node.hasSigned() && node.ageMillis() < MAX_CATCH_UP_MILLIS;
   }
 }

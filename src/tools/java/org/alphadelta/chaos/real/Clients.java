@@ -36,7 +36,7 @@ import org.alphadelta.ledger.Transaction;
  */
 final class Clients implements AutoCloseable {
   private static final long TICK_MILLIS = 20;
-  private static final int MOST_IN_FLIGHT = 64;
+  private static final int MAX_IN_FLIGHT = 64;
 
   /** One transfer in this many goes to Delta, which makes a block for each one. */
   private static final int DELTA_EVERY = 7;
@@ -102,7 +102,7 @@ final class Clients implements AutoCloseable {
       extraTurns++;
     }
     long due = extraTurns + run.loop().nowMillis() * run.scenario().transfersPerSecond() / 1_000;
-    turns = Math.max(turns, due - MOST_IN_FLIGHT);
+    turns = Math.max(turns, due - MAX_IN_FLIGHT);
     List<NodeProcess> servers =
         nodes.all().stream()
             .filter(node -> node.isUp() && !node.isFrozen())
@@ -112,7 +112,7 @@ final class Clients implements AutoCloseable {
                         && !node.home().node().byzantine())
             .toList();
     for (; turns < due; turns++) {
-      if (!servers.isEmpty() && inFlight < MOST_IN_FLIGHT) {
+      if (!servers.isEmpty() && inFlight < MAX_IN_FLIGHT) {
         send(turns, servers.get((int) (turns % servers.size())));
       }
     }

@@ -43,7 +43,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
   private static final long LIFE_VOTING_PERIOD = 40;
 
   static final long CREDITS = 1_000_000_000_000L;
-  private static final int MOST_CLIENTS = 2_000;
+  private static final int MAX_CLIENTS = 2_000;
 
   /** An account sends again after this many seconds, when its last transfer should be final. */
   private static final int SECONDS_BETWEEN_TRANSFERS = 5;
@@ -82,7 +82,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes, Ter
   /** Returns the keys of the clients' accounts. */
   List<KeyPair> clients() {
     long count =
-        Math.min(MOST_CLIENTS, (long) scenario.transfersPerSecond() * SECONDS_BETWEEN_TRANSFERS);
+        Math.min(MAX_CLIENTS, (long) scenario.transfersPerSecond() * SECONDS_BETWEEN_TRANSFERS);
     return LongStream.range(0, count).mapToObj(i -> Roster.keysOf("client " + i)).toList();
   }
 

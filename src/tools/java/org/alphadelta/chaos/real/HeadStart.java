@@ -14,7 +14,7 @@ import org.alphadelta.wire.Wanted;
 
 /** Lets a joiner hear only Byzantine peers at first, so that their lies come before the truth. */
 final class HeadStart {
-  private static final long LEAST_MILLIS = 2_000;
+  private static final long MIN_MILLIS = 2_000;
 
   /** How long a joiner waits for a lie that a rule promises. A fault may prevent the lie. */
   private static final long PATIENCE_MILLIS = 20_000;
@@ -56,7 +56,7 @@ final class HeadStart {
     CompletableFuture<Void> over =
         CompletableFuture.allOf(
             searches.computeIfAbsent(
-                new Search(link.from(), hello.wanted()), first -> after(LEAST_MILLIS)),
+                new Search(link.from(), hello.wanted()), first -> after(MIN_MILLIS)),
             firstLies.computeIfAbsent(
                 link.from(),
                 first -> after(lies.stream().anyMatch(schedule::isOn) ? PATIENCE_MILLIS : 0)));

@@ -47,7 +47,7 @@ import org.alphadelta.wire.Wanted;
  */
 public final class JoinRun {
   /** The least time that the node gets to start and to catch up. */
-  private static final Duration LEAST_JOINING_TIME = Duration.ofMinutes(1);
+  private static final Duration MIN_JOINING_TIME = Duration.ofMinutes(1);
 
   /** How long the node may stay honest after the run, to sign past its forged messages. */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(15);
@@ -154,7 +154,7 @@ public final class JoinRun {
     BooleanSupplier cut = () -> !process.isAlive() || options.stop().getAsBoolean();
     Duration atMost = scenario.end().atMost();
     loop.runUntil(
-        atMost.compareTo(LEAST_JOINING_TIME) > 0 ? atMost : LEAST_JOINING_TIME,
+        atMost.compareTo(MIN_JOINING_TIME) > 0 ? atMost : MIN_JOINING_TIME,
         () -> before.isPresent() || cut.getAsBoolean());
     if (before.isPresent()) {
       loop.runUntil(atMost, () -> isFinished() || cut.getAsBoolean());
@@ -247,9 +247,9 @@ public final class JoinRun {
 
   private Optional<Contact> probe(PeerAddress peer) {
     Wanted pair = new Wanted.Pair(validator.genesis().id());
-    KeyPair stranger = KeyPair.generate(new SecureRandom());
+    KeyPair outsider = KeyPair.generate(new SecureRandom());
     InetSocketAddress to = new InetSocketAddress(peer.address().host(), peer.address().port());
-    try (WireClient client = WireClient.dial(new Socket(), to, pair, stranger, Optional.empty())) {
+    try (WireClient client = WireClient.dial(new Socket(), to, pair, outsider, Optional.empty())) {
       HandshakeResult found = client.handshake();
       String known =
           roster.nameOf(found.validatorKeys().stream().findFirst().orElse(found.nodeKey()));

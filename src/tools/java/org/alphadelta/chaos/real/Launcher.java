@@ -31,7 +31,7 @@ final class Launcher implements AutoCloseable {
   private final RunContext run;
 
   /** The node that writes the class-data archive when it exits, which speeds up later runs. */
-  private final Optional<NodeHome> archivist;
+  private final Optional<NodeHome> archiveWriter;
 
   Launcher(RunContext run, List<Path> jars) {
     this.run = run;
@@ -47,7 +47,7 @@ final class Launcher implements AutoCloseable {
         run.subscribe(agent::follow);
       }
     }
-    archivist =
+    archiveWriter =
         nodes.stream()
             .filter(node -> !agents.containsKey(node.name()))
             .filter(node -> !suffers(run.scenario(), node.name(), DAMAGING))
@@ -76,7 +76,7 @@ final class Launcher implements AutoCloseable {
         agent(node.name())
             .map(agent -> agent.command(launch))
             .orElseGet(
-                () -> launch.node(node.member().home(), archivist.equals(Optional.of(node))));
+                () -> launch.node(node.member().home(), archiveWriter.equals(Optional.of(node))));
     run.terminal().started(words, log(node));
     return run.processes().start(node.name(), command, log(node));
   }
@@ -86,7 +86,7 @@ final class Launcher implements AutoCloseable {
   }
 
   /** Returns the node's reason for stopping, or else the last line of its log. */
-  String lastWords(NodeHome node) {
+  String logTail(NodeHome node) {
     return Processes.exitReason(log(node));
   }
 

@@ -40,7 +40,7 @@ import org.alphadelta.wire.WireMessage;
  */
 final class Link {
   /** The most frames that wait for the listener. A flood cannot delay other links by more. */
-  private static final int MOST_UNHANDLED = 16;
+  private static final int MAX_UNHANDLED = 16;
 
   private static final int LARGEST_FRAME =
       Stream.of(FrameKind.values()).mapToInt(FrameKind::cap).max().orElseThrow();
@@ -48,7 +48,7 @@ final class Link {
   /** Each frame counts with this much more than its length, for its decoded form. */
   private static final int FRAME_OVERHEAD = 1_024;
 
-  private static final int MOST_HELD_BYTES = LARGEST_FRAME + 4 * 1024 * 1024;
+  private static final int MAX_HELD_BYTES = LARGEST_FRAME + 4 * 1024 * 1024;
 
   /** How long the receiver has to read the last frames of a sender that has hung up. */
   private static final Duration LINGER = Duration.ofSeconds(5);
@@ -87,8 +87,8 @@ final class Link {
   private final End to;
   private final Listener listener;
   private final CompletableFuture<Wanted> wanted;
-  private final Semaphore unhandled = new Semaphore(MOST_UNHANDLED);
-  private final Semaphore unreleased = new Semaphore(MOST_HELD_BYTES);
+  private final Semaphore unhandled = new Semaphore(MAX_UNHANDLED);
+  private final Semaphore unreleased = new Semaphore(MAX_HELD_BYTES);
   private final AtomicLong unwritten = new AtomicLong();
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
@@ -229,7 +229,7 @@ final class Link {
   }
 
   private void hand(Frame frame) throws InterruptedException {
-    while (unwritten.get() > MOST_HELD_BYTES) {
+    while (unwritten.get() > MAX_HELD_BYTES) {
       Thread.sleep(10);
     }
     unreleased.acquire(frame.weight());

@@ -259,8 +259,8 @@ final class NodeProcess {
     home.member().node().shutdown();
   }
 
-  String lastWords() {
-    return launcher.lastWords(home);
+  String logTail() {
+    return launcher.logTail(home);
   }
 
   /** Reads these chains from the node's disk, and records their blocks from these heights on. */
@@ -308,7 +308,7 @@ final class NodeProcess {
     enter(State.DYING);
     StopCause cause = ordered ? orderedCause : explain(ended.exitValue());
     expectedExit = OptionalInt.empty();
-    String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + lastWords());
+    String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + logTail());
     run.record(new Event.NodeStopped(home.name(), cause, detail));
     if (!ordered && cause != StopCause.PLANNED) {
       run.say(home.name() + " has stopped with " + detail);

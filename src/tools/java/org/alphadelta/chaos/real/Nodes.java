@@ -41,7 +41,7 @@ final class Nodes implements Machines {
   private static final Duration STORM_EVERY = Duration.ofSeconds(2);
 
   /** A Byzantine node is started again after this many exits that nothing explains. */
-  private static final int MOST_BYZANTINE_CRASHES = 3;
+  private static final int MAX_BYZANTINE_CRASHES = 3;
 
   private static final Set<HostFault> STOPPING =
       Set.of(HostFault.FULL_DISK, HostFault.IO_ERROR, HostFault.FAILED_FSYNC, HostFault.TORN_WRITE);
@@ -253,7 +253,7 @@ final class Nodes implements Machines {
       return StopCause.DISK_FAULT;
     }
     if (!node.home().node().byzantine()
-        || crashes.merge(name, 1, Integer::sum) > MOST_BYZANTINE_CRASHES) {
+        || crashes.merge(name, 1, Integer::sum) > MAX_BYZANTINE_CRASHES) {
       node.holdDown(GONE);
     }
     return StopCause.CRASHED;

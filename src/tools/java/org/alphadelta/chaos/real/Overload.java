@@ -11,7 +11,7 @@ final class Overload {
   private static final long TOLERATED_MILLIS = 500;
 
   /** Excused time extends a run by at most this many times its limit. */
-  private static final int MOST_LIMITS = 2;
+  private static final int MAX_LIMITS = 2;
 
   private final RunContext run;
   private boolean overloaded;
@@ -37,7 +37,7 @@ final class Overload {
 
   /** Returns how much of the time that has just passed does not count as run time. */
   long excuse(long millis) {
-    if (!overloaded || excusedMillis >= MOST_LIMITS * run.scenario().end().atMost().toMillis()) {
+    if (!overloaded || excusedMillis >= MAX_LIMITS * run.scenario().end().atMost().toMillis()) {
       return 0;
     }
     excusedMillis += millis;

@@ -175,7 +175,7 @@ final class Supervisor implements AutoCloseable {
           && !cancelled.getAsBoolean()
           && (nodes.isGone(node) || first.stream().noneMatch(nodes::isGone))) {
         throw new OperatorError(
-            ExitCode.CANNOT_TELL, node.home().name() + " did not start: " + node.lastWords());
+            ExitCode.CANNOT_TELL, node.home().name() + " did not start: " + node.logTail());
       }
     }
   }

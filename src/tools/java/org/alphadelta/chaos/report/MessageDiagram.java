@@ -12,7 +12,7 @@ import org.alphadelta.core.Hash;
  * Draws the rows of one height as a sequence diagram: a column for each node, and time downwards.
  */
 final class MessageDiagram {
-  private static final int MOST_ROWS = 90;
+  private static final int MAX_ROWS = 90;
   private static final int ROW = 21;
   private static final int TEXT = 72;
   private static final int COLUMNS_FROM = 380;
@@ -35,14 +35,14 @@ final class MessageDiagram {
 
   /** Draws the rows. If there are too many, it leaves out some in the middle. */
   void draw(List<HeightStory.Row> rows) {
-    int omitted = Math.max(0, rows.size() - MOST_ROWS);
+    int omitted = Math.max(0, rows.size() - MAX_ROWS);
     double bottom = y + ROW * (rows.size() - omitted + (omitted > 0 ? 1 : 0));
     for (String node : nodes) {
       String style = roster.isHonest(node) ? "strong middle" : "attack strong middle";
       svg.label(style, x(node), ROW * 0.8, node);
       svg.line("lifeline", x(node), ROW * 1.4, x(node), bottom - ROW / 2.0);
     }
-    int cut = omitted > 0 ? MOST_ROWS / 3 : rows.size();
+    int cut = omitted > 0 ? MAX_ROWS / 3 : rows.size();
     rows.subList(0, cut).forEach(this::row);
     if (omitted > 0) {
       svg.label(

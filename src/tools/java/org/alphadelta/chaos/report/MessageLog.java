@@ -22,7 +22,7 @@ final class MessageLog implements Consumer<Entry> {
   /**
    * Beyond this many messages, the oldest are forgotten. A run ends soon after its first violation.
    */
-  private static final int MOST_MESSAGES = 200_000;
+  private static final int MAX_MESSAGES = 200_000;
 
   /** A height of one chain. */
   record Place(ChainName chain, long height) {}
@@ -87,10 +87,10 @@ final class MessageLog implements Consumer<Entry> {
           .flatMap(MessageLog::copy)
           .ifPresent(copy -> tamperings.putIfAbsent(copy, what));
     }
-    if (flights.size() > MOST_MESSAGES) {
+    if (flights.size() > MAX_MESSAGES) {
       flights.pollFirstEntry();
     }
-    if (tamperings.size() > MOST_MESSAGES) {
+    if (tamperings.size() > MAX_MESSAGES) {
       tamperings.pollFirstEntry();
     }
   }

@@ -26,7 +26,7 @@ import org.alphadelta.chaos.scenario.Window;
 
 /** The HTML page of a report. It reads from the verdict down to the details. */
 final class Page {
-  private static final int MOST_NOTES = 200;
+  private static final int MAX_NOTES = 200;
   private static final String HEAD =
       """
       <!doctype html><html lang="en"><meta charset="utf-8">
@@ -286,7 +286,7 @@ final class Page {
           .add("summary")
           .text("Stops, starts, evidence and disconnects (" + timeline.notes.size() + ")");
       Element list = events.add("ul");
-      for (Timeline.Note note : Iterables.limit(timeline.notes, MOST_NOTES)) {
+      for (Timeline.Note note : Iterables.limit(timeline.notes, MAX_NOTES)) {
         list.add("li").text(Words.seconds(note.millis()) + ": " + note.node() + " " + note.text());
       }
     }

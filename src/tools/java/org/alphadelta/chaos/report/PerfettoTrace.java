@@ -17,7 +17,7 @@ import org.alphadelta.core.Hash;
  * two ends. Times are in microseconds.
  */
 final class PerfettoTrace {
-  private static final int MOST_MESSAGES = 30_000;
+  private static final int MAX_MESSAGES = 30_000;
   private static final int MESSAGE_MICROS = 200;
 
   /** A process and one of its threads, by name. */
@@ -78,7 +78,7 @@ final class PerfettoTrace {
   }
 
   private void messages(List<MessageLog.Flight> delivered) throws IOException {
-    for (int id = Math.max(0, delivered.size() - MOST_MESSAGES); id < delivered.size(); id++) {
+    for (int id = Math.max(0, delivered.size() - MAX_MESSAGES); id < delivered.size(); id++) {
       MessageLog.Flight flight = delivered.get(id);
       MessageLog.Statement says = flight.copy.statement();
       String at = says.place().chain().label() + " " + says.place().height() + "/" + says.round();

@@ -7,7 +7,7 @@ record TimeAxis(long fromMillis, long untilMillis) {
   static final int RIGHT = WIDTH - 24;
   static final int HEIGHT = 26;
 
-  private static final int MOST_TICKS = 10;
+  private static final int MAX_TICKS = 10;
 
   /** Returns the position of a time. Times outside the axis are moved to its ends. */
   double x(long millis) {
@@ -18,7 +18,7 @@ record TimeAxis(long fromMillis, long untilMillis) {
 
   /** Draws the ticks below {@code y}, with grid lines from {@code top}. */
   void draw(Element svg, double top, double y) {
-    long step = step(untilMillis - fromMillis, MOST_TICKS);
+    long step = step(untilMillis - fromMillis, MAX_TICKS);
     for (long tick = Math.ceilDiv(fromMillis, step) * step; tick <= untilMillis; tick += step) {
       svg.line("grid", x(tick), top, x(tick), y + 4);
       svg.label(

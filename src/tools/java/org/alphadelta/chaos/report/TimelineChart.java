@@ -19,7 +19,7 @@ final class TimelineChart {
   private static final int HEADING = 30;
   private static final int PLOT = 120;
   private static final int COLOURS = 8;
-  private static final int MOST_TRANSFERS = 3_000;
+  private static final int MAX_TRANSFERS = 3_000;
   private static final int LABEL_LENGTH = 28;
 
   private final Scenario scenario;
@@ -225,7 +225,7 @@ final class TimelineChart {
     List<Timeline.Transfer> all = List.copyOf(timeline.transfers.values());
     LongFunction<Double> position =
         plot(all.stream().mapToLong(TimelineChart::latencyMillis).max().orElse(0), " ms");
-    for (int i = 0; i < all.size(); i += Math.ceilDiv(all.size(), MOST_TRANSFERS)) {
+    for (int i = 0; i < all.size(); i += Math.ceilDiv(all.size(), MAX_TRANSFERS)) {
       Timeline.Transfer transfer = all.get(i);
       svg.dot(
           colour(transfer) + " transfer",

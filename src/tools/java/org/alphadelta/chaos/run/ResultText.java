@@ -16,7 +16,7 @@ import org.alphadelta.chaos.history.Verdict;
  * that a stored result is shown like a fresh one.
  */
 public final class ResultText {
-  private static final int MOST_FINDINGS = 3;
+  private static final int MAX_FINDINGS = 3;
 
   private ResultText() {}
 
@@ -95,7 +95,7 @@ public final class ResultText {
         };
     lines.add(row(mark, property, width, checked == 0 ? "" : times(checked)));
     Streams.stream(property.path("findings"))
-        .limit(MOST_FINDINGS)
+        .limit(MAX_FINDINGS)
         .forEach(finding -> lines.add(" ".repeat(14) + finding.path("sentence").asText()));
   }
 

@@ -52,7 +52,7 @@ public record ScenarioSource(String name, String text) {
           "changing-validators",
           "whole-life");
 
-  private static final int MOST_BYTES_PER_CHARACTER = 4;
+  private static final int MAX_BYTES_PER_CHARACTER = 4;
 
   /**
    * Returns the file with this path, or else the shipped scenario with this name.
@@ -107,7 +107,7 @@ public record ScenarioSource(String name, String text) {
           file + " is a directory. Give a scenario file, or use 'adn chaos replay' for a run.");
     }
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MOST_BYTES_PER_CHARACTER * (Limits.CHARACTERS + 1));
+      byte[] bytes = in.readNBytes(MAX_BYTES_PER_CHARACTER * (Limits.CHARACTERS + 1));
       return new ScenarioSource(file.toString(), new String(bytes, StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw OperatorError.usage("Cannot read " + file + ". Check its permissions.");

@@ -40,7 +40,7 @@ public record Defaults(
   /** How many heights are left when the calm period begins. */
   static final long CALM_HEIGHTS = 5;
 
-  private static final long LEAST_END_HEIGHT = 20;
+  private static final long MIN_END_HEIGHT = 20;
   private static final long HEIGHTS_AFTER_LAST_RULE = 10;
 
   /** The Alpha blocks in which an upgrade is proposed and voted on, and the two frozen ones. */
@@ -143,7 +143,7 @@ public record Defaults(
   }
 
   public long endHeight() {
-    return Math.max(LEAST_END_HEIGHT, lastNamed(PairName.SOURCE) + HEIGHTS_AFTER_LAST_RULE);
+    return Math.max(MIN_END_HEIGHT, lastNamed(PairName.SOURCE) + HEIGHTS_AFTER_LAST_RULE);
   }
 
   public long heightAfterUpgrade() {

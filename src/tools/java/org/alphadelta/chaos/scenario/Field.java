@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Field(String key, @Nullable ConfigValue value, int line, Problems problems) {
   private static final Pattern SPAN = Pattern.compile("(\\d{1,9})\\s*(-\\s*(\\d{1,9})?)?");
-  private static final int MOST_SHOWN_CHARACTERS = 60;
+  private static final int MAX_SHOWN_CHARACTERS = 60;
 
   boolean isGiven() {
     return value != null;
@@ -177,8 +177,8 @@ record Field(String key, @Nullable ConfigValue value, int line, Problems problem
     if (value != null) {
       String shown = value.render(ConfigRenderOptions.concise());
       String brief =
-          shown.length() > MOST_SHOWN_CHARACTERS
-              ? shown.substring(0, MOST_SHOWN_CHARACTERS) + "..."
+          shown.length() > MAX_SHOWN_CHARACTERS
+              ? shown.substring(0, MAX_SHOWN_CHARACTERS) + "..."
               : shown;
       refuse((key.isEmpty() ? "" : key + ": ") + "found " + brief + ", expected " + expected + ".");
     }

@@ -10,8 +10,8 @@ import org.alphadelta.core.OperatorError;
 
 /** Collects the errors in one scenario file, so that all are reported at once. */
 final class Problems {
-  private static final int MOST_LISTED_NAMES = 12;
-  private static final int MOST_COMPARED_CHARACTERS = 60;
+  private static final int MAX_LISTED_NAMES = 12;
+  private static final int MAX_COMPARED_CHARACTERS = 60;
 
   private record Problem(int line, String sentence) {}
 
@@ -28,11 +28,11 @@ final class Problems {
 
   /** Reports a name that is not known. {@code noun} says what it should have named. */
   void unknown(int line, String noun, String typed, Collection<String> known) {
-    String shown = typed.substring(0, Math.min(typed.length(), MOST_COMPARED_CHARACTERS));
+    String shown = typed.substring(0, Math.min(typed.length(), MAX_COMPARED_CHARACTERS));
     String nearest =
         NearestKey.of(shown, known).map(name -> " Did you mean '" + name + "'?").orElse("");
     String all =
-        known.size() > 1 && known.size() <= MOST_LISTED_NAMES
+        known.size() > 1 && known.size() <= MAX_LISTED_NAMES
             ? " Known here: " + String.join(", ", known) + "."
             : "";
     add(line, "Unknown " + noun + " '" + shown + "'." + nearest + all);

@@ -17,7 +17,7 @@ import org.alphadelta.core.chain.Role;
 
 /** Draws the committee changes of a generated scenario, and what happens around them. */
 final class Changes {
-  private static final int MOST_CHANGES = 4;
+  private static final int MAX_CHANGES = 4;
 
   /** The heights that a run goes on after its last change is due. */
   private static final int HEIGHTS_AFTER = 4;
@@ -28,7 +28,7 @@ final class Changes {
   static Scenario addTo(Scenario quiet, Dice dice) {
     Scenario.Network founders = quiet.network().withDeltaGate(OptionalLong.of(dice.between(1, 3)));
     List<Change> changes = new ArrayList<>();
-    for (int count = dice.between(2, MOST_CHANGES); changes.size() < count; ) {
+    for (int count = dice.between(2, MAX_CHANGES); changes.size() < count; ) {
       long height =
           changes.isEmpty()
               ? Defaults.changeHeight(founders, changes)

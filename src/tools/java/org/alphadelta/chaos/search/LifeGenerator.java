@@ -36,7 +36,7 @@ import org.alphadelta.core.chain.NetworkId;
 /** Draws a life that correct nodes must get through: a deployment, operations, liars and faults. */
 public final class LifeGenerator {
   /** With an outsider and the last joiner, this is what two cores can carry. */
-  private static final int MOST_PROCESSES = 6;
+  private static final int MAX_PROCESSES = 6;
 
   private static final String OUTSIDER = "x1";
   private static final String JOINER = "j1";
@@ -77,7 +77,7 @@ public final class LifeGenerator {
     Stage stage;
     do {
       stage = deployment();
-    } while (processes(stage) > MOST_PROCESSES);
+    } while (processes(stage) > MAX_PROCESSES);
     d.network = stage.committee();
     d.deployment = stage.deployment();
     List<Rule> rules = new ArrayList<>();
@@ -142,7 +142,7 @@ public final class LifeGenerator {
       Operation next =
           new Operation(kind, arguments(kind, stage, left == 1 ? JOINER : "n" + life.size()));
       if (Tolerance.survives(stage, next, Set.of(liar))
-          && (left == 1 || processes(stage.after(next)) <= MOST_PROCESSES)) {
+          && (left == 1 || processes(stage.after(next)) <= MAX_PROCESSES)) {
         return next;
       }
     }

@@ -29,7 +29,7 @@ final class Rebuilds {
       List.of(HostFault.SIGNER_KILL, HostFault.SIGNER_POWER_LOSS, HostFault.SIGNER_CUT);
   private static final List<SigningStep> STEPS =
       List.of(SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT);
-  private static final int MOST_INCIDENTS = 6;
+  private static final int MAX_INCIDENTS = 6;
 
   private final Scenario scenario;
   private final Dice dice;
@@ -53,7 +53,7 @@ final class Rebuilds {
     List<String> signing = dice.oneIn(2) ? honest : dice.part(honest);
     String victim = dice.among(signing);
     Rebuilds faults = new Rebuilds(sound, dice);
-    for (int i = dice.between(2, MOST_INCIDENTS); i > 0; i--) {
+    for (int i = dice.between(2, MAX_INCIDENTS); i > 0; i--) {
       faults.addIncident(victim, dice.among(signing), honest);
     }
     Scenario.Signers signers =

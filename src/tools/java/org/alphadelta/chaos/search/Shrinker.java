@@ -38,7 +38,7 @@ public final class Shrinker {
   private static final int FEW_RULES = 5;
 
   private static final int FEW_SEEDS = 8;
-  private static final int MOST_SEEDS = 2_048;
+  private static final int MAX_SEEDS = 2_048;
 
   private static final List<Reduction> REMOVALS =
       List.of(
@@ -147,7 +147,7 @@ public final class Shrinker {
   }
 
   private boolean removeWithOtherSeeds() {
-    int most = best.scenario().rules().size() <= FEW_RULES ? FEW_SEEDS : MOST_SEEDS;
+    int most = best.scenario().rules().size() <= FEW_RULES ? FEW_SEEDS : MAX_SEEDS;
     for (int seeds = FEW_SEEDS; seeds <= most && !timeUp.getAsBoolean(); seeds *= 2) {
       if (withOtherSeeds(Reductions::startingSooner, seeds / 2)
           || withOtherSeeds(Reductions::withoutOneRule, seeds)

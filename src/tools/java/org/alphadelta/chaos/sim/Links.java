@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * again after it was closed.
  */
 final class Links {
-  private static final int MOST_LATENCY_MILLIS = 20;
+  private static final int MAX_LATENCY_MILLIS = 20;
 
   /** A real node dials again after this backoff, at the next of its periodic checks. */
   private static final int REDIAL_MILLIS = 250;
@@ -63,7 +63,7 @@ final class Links {
   void dialAll(SimNode node, PairName pair) {
     for (SimNode peer : world.nodes()) {
       if (!peer.key().equals(node.key())) {
-        dial(node, peer, pair, 1 + draws(node, peer).below(MOST_LATENCY_MILLIS));
+        dial(node, peer, pair, 1 + draws(node, peer).below(MAX_LATENCY_MILLIS));
       }
     }
   }
@@ -86,7 +86,7 @@ final class Links {
         || peer.process().isFrozen()
         || mine.isPresent()
         || theirs.isPresent()) {
-      dial(node, peer, pair, MOST_LATENCY_MILLIS);
+      dial(node, peer, pair, MAX_LATENCY_MILLIS);
       return;
     }
     End near = new End(node, peer, pair);
@@ -146,7 +146,7 @@ final class Links {
     Route route = world.plan.route(transmission, key);
     long now = world.time.now();
     end.lastArrivalMillis =
-        Math.max(end.lastArrivalMillis, now + 1 + latencies.of(key).below(MOST_LATENCY_MILLIS));
+        Math.max(end.lastArrivalMillis, now + 1 + latencies.of(key).below(MAX_LATENCY_MILLIS));
     long latency = end.lastArrivalMillis - now;
     if (route.lostTo().isPresent()) {
       world.record(new Event.MessageLost(sent, route.lostTo()));

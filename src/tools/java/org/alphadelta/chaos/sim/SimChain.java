@@ -31,7 +31,7 @@ import org.alphadelta.wire.PeerMessage;
  * each height. It stops signing when an upgrade removes the validator from the committee.
  */
 final class SimChain {
-  private static final int MOST_START_MILLIS = 10;
+  private static final int MAX_START_MILLIS = 10;
 
   private final World world;
   private final SimNode node;
@@ -258,8 +258,7 @@ final class SimChain {
     sync.advanced();
     SimProcess process = node.process();
     // The next height starts only when the block is on disk. Late messages can arrive until then.
-    process.later(
-        process.stallMillis() + 1 + jitter("start", MOST_START_MILLIS), this::startHeight);
+    process.later(process.stallMillis() + 1 + jitter("start", MAX_START_MILLIS), this::startHeight);
     if (name.kind() == ChainKind.ALPHA) {
       node.chain(ChainName.of(name.pair(), ChainKind.DELTA))
           .ifPresent(delta -> process.later(1, delta::alphaAdvanced));

@@ -19,7 +19,7 @@ import org.alphadelta.wire.PeerMessage;
  * its clients' transactions until they are final, and then answers the clients.
  */
 final class SimPool {
-  private static final int MOST_TRANSACTIONS = 1_000;
+  private static final int MAX_TRANSACTIONS = 1_000;
   private static final int REPEAT_MILLIS = 2_000;
 
   /** A client's transaction, and the callback that learns the height of its block. */
@@ -49,7 +49,7 @@ final class SimPool {
    */
   void add(SignedTransaction transaction) {
     ChainHead head = chain.head();
-    if (pending.size() < MOST_TRANSACTIONS
+    if (pending.size() < MAX_TRANSACTIONS
         && transaction.transaction().chain().equals(head.chain())
         && isOpen(transaction, head)) {
       pending.putIfAbsent(transaction.id(), transaction);

@@ -33,8 +33,8 @@ import org.alphadelta.wire.PeerMessage;
  * {@code Consensus} does in a real node.
  */
 final class SimVoter {
-  private static final int MOST_BUILD_MILLIS = 20;
-  private static final int MOST_VALIDATION_MILLIS = 10;
+  private static final int MAX_BUILD_MILLIS = 20;
+  private static final int MAX_VALIDATION_MILLIS = 10;
   private static final int SIGNER_POLL_MILLIS = 25;
 
   private record OpenStore(BlockStore store) implements ChainChannel.Blocks {
@@ -157,7 +157,7 @@ final class SimVoter {
       case Effect.ValidateBlock e ->
           node.process()
               .later(
-                  chain.jitter("validate", MOST_VALIDATION_MILLIS),
+                  chain.jitter("validate", MAX_VALIDATION_MILLIS),
                   () ->
                       judge(
                           new BlockExecutor.Candidate(e.height(), e.value(), e.body(), e.fresh())));
@@ -243,7 +243,7 @@ final class SimVoter {
         || world.time.now() >= chain.emptyBlockDueMillis()
         || !chain.pool().candidates().isEmpty()) {
       gathering = Optional.empty();
-      node.process().later(chain.jitter("build", MOST_BUILD_MILLIS), () -> build(wanted));
+      node.process().later(chain.jitter("build", MAX_BUILD_MILLIS), () -> build(wanted));
     }
   }
 

@@ -23,10 +23,10 @@ import org.alphadelta.core.Labeled;
  */
 public final class Simulator {
   /** The largest committee. The cost of a height grows with the square of this number. */
-  public static final int MOST_VALIDATORS = 64;
+  public static final int MAX_VALIDATORS = 64;
 
   /** A run with more events counts as livelocked, and ends like one that has run out of time. */
-  private static final long MOST_EVENTS = 50_000_000;
+  private static final long MAX_EVENTS = 50_000_000;
 
   /**
    * The parts of a run that the scenario does not describe.
@@ -98,7 +98,7 @@ public final class Simulator {
 
   private Event.EndCause loop() {
     long limitMillis = world.scenario.end().atMost().toMillis();
-    for (long events = 0; events < MOST_EVENTS && world.time.stepUntil(limitMillis); events++) {
+    for (long events = 0; events < MAX_EVENTS && world.time.stepUntil(limitMillis); events++) {
       if (stop.getAsBoolean()) {
         return Event.EndCause.VIOLATION;
       }
@@ -113,8 +113,8 @@ public final class Simulator {
   /** Returns one sentence for each part of the scenario that the simulator cannot run. */
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
-    if (scenario.validators().size() > MOST_VALIDATORS) {
-      refusals.add("the simulator runs at most " + MOST_VALIDATORS + " validators");
+    if (scenario.validators().size() > MAX_VALIDATORS) {
+      refusals.add("the simulator runs at most " + MAX_VALIDATORS + " validators");
     }
     scenario
         .upgrade()

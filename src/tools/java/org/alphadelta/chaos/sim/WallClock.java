@@ -10,8 +10,8 @@ final class WallClock {
   /** The Unix time in milliseconds at which every simulation starts. */
   private static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
-  private static final int MOST_OFFSET_MILLIS = 2_000;
-  private static final int MOST_PPM = 500;
+  private static final int MAX_OFFSET_MILLIS = 2_000;
+  private static final int MAX_PPM = 500;
 
   private final VirtualTime time;
   private final int ppm;
@@ -19,8 +19,8 @@ final class WallClock {
 
   WallClock(VirtualTime time, Draws draws) {
     this.time = time;
-    this.ppm = draws.of("drift").below(2 * MOST_PPM + 1) - MOST_PPM;
-    this.aheadMillis = draws.of("offset").below(2 * MOST_OFFSET_MILLIS + 1) - MOST_OFFSET_MILLIS;
+    this.ppm = draws.of("drift").below(2 * MAX_PPM + 1) - MAX_PPM;
+    this.aheadMillis = draws.of("offset").below(2 * MAX_OFFSET_MILLIS + 1) - MAX_OFFSET_MILLIS;
   }
 
   /** Returns the milliseconds since the Unix epoch. */

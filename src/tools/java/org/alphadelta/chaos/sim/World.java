@@ -27,7 +27,7 @@ import org.alphadelta.ledger.ChainHead;
 /** Everything that the nodes of one simulated run share. */
 final class World {
   /** The real node makes empty Delta blocks at most this often. */
-  private static final long LEAST_DELTA_INTERVAL_MILLIS = 1_000;
+  private static final long MIN_DELTA_INTERVAL_MILLIS = 1_000;
 
   final Scenario scenario;
   final VirtualTime time = new VirtualTime();
@@ -99,7 +99,7 @@ final class World {
     long interval = scenario.network().blockInterval().toMillis();
     return chain.kind() == ChainKind.ALPHA
         ? interval
-        : Math.max(interval, LEAST_DELTA_INTERVAL_MILLIS);
+        : Math.max(interval, MIN_DELTA_INTERVAL_MILLIS);
   }
 
   /** Returns the timeouts that a real node has by default. */

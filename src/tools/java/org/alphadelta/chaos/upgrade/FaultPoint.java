@@ -25,7 +25,7 @@ public record FaultPoint(String actor, String operation, String place, int occur
   static final String EARLY_COPY = "AccountStager";
 
   /** The actor that completes a copy and renames it to the new chain's block store. */
-  static final String FINAL_COPY = "Inheritor";
+  static final String FINAL_COPY = "StateMigrator";
 
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{8,}|[a-z0-9]{40,}");
 

@@ -38,7 +38,7 @@ final class UpgradeMatrix {
    * If a node repeats the same disk or journal operation during an upgrade, faults are injected
    * only at this many of its first occurrences.
    */
-  private static final int MOST_OCCURRENCES = 2;
+  private static final int MAX_OCCURRENCES = 2;
 
   /**
    * Limits the fault tests that run in parallel to the number of cores. A test spends most of its
@@ -164,7 +164,7 @@ final class UpgradeMatrix {
     List<FaultPoint> known = new ArrayList<>();
     for (Map.Entry<Start, List<FaultPoint>> start : passed.entrySet()) {
       List<FaultPoint> points = new ArrayList<>(start.getValue());
-      points.removeIf(point -> point.occurrence() > MOST_OCCURRENCES);
+      points.removeIf(point -> point.occurrence() > MAX_OCCURRENCES);
       points.removeAll(known);
       known.addAll(points);
       for (FaultPoint point : points) {

@@ -34,10 +34,10 @@ record UpgradeNetwork(LiveNetwork network, ProposedUpgrade upgrade) implements A
     try {
       // This node is restarted after its upgrade, so its class-data archive has all classes that
       // the cases load.
-      LiveMember archivist = network.proposer(1);
-      network.startArchivist(archivist);
+      LiveMember archiveWriter = network.proposer(1);
+      network.startArchiveWriter(archiveWriter);
       network.members().stream()
-          .filter(member -> !member.equals(archivist))
+          .filter(member -> !member.equals(archiveWriter))
           .forEach(network::start);
       // The target chains create blocks only on demand too, so the victim has nothing to sign
       // there.
@@ -51,13 +51,13 @@ record UpgradeNetwork(LiveNetwork network, ProposedUpgrade upgrade) implements A
               network.members(),
               ChainTiming.ON_DEMAND.inheriting());
       // A transfer on Delta makes the accounts that it passes on differ from those of its genesis.
-      network.pacemaker(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
+      network.trigger(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
       log.accept("approving " + upgrade.id() + " at Alpha height " + upgrade.activation());
       upgrade.approve(network.members());
       UpgradeNetwork approved = new UpgradeNetwork(network, upgrade);
       approved.leaveTheVictimBehind();
-      network.stop(List.of(archivist));
-      network.start(archivist);
+      network.stop(List.of(archiveWriter));
+      network.start(archiveWriter);
       return approved;
     } catch (RuntimeException e) {
       network.close();
@@ -74,9 +74,9 @@ record UpgradeNetwork(LiveNetwork network, ProposedUpgrade upgrade) implements A
     upgrade.activate();
     List<LiveMember> peers =
         network.members().stream().filter(member -> !member.equals(victim)).toList();
-    network.pacemaker(upgrade.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
+    network.trigger(upgrade.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
     peers.forEach(peer -> ProposedUpgrade.await("upgrade of " + peer.name(), peer::hasUpgraded));
-    upgrade.pacemaker().runTo(0);
+    upgrade.trigger().runTo(0);
   }
 
   /**

@@ -22,10 +22,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.MissionFailed;
-import org.alphadelta.harness.Pacemaker;
 import org.alphadelta.harness.SlowLinks;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -117,7 +117,7 @@ public final class Rehearsal {
     Path genesis = room.directory().resolve("genesis");
     for (ChainKind kind : ChainKind.values()) {
       copies.put(
-          kind, state.copy(kind, plan.standIns().funded(List.of(Pacemaker.sender())), genesis));
+          kind, state.copy(kind, plan.standIns().funded(List.of(BlockTrigger.sender())), genesis));
       heights.put(kind, state.height(kind));
     }
     StandIns.write(genesis, Optional.empty(), kind -> plan.source(kind, copy(kind).stored()));

@@ -80,7 +80,7 @@ final class StandInUpgrade {
   }
 
   private void runTo(long height) {
-    network.pacemaker(network.pair().chain(ChainKind.ALPHA)).runTo(height);
+    network.trigger(network.pair().chain(ChainKind.ALPHA)).runTo(height);
   }
 
   long heapBytes() {

@@ -39,7 +39,7 @@ public final class Handshakes<C, P> {
    * handshakes stay within the CPU budget for untrusted peers.
    */
   public static final long PACE_MILLIS =
-      Cost.HANDSHAKE.toMillis() * 1_000 / WorkBudget.share(PeerClass.STRANGER);
+      Cost.HANDSHAKE.toMillis() * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
 
   /**
    * The number of handshakes that one of the {@code KnownHosts} may start in a burst. After that,

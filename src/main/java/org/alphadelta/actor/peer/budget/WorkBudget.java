@@ -34,7 +34,7 @@ public final class WorkBudget {
    */
   public static int share(PeerClass peerClass) {
     return switch (peerClass) {
-      case STRANGER -> 125;
+      case UNTRUSTED -> 125;
       case PINNED -> 250;
       case MEMBER -> WHOLE;
     };
@@ -50,7 +50,7 @@ public final class WorkBudget {
     long slice = workNanos * WHOLE / share(peerClass);
     long owed =
         switch (peerClass) {
-          case STRANGER, PINNED -> spending.shared(holder, slice, nowNanos);
+          case UNTRUSTED, PINNED -> spending.shared(holder, slice, nowNanos);
           case MEMBER -> spending.of(holder, nowNanos).charge(slice, nowNanos);
         };
     return Duration.ofNanos(Math.max(0, owed));

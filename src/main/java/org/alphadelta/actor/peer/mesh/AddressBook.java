@@ -313,7 +313,7 @@ final class AddressBook {
   void classify(PeerConnection peer, Stream<PublicKey> proven) {
     List<PublicKey> keys = served.ranked(proven);
     List<PublicKey> memberKeys = keys.stream().filter(served::isMember).toList();
-    PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.STRANGER;
+    PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.UNTRUSTED;
     peer.standing().configured(other == PeerClass.PINNED);
     classifySentry(peer);
     peer.standing()

@@ -62,7 +62,7 @@ record AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks)
         book.learn(checked.endpoints().valid(), sender(from), nowMillis).stream()
             .filter(
                 gossiped ->
-                    from.peerClass() != PeerClass.STRANGER
+                    from.peerClass() != PeerClass.UNTRUSTED
                         || book.isPreferred(gossiped.endpoint().validator()))
             .toList();
     if (!learned.isEmpty()) {
@@ -81,7 +81,7 @@ record AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks)
    */
   private static Object sender(PeerConnection from) {
     Optional<AddressRange> range = from.standing().range();
-    return from.peerClass() == PeerClass.STRANGER && range.isPresent()
+    return from.peerClass() == PeerClass.UNTRUSTED && range.isPresent()
         ? range.get()
         : from.nodeKey();
   }

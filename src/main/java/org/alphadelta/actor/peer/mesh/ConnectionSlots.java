@@ -78,7 +78,7 @@ record ConnectionSlots(PublicKey self, int limit) {
       return switch (connection.peerClass()) {
         case MEMBER -> connection.member();
         case PINNED -> Optional.of(connection.nodeKey());
-        case STRANGER ->
+        case UNTRUSTED ->
             Optional.of(connection.nodeKey())
                 .filter(sentry -> !connection.standing().role().namedBy().isEmpty());
       };

@@ -125,7 +125,7 @@ final class DialPlan {
       long nowMillis) {
     return connected.stream()
             .map(ConnectionSlots.Slot::connection)
-            .noneMatch(c -> c.wanted().equals(wanted) && c.peerClass() != PeerClass.STRANGER)
+            .noneMatch(c -> c.wanted().equals(wanted) && c.peerClass() != PeerClass.UNTRUSTED)
         && !members.stream().allMatch(book::isOwn)
         && book.endpoints(members::contains, nowMillis).isEmpty();
   }

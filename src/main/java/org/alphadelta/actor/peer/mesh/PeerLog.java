@@ -15,7 +15,7 @@ public record PeerLog(Supplier<NetworkId> network, Supplier<ValidatorNames> name
     implements Consumer<PeerChange> {
   /** Untrusted peers have their own codes, so they cannot use up the lines of trusted peers. */
   static LogCode codeOf(PeerClass peerClass, boolean hasLeft) {
-    if (peerClass == PeerClass.STRANGER) {
+    if (peerClass == PeerClass.UNTRUSTED) {
       return hasLeft ? LogCode.PEER_UNTRUSTED_DISCONNECTED : LogCode.PEER_UNTRUSTED_CONNECTED;
     }
     return hasLeft ? LogCode.PEER_DISCONNECTED : LogCode.PEER_CONNECTED;

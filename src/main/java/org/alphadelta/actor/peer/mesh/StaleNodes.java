@@ -34,7 +34,7 @@ final class StaleNodes {
       sentences.put(self, "this node is stale: its Alpha chain does not yet show " + upgrade);
     }
     for (PeerConnection peer : now.peers()) {
-      if (now.isStale(peer) && peer.peerClass() != PeerClass.STRANGER) {
+      if (now.isStale(peer) && peer.peerClass() != PeerClass.UNTRUSTED) {
         sentences.put(peer.nodeKey(), peer.address() + " is stale: it does not know of " + upgrade);
       }
     }

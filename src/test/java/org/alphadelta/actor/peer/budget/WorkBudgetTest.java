@@ -43,14 +43,14 @@ class WorkBudgetTest {
   void untrustedPeersShareOneBudget() {
     for (int holders : new int[] {1, 10, 200}) {
       double all =
-          Arrays.stream(run(new WorkBudget(), PeerClass.STRANGER, holders(holders), 10)).sum();
+          Arrays.stream(run(new WorkBudget(), PeerClass.UNTRUSTED, holders(holders), 10)).sum();
       assertThat(all).as("%d addresses", holders).isBetween(60.0, 170.0);
     }
   }
 
   @Test
   void busyAddressesGetEqualShares() {
-    double[] each = run(budget, PeerClass.STRANGER, holders(10), 20);
+    double[] each = run(budget, PeerClass.UNTRUSTED, holders(10), 20);
     assertThat(Arrays.stream(each).min().orElseThrow())
         .isGreaterThan(Arrays.stream(each).max().orElseThrow() / 2);
   }
@@ -59,15 +59,15 @@ class WorkBudgetTest {
   void connectingAgainRefillsNothing() {
     Duration pause = Duration.ZERO;
     for (int i = 0; i < 1_000; i++) {
-      pause = budget.spend(PeerClass.STRANGER, CostAccount.single("a"), WORK, 0);
+      pause = budget.spend(PeerClass.UNTRUSTED, CostAccount.single("a"), WORK, 0);
     }
-    Duration after = budget.spend(PeerClass.STRANGER, CostAccount.single("a"), WORK, 0);
+    Duration after = budget.spend(PeerClass.UNTRUSTED, CostAccount.single("a"), WORK, 0);
     assertThat(after).isGreaterThan(pause).isGreaterThan(Duration.ofMillis(500));
   }
 
   @Test
   void eachMemberHasAnIndependentBudget() {
-    run(budget, PeerClass.STRANGER, holders(50), 2);
+    run(budget, PeerClass.UNTRUSTED, holders(50), 2);
     for (int i = 0; i < 1_000; i++) {
       budget.spend(PeerClass.MEMBER, CostAccount.single("hostile"), 10 * WORK, 2 * SECOND);
     }
@@ -91,7 +91,7 @@ class WorkBudgetTest {
     List<CostAccount> connections =
         new ArrayList<>(Collections.nCopies(20, CostAccount.single("greedy")));
     connections.add(CostAccount.single("honest"));
-    double[] each = run(budget, PeerClass.STRANGER, connections, 20);
+    double[] each = run(budget, PeerClass.UNTRUSTED, connections, 20);
     assertThat(each[20]).isGreaterThan(Arrays.stream(each).sum() / 3);
   }
 
@@ -102,7 +102,7 @@ class WorkBudgetTest {
       connections.add(new CostAccount("network", "address " + i));
     }
     connections.add(CostAccount.single("honest"));
-    double[] each = run(budget, PeerClass.STRANGER, connections, 20);
+    double[] each = run(budget, PeerClass.UNTRUSTED, connections, 20);
     assertThat(each[20]).isGreaterThan(Arrays.stream(each).sum() / 3);
   }
 
@@ -110,16 +110,16 @@ class WorkBudgetTest {
   @Test
   @Tag("slow")
   void unusedBudgetAccumulatesOnlyBriefly() {
-    budget.spend(PeerClass.STRANGER, CostAccount.single("first"), WORK, 0);
+    budget.spend(PeerClass.UNTRUSTED, CostAccount.single("first"), WORK, 0);
     budget.spend(PeerClass.MEMBER, CostAccount.single("member"), WORK, 0);
-    Duration stranger = Duration.ZERO;
+    Duration outsider = Duration.ZERO;
     Duration member = Duration.ZERO;
     for (int i = 0; i < 5_000; i++) {
-      stranger =
-          budget.spend(PeerClass.STRANGER, CostAccount.single("address " + i), WORK, 100 * SECOND);
+      outsider =
+          budget.spend(PeerClass.UNTRUSTED, CostAccount.single("address " + i), WORK, 100 * SECOND);
       member = budget.spend(PeerClass.MEMBER, CostAccount.single("member"), WORK, 100 * SECOND);
     }
-    assertThat(stranger).isGreaterThan(Duration.ofSeconds(3));
+    assertThat(outsider).isGreaterThan(Duration.ofSeconds(3));
     assertThat(member).isGreaterThan(Duration.ofMillis(200));
   }
 }

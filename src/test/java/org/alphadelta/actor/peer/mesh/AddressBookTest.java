@@ -259,7 +259,7 @@ class AddressBookTest {
   void remembersAFewUnadvertisedHostsPerMember() throws Exception {
     KnownHosts hosts = new KnownHosts(book, 0);
     PeerConnection member = from(1, 1, PeerClass.MEMBER);
-    assertThat(hosts.learn(from(9, 2, PeerClass.STRANGER), 0)).isFalse();
+    assertThat(hosts.learn(from(9, 2, PeerClass.UNTRUSTED), 0)).isFalse();
     assertThat(hosts.learn(member, 0)).isTrue();
     assertThat(hosts.learn(member, 0)).as("a second connection").isFalse();
     for (int host = 2; host <= KnownHosts.MAX_PER_VALIDATOR; host++) {

@@ -94,7 +94,7 @@ class ChangingMembersTest {
     assertThat(onlyConnection().memberKeys()).containsExactly(Actors.v(9));
     follow(2);
     assertThat(peer.read(Recognition.class).verdict()).isEqualTo(Verdict.NO_MEMBER);
-    assertThat(onlyConnection().peerClass()).isEqualTo(PeerClass.STRANGER);
+    assertThat(onlyConnection().peerClass()).isEqualTo(PeerClass.UNTRUSTED);
   }
 
   @Test
@@ -108,7 +108,7 @@ class ChangingMembersTest {
 
   @Test
   void aProofForAnotherConnectionEndsTheConnection() throws IOException {
-    Dialer thief = node.stranger(HERE);
+    Dialer thief = node.outsider(HERE);
     thief.send(node.member(1).proof(Actors.pair(1)));
     assertThat(thief.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.MISBEHAVED);
   }

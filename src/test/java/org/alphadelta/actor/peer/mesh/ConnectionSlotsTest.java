@@ -67,17 +67,17 @@ class ConnectionSlotsTest {
 
   private static ConnectionSlots.Slot to(PublicKey node, boolean inbound) {
     return slot(
-        node, PeerClass.STRANGER, Optional.empty(), Scope.FULL, inbound, Optional.empty(), 0);
+        node, PeerClass.UNTRUSTED, Optional.empty(), Scope.FULL, inbound, Optional.empty(), 0);
   }
 
-  private ConnectionSlots.Slot stranger(Scope scope, int address, long since) {
-    return stranger(scope, Bytes.of((byte) address, (byte) 0, (byte) 0, (byte) 1), since);
+  private ConnectionSlots.Slot outsider(Scope scope, int address, long since) {
+    return outsider(scope, Bytes.of((byte) address, (byte) 0, (byte) 0, (byte) 1), since);
   }
 
-  private ConnectionSlots.Slot stranger(Scope scope, Bytes address, long since) {
+  private ConnectionSlots.Slot outsider(Scope scope, Bytes address, long since) {
     return slot(
         key(nodes++),
-        PeerClass.STRANGER,
+        PeerClass.UNTRUSTED,
         Optional.empty(),
         scope,
         true,
@@ -107,14 +107,14 @@ class ConnectionSlotsTest {
         present.add(newcomer);
       }
       long trusted =
-          present.stream().filter(s -> s.connection().peerClass() != PeerClass.STRANGER).count();
+          present.stream().filter(s -> s.connection().peerClass() != PeerClass.UNTRUSTED).count();
       assertThat(present).hasSizeLessThanOrEqualTo((int) Math.max(SLOTS.limit(), trusted + 4));
     }
     return present;
   }
 
-  private List<ConnectionSlots.Slot> strangers(int count, Scope scope, long since) {
-    return IntStream.range(0, count).mapToObj(i -> stranger(scope, i, since)).toList();
+  private List<ConnectionSlots.Slot> outsiders(int count, Scope scope, long since) {
+    return IntStream.range(0, count).mapToObj(i -> outsider(scope, i, since)).toList();
   }
 
   @Test
@@ -161,10 +161,10 @@ class ConnectionSlotsTest {
     IntStream.range(0, 100).forEach(i -> wanted.add(member(100 + i, 0)));
     wanted.add(
         slot(GREATER, PeerClass.PINNED, Optional.empty(), Scope.FULL, true, Optional.empty(), 0));
-    wanted.addAll(strangers(2, Scope.FULL, 0));
-    wanted.addAll(strangers(2, Scope.BOOTSTRAP, 0));
+    wanted.addAll(outsiders(2, Scope.FULL, 0));
+    wanted.addAll(outsiders(2, Scope.BOOTSTRAP, 0));
     List<ConnectionSlots.Slot> all = new ArrayList<>(wanted);
-    all.addAll(strangers(40, Scope.FULL, 0));
+    all.addAll(outsiders(40, Scope.FULL, 0));
     IntStream.range(0, 40).forEach(i -> all.add(member(100, 0)));
     assertThat(arrive(all)).containsAll(wanted).hasSize(wanted.size() + 2);
   }
@@ -172,8 +172,8 @@ class ConnectionSlotsTest {
   @Test
   void oneAddressGetsAQuarterAndTheOthersTheRest() {
     List<ConnectionSlots.Slot> all = new ArrayList<>();
-    IntStream.range(0, 30).forEach(i -> all.add(stranger(Scope.FULL, 99, 0)));
-    all.addAll(strangers(10, Scope.FULL, 0));
+    IntStream.range(0, 30).forEach(i -> all.add(outsider(Scope.FULL, 99, 0)));
+    all.addAll(outsiders(10, Scope.FULL, 0));
     List<ConnectionSlots.Slot> present = arrive(all);
     assertThat(present).hasSize(14);
     assertThat(present).filteredOn(s -> s.range().equals(all.get(0).range())).hasSize(4);
@@ -184,19 +184,19 @@ class ConnectionSlotsTest {
     List<ConnectionSlots.Slot> all = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
       Scope scope = i % 2 == 0 ? Scope.BOOTSTRAP : Scope.FULL;
-      all.add(stranger(scope, Bytes.of((byte) 99, (byte) 1, (byte) 1, (byte) i), 0));
+      all.add(outsider(scope, Bytes.of((byte) 99, (byte) 1, (byte) 1, (byte) i), 0));
     }
-    ConnectionSlots.Slot other = stranger(Scope.BOOTSTRAP, 7, 0);
+    ConnectionSlots.Slot other = outsider(Scope.BOOTSTRAP, 7, 0);
     all.add(other);
     assertThat(arrive(all)).hasSize(9).contains(other);
   }
 
   @Test
   void joinersHaveSlotsThatNobodyElseGets() {
-    List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.FULL, 0));
+    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.FULL, 0));
     IntStream.range(0, 40).forEach(i -> all.add(member(100 + i, 0)));
-    ConnectionSlots.Slot joiner = stranger(Scope.BOOTSTRAP, 70, 0);
-    ConnectionSlots.Slot other = stranger(Scope.BOOTSTRAP, 71, 0);
+    ConnectionSlots.Slot joiner = outsider(Scope.BOOTSTRAP, 70, 0);
+    ConnectionSlots.Slot other = outsider(Scope.BOOTSTRAP, 71, 0);
     all.add(joiner);
     all.add(other);
     IntStream.range(0, 40).forEach(i -> all.add(member(200 + i, 0)));
@@ -205,7 +205,7 @@ class ConnectionSlotsTest {
 
   @Test
   void outboundConnectionsMayUseTheLastSlots() {
-    List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.FULL, 0));
+    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.FULL, 0));
     ConnectionSlots.Slot dialed = to(GREATER, false);
     all.add(dialed);
     assertThat(arrive(all)).contains(dialed);
@@ -213,35 +213,35 @@ class ConnectionSlotsTest {
 
   @Test
   void memberOrPinnedPeerEvictsAnUntrustedPeer() {
-    List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.FULL, 0));
-    all.addAll(strangers(40, Scope.BOOTSTRAP, 0));
+    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.FULL, 0));
+    all.addAll(outsiders(40, Scope.BOOTSTRAP, 0));
     ConnectionSlots.Slot member = member(100, 0);
     ConnectionSlots.Slot pinned =
         slot(GREATER, PeerClass.PINNED, Optional.empty(), Scope.FULL, true, Optional.empty(), 0);
     all.add(member);
     all.add(pinned);
-    all.addAll(strangers(40, Scope.FULL, LATER));
+    all.addAll(outsiders(40, Scope.FULL, LATER));
     assertThat(arrive(all)).contains(member, pinned);
   }
 
   @Test
   void evictsIdleUntrustedPeersAfterTheGracePeriod() {
-    List<ConnectionSlots.Slot> idle = new ArrayList<>(strangers(40, Scope.FULL, 0));
-    idle.addAll(strangers(40, Scope.BOOTSTRAP, 0));
+    List<ConnectionSlots.Slot> idle = new ArrayList<>(outsiders(40, Scope.FULL, 0));
+    idle.addAll(outsiders(40, Scope.BOOTSTRAP, 0));
     for (Scope scope : List.of(Scope.FULL, Scope.BOOTSTRAP)) {
       List<ConnectionSlots.Slot> soon = new ArrayList<>(idle);
-      soon.add(stranger(scope, 80, 1));
+      soon.add(outsider(scope, 80, 1));
       assertThat(arrive(soon)).doesNotContain(soon.getLast());
       List<ConnectionSlots.Slot> late = new ArrayList<>(idle);
-      late.add(stranger(scope, 80, LATER));
+      late.add(outsider(scope, 80, LATER));
       assertThat(arrive(late)).contains(late.getLast());
     }
   }
 
   @Test
   void evictsIdleJoinersAfterTheGracePeriod() {
-    List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.BOOTSTRAP, 0));
-    all.addAll(strangers(40, Scope.FULL, LATER));
+    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.BOOTSTRAP, 0));
+    all.addAll(outsiders(40, Scope.FULL, LATER));
     List<ConnectionSlots.Slot> present = arrive(all);
     assertThat(present).filteredOn(s -> s.connection().scope() == Scope.FULL).hasSize(14);
     assertThat(present).as("the slots of joiners").hasSize(16);
@@ -249,7 +249,7 @@ class ConnectionSlotsTest {
 
   @Test
   void oneMemberEvictsNoMorePeersThanItsReservedSlots() {
-    List<ConnectionSlots.Slot> all = new ArrayList<>(strangers(40, Scope.FULL, 0));
+    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.FULL, 0));
     IntStream.range(0, 40).forEach(i -> all.add(member(6, 0)));
     assertThat(arrive(all))
         .filteredOn(s -> s.connection().peerClass() == PeerClass.MEMBER)
@@ -279,8 +279,8 @@ class ConnectionSlotsTest {
 
   @Test
   void refusedPeerGetsTheReason() {
-    List<ConnectionSlots.Slot> present = arrive(strangers(40, Scope.FULL, 0));
-    ConnectionSlots.Slot newcomer = stranger(Scope.FULL, 80, 0);
+    List<ConnectionSlots.Slot> present = arrive(outsiders(40, Scope.FULL, 0));
+    ConnectionSlots.Slot newcomer = outsider(Scope.FULL, 80, 0);
     assertThat(SLOTS.allocate(newcomer, present))
         .isEqualTo(
             new ConnectionSlots.Allocation(

@@ -124,16 +124,16 @@ class DialPlanTest {
   void dialsAtMostEightGossipedAddressesAtOnce() {
     Planned planned = plan(0);
     for (int i = 5; i <= 24; i++) {
-      KeyPair stranger = Actors.pair(i);
+      KeyPair outsider = Actors.pair(i);
       Endpoint gossiped =
           new Endpoint(
               NetworkId.TESTNET,
-              stranger.publicKey(),
-              stranger.publicKey(),
+              outsider.publicKey(),
+              outsider.publicKey(),
               Optional.of(new ListenAddress("10.0.0.2", i)),
               1,
               List.of());
-      planned.book().learn(List.of(SignedEndpoint.sign(gossiped, stranger)), "a peer", 0);
+      planned.book().learn(List.of(SignedEndpoint.sign(gossiped, outsider)), "a peer", 0);
     }
     List<Dialing.Attempt> due = planned.plan().due(List.of(), 0);
     assertThat(due).hasSize(8);

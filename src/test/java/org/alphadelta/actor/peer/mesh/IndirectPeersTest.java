@@ -223,7 +223,7 @@ class IndirectPeersTest {
 
     assertThat(delivers(second, 1, first, QUERY).standing().advertised()).isEmpty();
     assertThat(first.connections()).allMatch(peer -> peer.isTunnel() || peer.isOwnSentry());
-    assertThat(seed.stranger("127.0.0.9").read(GenesisMessage.Endpoints.class).endpoints())
+    assertThat(seed.outsider("127.0.0.9").read(GenesisMessage.Endpoints.class).endpoints())
         .hasSize(2)
         .allSatisfy(
             signed -> assertThat(signed.endpoint().nodes()).isNotEmpty().doesNotContainKey(SECRET));
@@ -322,7 +322,7 @@ class IndirectPeersTest {
   @Test
   void aNamedNodeSharesTheBudgetOnlyIfItAgreesAndNeverReachesConsensus() throws IOException {
     ListeningNode node = validator(1);
-    Dialer named = node.stranger("127.0.0.77");
+    Dialer named = node.outsider("127.0.0.77");
     named.send(
         new GenesisMessage.Endpoints(
             List.of(

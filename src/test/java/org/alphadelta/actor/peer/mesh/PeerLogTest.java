@@ -11,11 +11,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerLogTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void strangersHaveASmallLimitThatTheyShareWithNoKnownPeer(boolean hasLeft) {
-    LogCode stranger = PeerLog.codeOf(PeerClass.STRANGER, hasLeft);
+  void outsidersHaveASmallLimitThatTheyShareWithNoKnownPeer(boolean hasLeft) {
+    LogCode outsider = PeerLog.codeOf(PeerClass.UNTRUSTED, hasLeft);
 
-    assertThat(stranger.limit()).isEqualTo(LogLimit.FEW);
-    assertThat(stranger)
+    assertThat(outsider.limit()).isEqualTo(LogLimit.FEW);
+    assertThat(outsider)
         .isNotIn(
             PeerLog.codeOf(PeerClass.MEMBER, hasLeft), PeerLog.codeOf(PeerClass.PINNED, hasLeft));
   }

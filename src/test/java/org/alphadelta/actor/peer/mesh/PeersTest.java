@@ -90,7 +90,7 @@ class PeersTest extends ActorSystemTest {
         scope,
         true,
         "127.0.0.1:2",
-        new PeerClassification(PeerClass.STRANGER, List.of(), Optional.empty()));
+        new PeerClassification(PeerClass.UNTRUSTED, List.of(), Optional.empty()));
   }
 
   @Test

@@ -23,7 +23,7 @@ class StaleNodesTest {
   private static final long LATER = StaleNodes.GRACE_MILLIS;
 
   private final PeerConnection member = peer(1, PeerClass.MEMBER);
-  private final PeerConnection stranger = peer(8, PeerClass.STRANGER);
+  private final PeerConnection outsider = peer(8, PeerClass.UNTRUSTED);
   private final StaleNodes log = new StaleNodes(SELF);
 
   private static PeerConnection peer(int key, PeerClass peerClass) {
@@ -34,7 +34,7 @@ class StaleNodesTest {
 
   private List<String> look(long nowMillis) {
     return log.newWarnings(
-        new UpgradeAnnouncements(Optional.of(120L), PAIR.committee(), List.of(member, stranger)),
+        new UpgradeAnnouncements(Optional.of(120L), PAIR.committee(), List.of(member, outsider)),
         nowMillis);
   }
 

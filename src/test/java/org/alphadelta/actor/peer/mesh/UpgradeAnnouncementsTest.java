@@ -89,9 +89,9 @@ class UpgradeAnnouncementsTest {
       throws IOException {
     try (Dialer liar = node.member(1);
         Dialer again = node.member(1);
-        Dialer stranger = Dialer.established(HERE, node.port, Optional.of(Actors.pair(9)));
+        Dialer outsider = Dialer.established(HERE, node.port, Optional.of(Actors.pair(9)));
         Dialer honest = node.member(2)) {
-      for (Dialer one : java.util.List.of(liar, again, stranger)) {
+      for (Dialer one : java.util.List.of(liar, again, outsider)) {
         one.send(new UpgradeScheduled(ACTIVATION));
       }
       await(() -> announcing() == 3);

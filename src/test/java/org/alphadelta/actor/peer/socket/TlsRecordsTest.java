@@ -72,18 +72,18 @@ class TlsRecordsTest {
   @Test
   void throttlesOneByteRecordsToTheUntrustedBudget(@TempDir Path home) throws Exception {
     try (ListeningNode node = new ListeningNode(home, ListeningNode.Patience.USUAL);
-        Dialer stranger = Dialer.established("127.0.0.1", node.port, Optional.empty())) {
+        Dialer outsider = Dialer.established("127.0.0.1", node.port, Optional.empty())) {
       byte[] ping = Frames.encode(new PeerMessage.Ping(1)).toArray();
       int pings = 2_000 / ping.length;
       long start = System.nanoTime();
       for (int i = 0; i < pings * ping.length; i++) {
-        stranger.write(ping[i % ping.length]);
+        outsider.write(ping[i % ping.length]);
       }
       for (int i = 0; i < pings; i++) {
-        stranger.read(PeerMessage.Pong.class);
+        outsider.read(PeerMessage.Pong.class);
       }
       long work = pings * ping.length * Cost.recordNanos(100);
-      long least = work * 1_000 / WorkBudget.share(PeerClass.STRANGER);
+      long least = work * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
       assertThat(System.nanoTime() - start).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
     }
   }

@@ -193,7 +193,7 @@ class ChaosNodeIT {
             () -> {
               for (var started : processes.entrySet()) {
                 assertThat(started.getValue().isAlive())
-                    .as(network.lastWords(started.getKey()))
+                    .as(network.logTail(started.getKey()))
                     .isTrue();
               }
             })

@@ -25,7 +25,7 @@ import org.alphadelta.core.codec.Field;
  */
 final class RecordingSigner implements Signer {
   /** The node may be one height behind its peers, and they keep messages for their next height. */
-  static final int MOST_HEIGHTS_AHEAD = 2;
+  static final int MAX_HEIGHTS_AHEAD = 2;
 
   /** From this round on, the whole height is noted at once, so that a flood needs only one sync. */
   private static final int FAR_ROUND = 100;
@@ -88,7 +88,7 @@ final class RecordingSigner implements Signer {
     if (height == null) {
       return true; // No signing state of this home is about that chain.
     }
-    if (position.height() > height + MOST_HEIGHTS_AHEAD) {
+    if (position.height() > height + MAX_HEIGHTS_AHEAD) {
       return false;
     }
     if (position.compareTo(newest.getOrDefault(chain, Position.NONE)) > 0) {

@@ -22,11 +22,11 @@ import org.alphadelta.api.json.Json;
  */
 final class SignalLink implements AutoCloseable {
   /** A sender waits while this many signals are unwritten. An agent never sends as many. */
-  private static final int MOST_WAITING = 4_096;
+  private static final int MAX_WAITING = 4_096;
 
   private final SocketChannel channel;
   private final BufferedReader in;
-  private final BlockingQueue<Signal> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+  private final BlockingQueue<Signal> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
   private final Thread writer;
 
   SignalLink(SocketChannel channel) {

@@ -30,13 +30,13 @@ import org.pcollections.TreePMap;
  * @param requests the own proposal and the own request that are not on chain yet
  * @param ballots the own votes that are not on chain yet, by change
  */
-public record ClerkState(
+public record ChangeVoterState(
     TreePMap<Hash, Integer> recorded,
     TreePMap<Hash, Integer> followed,
     List<ChangeRequested> requests,
     TreePMap<Hash, BallotCast> ballots) {
-  public static final ClerkState EMPTY =
-      new ClerkState(TreePMap.empty(), TreePMap.empty(), List.of(), TreePMap.empty());
+  public static final ChangeVoterState EMPTY =
+      new ChangeVoterState(TreePMap.empty(), TreePMap.empty(), List.of(), TreePMap.empty());
 
   /** The most steps in one journal write. A node that starts from a snapshot may find many. */
   public static final int MAX_STEPS = 1_000;
@@ -44,7 +44,7 @@ public record ClerkState(
   /** The code of the refusal of a command while an earlier one is still being sent. */
   public static final String STILL_SENDING = "still-sending";
 
-  public ClerkState after(ChangeEvent event) {
+  public ChangeVoterState after(ChangeEvent event) {
     return switch (event) {
       case ChangeRequested e ->
           with(
@@ -54,9 +54,9 @@ public record ClerkState(
       case BallotCast e -> with(requests, ballots.plus(e.id(), e));
       case BallotAbandoned e -> with(requests, ballots.minus(e.id()));
       case DeltaFollowed e ->
-          new ClerkState(recorded, counted(followed, e.chain()), requests, ballots);
+          new ChangeVoterState(recorded, counted(followed, e.chain()), requests, ballots);
       case Step step ->
-          new ClerkState(
+          new ChangeVoterState(
               counted(recorded, step.id()),
               followed,
               requests.stream().filter(own -> !fulfils(step, own)).toList(),
@@ -230,9 +230,9 @@ public record ClerkState(
     return requests.stream().filter(own -> !sameSlot(own, chain, change)).toList();
   }
 
-  private ClerkState with(
+  private ChangeVoterState with(
       List<ChangeRequested> newRequests, TreePMap<Hash, BallotCast> newBallots) {
-    return new ClerkState(recorded, followed, newRequests, newBallots);
+    return new ChangeVoterState(recorded, followed, newRequests, newBallots);
   }
 
   private static TreePMap<Hash, Integer> counted(TreePMap<Hash, Integer> counts, Hash key) {

@@ -56,14 +56,14 @@ import org.junit.jupiter.api.Test;
 
 /** The test plays the node, its source chains and the genesis fetcher. */
 @Tag("slow")
-class InheritorTest extends ActorSystemTest {
+class StateMigratorTest extends ActorSystemTest {
   private final Map<ChainKind, LevelBlockStore> stores = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, ChainHead> heads = new EnumMap<>(ChainKind.class);
   private final AtomicBoolean full = new AtomicBoolean();
   private Pins pins = Pairs.pins(PAIR);
-  private TestProbe<Inheritor.Progress> node;
+  private TestProbe<StateMigrator.Progress> node;
   private TestProbe<GenesisFetcher.Command> fetcher;
-  private ActorRef<Inheritor.Command> inheritor;
+  private ActorRef<StateMigrator.Command> migrator;
 
   @BeforeEach
   void live() {
@@ -93,11 +93,11 @@ class InheritorTest extends ActorSystemTest {
             new NodeEnvironment(disk, layout(), TestChains.VERIFIER, Optional.empty(), pins),
             Records.with(
                 Pairs.settings(Actors.v(1)), "retention", Retention.of(10, keptBlocks, 0)));
-    inheritor =
+    migrator =
         life.kit.spawn(
-            Inheritor.create(
-                new Inheritor.Task(TARGET, true, environment),
-                new Inheritor.Links(node.getRef(), fetcher.getRef())));
+            StateMigrator.create(
+                new StateMigrator.Task(TARGET, true, environment),
+                new StateMigrator.Links(node.getRef(), fetcher.getRef())));
   }
 
   private HomeLayout layout() {
@@ -119,8 +119,8 @@ class InheritorTest extends ActorSystemTest {
               .storeIn(store);
     }
     heads.put(kind, head);
-    inheritor.tell(
-        new Inheritor.SourceAdvanced(new ChainLedger.View(PAIR.of(kind), head, store, 0)));
+    migrator.tell(
+        new StateMigrator.SourceAdvanced(new ChainLedger.View(PAIR.of(kind), head, store, 0)));
   }
 
   private void awaits(ChainKind kind, Stage stage) {
@@ -134,7 +134,7 @@ class InheritorTest extends ActorSystemTest {
 
   private void tick(int ticks) {
     for (int i = 0; i < ticks; i++) {
-      life.time.timePasses(Inheritor.TICK);
+      life.time.timePasses(StateMigrator.TICK);
     }
   }
 
@@ -191,7 +191,7 @@ class InheritorTest extends ActorSystemTest {
 
     asked.replyTo().tell(new GenesisFetcher.InheritanceFound(TARGET.id(), ALPHA_PROOF));
     awaits(ALPHA, Stage.COPY);
-    tick(Inheritor.RETRY_TICKS);
+    tick(StateMigrator.RETRY_TICKS);
     awaits(ALPHA, Stage.PEERS);
 
     StateFiles files = new StateFiles(new FileDisk(), layout().state());
@@ -210,7 +210,7 @@ class InheritorTest extends ActorSystemTest {
     fetcher.expectMessage(new GenesisFetcher.FindState(TARGET));
     assertThat(isReady(ALPHA)).isFalse();
 
-    inheritor.tell(new Inheritor.Searched());
+    migrator.tell(new StateMigrator.Searched());
     awaits(DELTA, Stage.SOURCE);
   }
 
@@ -225,7 +225,7 @@ class InheritorTest extends ActorSystemTest {
     assertThat(isReady(ALPHA)).isFalse();
 
     full.set(false);
-    tick(Inheritor.RETRY_TICKS);
+    tick(StateMigrator.RETRY_TICKS);
     awaits(DELTA, Stage.PEERS);
   }
 }

@@ -23,7 +23,7 @@ import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeRules;
-import org.alphadelta.governance.ClerkState;
+import org.alphadelta.governance.ChangeVoterState;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.journal.Streams;
@@ -33,8 +33,8 @@ import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the clerk with real chains of four governors, across restarts. */
-class CommitteeClerkTest extends RestartedActorTest {
+/** Tests the voter with real chains of four governors, across restarts. */
+class ChangeVoterTest extends RestartedActorTest {
   private static final GenesisPair PAIR = Pairs.testnet(4);
   private static final ValidatorChange REMOVE = new ValidatorChange.Remove(v(4), Optional.empty());
   private static final boolean BEHIND = true;
@@ -43,7 +43,7 @@ class CommitteeClerkTest extends RestartedActorTest {
   private int self = 1;
   private TestProbe<ChainPair.Command> pair;
   private TestProbe<CommandResult> operator;
-  private ActorRef<CommitteeClerk.Command> clerk;
+  private ActorRef<ChangeVoter.Command> changeVoter;
 
   @BeforeEach
   @Override
@@ -53,13 +53,13 @@ class CommitteeClerkTest extends RestartedActorTest {
     operator = life.probe();
     NodeEnvironment environment =
         Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(self)));
-    clerk = life.kit.spawn(CommitteeClerk.create(environment, ActorSystemRun.JOURNALING));
+    changeVoter = life.kit.spawn(ChangeVoter.create(environment, ActorSystemRun.JOURNALING));
   }
 
   @Test
   void resendsAProposalAfterARestartUntilItIsOnChain() {
     observe(CAUGHT_UP);
-    clerk.tell(new CommitteeClerk.Propose(REMOVE, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Propose(REMOVE, operator.getRef()));
     Payload sent = submitted().draft().payload();
     assertThat(kinds()).containsExactly("ChangeRequested");
 
@@ -79,7 +79,7 @@ class CommitteeClerkTest extends RestartedActorTest {
   @Test
   void neverResendsACommandThatItsOperatorSawRefused() {
     observe(CAUGHT_UP);
-    clerk.tell(new CommitteeClerk.Propose(REMOVE, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Propose(REMOVE, operator.getRef()));
     ActorRef<CommandResult> first = submitted().replyTo().orElseThrow();
     chains.alphaTo(chains.alpha.height() + SentTransactions.RESEND_BLOCKS);
     observe(CAUGHT_UP);
@@ -97,11 +97,11 @@ class CommitteeClerkTest extends RestartedActorTest {
   void keepsItsFirstVoteAndGivesItUpWhenVotingEnds() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    clerk.tell(new CommitteeClerk.Vote(open.id(), Ballot.YES, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, operator.getRef()));
     submitted();
-    clerk.tell(new CommitteeClerk.Vote(open.id(), Ballot.NO, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.NO, operator.getRef()));
     assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
-        .isEqualTo(ClerkState.STILL_SENDING);
+        .isEqualTo(ChangeVoterState.STILL_SENDING);
 
     chains.alphaTo(open.votingEndsHeight() + 1);
     observe(CAUGHT_UP);
@@ -177,17 +177,17 @@ class CommitteeClerkTest extends RestartedActorTest {
   }
 
   private void observe(ChainHead head, boolean behind) {
-    clerk.tell(
-        new CommitteeClerk.Observe(PAIR.id().alpha(), head, behind, Optional.of(pair.getRef())));
+    changeVoter.tell(
+        new ChangeVoter.Observe(PAIR.id().alpha(), head, behind, Optional.of(pair.getRef())));
   }
 
   private ChainPair.Submit submitted() {
     return pair.expectMessageClass(ChainPair.Submit.class);
   }
 
-  /** The refusal of an impossible vote shows that the clerk has handled all earlier messages. */
+  /** The refusal of an impossible vote shows that the voter has handled all earlier messages. */
   private void assertSendsNothing() {
-    clerk.tell(new CommitteeClerk.Vote(PAIR.id().alpha(), Ballot.YES, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Vote(PAIR.id().alpha(), Ballot.YES, operator.getRef()));
     operator.expectMessageClass(CommandResult.Refused.class);
     pair.expectNoMessage(Duration.ZERO);
   }

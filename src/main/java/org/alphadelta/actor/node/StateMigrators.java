@@ -17,22 +17,22 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 
 /**
- * Runs an {@link Inheritor} for each open pair that inherits its accounts, and connects it with the
- * source and the target chains. This class runs inside the root actor.
+ * Runs a {@link StateMigrator} for each open pair that inherits its accounts, and connects it with
+ * the source and the target chains. This class runs inside the root actor.
  */
-final class Inheritors {
+final class StateMigrators {
   private final ActorContext<Node.Command> node;
   private final ChainEnvironment environment;
   private final ActorRef<GenesisFetcher.Command> fetcher;
   private final OpenPairs pairs;
 
   /** The unfinished actors, by the Alpha genesis hash of their source. A pair has one successor. */
-  private final Map<Hash, ActorRef<Inheritor.Command>> waiting = new HashMap<>();
+  private final Map<Hash, ActorRef<StateMigrator.Command>> waiting = new HashMap<>();
 
   /** The newest views, by the Alpha genesis hash of their pair. */
   private final Table<Hash, ChainKind, ChainLedger.View> views = HashBasedTable.create();
 
-  Inheritors(
+  StateMigrators(
       ActorContext<Node.Command> node,
       ChainEnvironment environment,
       ActorRef<GenesisFetcher.Command> fetcher,
@@ -49,32 +49,35 @@ final class Inheritors {
       return;
     }
     Hash source = source(pair);
-    ActorRef<Inheritor.Command> inheritor =
+    ActorRef<StateMigrator.Command> migrator =
         node.spawn(
-            Inheritor.create(
-                new Inheritor.Task(pair, pairs.ofAlpha(source).isPresent(), environment),
-                new Inheritor.Links(
-                    node.messageAdapter(Inheritor.Progress.class, Node.FromInheritor::new),
+            StateMigrator.create(
+                new StateMigrator.Task(pair, pairs.ofAlpha(source).isPresent(), environment),
+                new StateMigrator.Links(
+                    node.messageAdapter(StateMigrator.Progress.class, Node.FromStateMigrator::new),
                     fetcher)),
             "inheritor-" + pair.id().directory(),
             DispatcherSelector.blocking());
-    node.watch(inheritor);
-    waiting.put(source, inheritor);
-    views.row(source).values().forEach(view -> inheritor.tell(new Inheritor.SourceAdvanced(view)));
+    node.watch(migrator);
+    waiting.put(source, migrator);
+    views
+        .row(source)
+        .values()
+        .forEach(view -> migrator.tell(new StateMigrator.SourceAdvanced(view)));
   }
 
   void advanced(ChainPair.Advanced chain) {
     views.put(chain.pair().alpha(), chain.kind(), chain.view());
     Optional.ofNullable(waiting.get(chain.pair().alpha()))
-        .ifPresent(to -> to.tell(new Inheritor.SourceAdvanced(chain.view())));
+        .ifPresent(to -> to.tell(new StateMigrator.SourceAdvanced(chain.view())));
   }
 
   void snapshotSearched() {
-    waiting.values().forEach(to -> to.tell(new Inheritor.Searched()));
+    waiting.values().forEach(to -> to.tell(new StateMigrator.Searched()));
   }
 
   /** Delta's accounts prove that the source Delta has closed, even if this node has missed that. */
-  void progressed(Inheritor.Progress progress) {
+  void progressed(StateMigrator.Progress progress) {
     pairs.of(progress.pair().id()).ifPresent(to -> to.tell(new ChainPair.AccountsReady()));
     progress
         .awaited()

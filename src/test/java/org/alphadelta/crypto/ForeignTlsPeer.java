@@ -24,7 +24,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A TLS test peer that trusts every certificate and presents an arbitrary chain, or none. */
-record Stranger(String name, Optional<PrivateKey> key, List<X509Certificate> chain) {
+record ForeignTlsPeer(String name, Optional<PrivateKey> key, List<X509Certificate> chain) {
   @Override
   public String toString() {
     return name;
@@ -34,13 +34,13 @@ record Stranger(String name, Optional<PrivateKey> key, List<X509Certificate> cha
     return chain.toArray(new X509Certificate[0]);
   }
 
-  static Stranger honest(KeyPair pair) {
+  static ForeignTlsPeer honest(KeyPair pair) {
     NodeCertificate own = NodeCertificate.of(pair);
-    return new Stranger("honest", Optional.of(own.privateKey()), List.of(own.certificate()));
+    return new ForeignTlsPeer("honest", Optional.of(own.privateKey()), List.of(own.certificate()));
   }
 
-  static Stranger with(String name, java.security.KeyPair pair, X509Certificate... chain) {
-    return new Stranger(name, Optional.of(pair.getPrivate()), List.of(chain));
+  static ForeignTlsPeer with(String name, java.security.KeyPair pair, X509Certificate... chain) {
+    return new ForeignTlsPeer(name, Optional.of(pair.getPrivate()), List.of(chain));
   }
 
   static java.security.KeyPair generate(String algorithm) throws Exception {
@@ -78,7 +78,7 @@ record Stranger(String name, Optional<PrivateKey> key, List<X509Certificate> cha
   SSLEngine engine(String protocol, boolean client) throws Exception {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(
-        new KeyManager[] {new StrangersKey(this)},
+        new KeyManager[] {new OutsidersKey(this)},
         new TrustManager[] {new TrustsEverybody()},
         null);
     SSLEngine engine = context.createSSLEngine();
@@ -115,10 +115,10 @@ record Stranger(String name, Optional<PrivateKey> key, List<X509Certificate> cha
     }
   }
 
-  private static final class StrangersKey extends X509ExtendedKeyManager {
-    private final Stranger identity;
+  private static final class OutsidersKey extends X509ExtendedKeyManager {
+    private final ForeignTlsPeer identity;
 
-    StrangersKey(Stranger identity) {
+    OutsidersKey(ForeignTlsPeer identity) {
       this.identity = identity;
     }
 

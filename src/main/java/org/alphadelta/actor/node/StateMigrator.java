@@ -36,7 +36,7 @@ import org.alphadelta.store.disk.StoreDamage;
  * comes late first looks for a snapshot, because its peers may have pruned the new chains' first
  * blocks. The stores are the actor's only durable state.
  */
-final class Inheritor extends AbstractOnMessageBehavior<Inheritor.Command> {
+final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Command> {
   sealed interface Command extends LocalMessage {}
 
   /** A source chain's newest view. */
@@ -92,10 +92,10 @@ final class Inheritor extends AbstractOnMessageBehavior<Inheritor.Command> {
 
   static Behavior<Command> create(Task task, Links links) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Inheritor(context, timers, task, links)));
+        context -> Behaviors.withTimers(timers -> new StateMigrator(context, timers, task, links)));
   }
 
-  private Inheritor(
+  private StateMigrator(
       ActorContext<Command> context, TimerScheduler<Command> timers, Task task, Links links) {
     super(context);
     this.pair = task.pair();

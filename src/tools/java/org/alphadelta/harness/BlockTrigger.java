@@ -31,10 +31,10 @@ import org.alphadelta.ledger.Transaction;
  * chain while validators vote on an upgrade, and reach the activation height quickly afterwards.
  * The genesis must fund {@link #account}.
  */
-public final class Pacemaker implements AutoCloseable {
+public final class BlockTrigger implements AutoCloseable {
   /**
-   * The key that signs the pacemaker's transfers. Anybody can derive it, so it must own funds only
-   * on local test networks.
+   * The key that signs the trigger's transfers. Anybody can derive it, so it must own funds only on
+   * local test networks.
    */
   private static final KeyPair KEY = KeyPair.ofSeed(Sha256.plain(Bytes.utf8("pacemaker")).bytes());
 
@@ -53,25 +53,25 @@ public final class Pacemaker implements AutoCloseable {
   /** The greatest height that a node has reported. */
   private final AtomicLong reached = new AtomicLong();
 
-  private Pacemaker(ChainId chain, List<NodeHttpClient> nodes, Duration pause) {
+  private BlockTrigger(ChainId chain, List<NodeHttpClient> nodes, Duration pause) {
     this.chain = chain;
     this.nodes = List.copyOf(nodes);
     this.pause = pause;
   }
 
   /**
-   * Starts a pacemaker, which triggers blocks by sending transfers. It sends nothing until {@link
+   * Starts a trigger, which triggers blocks by sending transfers. It sends nothing until {@link
    * #runTo} or {@link #advanceTo} is called. It sends to the nodes round-robin and skips nodes that
    * are down.
    */
-  public static Pacemaker start(ChainId chain, List<NodeHttpClient> nodes, Duration pause) {
-    Pacemaker pacemaker = new Pacemaker(chain, nodes, pause);
-    Thread.ofPlatform().daemon().name("pacemaker").start(pacemaker::run);
-    return pacemaker;
+  public static BlockTrigger start(ChainId chain, List<NodeHttpClient> nodes, Duration pause) {
+    BlockTrigger trigger = new BlockTrigger(chain, nodes, pause);
+    Thread.ofPlatform().daemon().name("pacemaker").start(trigger::run);
+    return trigger;
   }
 
   /**
-   * Returns the value for {@code adn genesis create --account} that funds the pacemaker's account.
+   * Returns the value for {@code adn genesis create --account} that funds the trigger's account.
    */
   public static String account(NetworkId network) {
     return new Address(network, KEY.publicKey()) + "=1000000";

@@ -36,7 +36,7 @@ import org.alphadelta.governance.ChangeEvent.ChangeRequested;
 import org.alphadelta.governance.ChangeEvent.Own;
 import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
 import org.alphadelta.governance.ChangeProposal;
-import org.alphadelta.governance.ClerkState;
+import org.alphadelta.governance.ChangeVoterState;
 import org.alphadelta.governance.GovernanceContext;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ValidatorChange;
@@ -50,10 +50,10 @@ import org.alphadelta.ledger.Payload;
  * Takes part in validator changes for this node. It journals each step of every change once. It
  * journals the operator's proposals, votes and requests before it sends them, and resends them
  * until they are on chain or impossible. On a newcomer, it confirms that the node is in sync.
- * {@link ClerkState} has the rules.
+ * {@link ChangeVoterState} has the rules.
  */
-public final class CommitteeClerk
-    extends JournaledBehavior<CommitteeClerk.Command, ChangeEvent, ClerkState> {
+public final class ChangeVoter
+    extends JournaledBehavior<ChangeVoter.Command, ChangeEvent, ChangeVoterState> {
   public sealed interface Command extends LocalMessage {}
 
   /**
@@ -118,15 +118,15 @@ public final class CommitteeClerk
   private Optional<Running> running = Optional.empty();
 
   /** Returns the state to which the events of the stream are applied. */
-  public static Journaled<ChangeEvent, ClerkState> start() {
-    return Journaled.start(Streams.VALIDATORS, ClerkState.EMPTY, ClerkState::after);
+  public static Journaled<ChangeEvent, ChangeVoterState> start() {
+    return Journaled.start(Streams.VALIDATORS, ChangeVoterState.EMPTY, ChangeVoterState::after);
   }
 
   public static Behavior<Command> create(NodeEnvironment environment, Journaling journaling) {
-    return Behaviors.setup(context -> new CommitteeClerk(context, environment, journaling));
+    return Behaviors.setup(context -> new ChangeVoter(context, environment, journaling));
   }
 
-  private CommitteeClerk(
+  private ChangeVoter(
       ActorContext<Command> context, NodeEnvironment environment, Journaling journaling) {
     super(start(), journaling);
     this.context = context;
@@ -134,13 +134,13 @@ public final class CommitteeClerk
   }
 
   @Override
-  protected void recovered(ClerkState state) {
+  protected void recovered(ChangeVoterState state) {
     // The chains repeat their reports, and the next one makes this actor resend.
   }
 
   @Override
-  protected Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> onCommand(
-      Journaled<ChangeEvent, ClerkState> journal, Command command) {
+  protected Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onCommand(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Command command) {
     return switch (command) {
       case Observe observe when observe.head().kind() == ChainKind.DELTA ->
           observeDelta(journal, observe);
@@ -161,8 +161,8 @@ public final class CommitteeClerk
     };
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> observeAlpha(
-      Journaled<ChangeEvent, ClerkState> journal, Observe observed) {
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeAlpha(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Observe observed) {
     ChainHead head = observed.head();
     Hash chain = head.chain().genesis();
     GovernanceState state = head.state().governance();
@@ -171,10 +171,10 @@ public final class CommitteeClerk
     List<ChangeEvent> events =
         new ArrayList<>(
             journal.state().newSteps(chain, state.changes(), handled(chain), head.committees()));
-    if (events.size() == ClerkState.MAX_STEPS) {
+    if (events.size() == ChangeVoterState.MAX_STEPS) {
       return persist(journal, events, after -> {}); // the next report continues
     }
-    ClerkState informed = journal.state();
+    ChangeVoterState informed = journal.state();
     for (ChangeEvent step : events) {
       informed = informed.after(step);
     }
@@ -188,8 +188,8 @@ public final class CommitteeClerk
         });
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> observeDelta(
-      Journaled<ChangeEvent, ClerkState> journal, Observe delta) {
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeDelta(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Observe delta) {
     Hash chain = delta.alphaGenesis();
     return persist(
         journal,
@@ -197,8 +197,8 @@ public final class CommitteeClerk
         after -> {});
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> propose(
-      Journaled<ChangeEvent, ClerkState> journal, Propose propose) {
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> propose(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Propose propose) {
     if (running.isEmpty() || self().isEmpty()) {
       return reply(propose.replyTo(), notReady());
     }
@@ -225,8 +225,8 @@ public final class CommitteeClerk
                     propose.replyTo()));
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> vote(
-      Journaled<ChangeEvent, ClerkState> journal, Vote vote) {
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> vote(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Vote vote) {
     if (running.isEmpty() || self().isEmpty()) {
       return reply(vote.replyTo(), notReady());
     }
@@ -277,7 +277,7 @@ public final class CommitteeClerk
   }
 
   /** Sends what is not on chain yet. Only a node that has caught up can know what that is. */
-  private void resend(ClerkState state, Running alpha) {
+  private void resend(ChangeVoterState state, Running alpha) {
     List<Payload> due = new ArrayList<>();
     state.requests().stream()
         .filter(own -> own.chain().equals(alpha.chain()))
@@ -303,7 +303,7 @@ public final class CommitteeClerk
     alpha.pair().tell(new ChainPair.Submit(ChainKind.ALPHA, payload, replyTo));
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> reply(
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> reply(
       ActorRef<CommandResult> to, CommandResult result) {
     to.tell(result);
     return Effect().none();
