@@ -1,5 +1,5 @@
 import org.alphadelta.chaos.check.FinalBlock;
-import org.alphadelta.chaos.check.Findings;
+import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.check.RunFacts;
 
@@ -16,7 +16,7 @@ public final class FewRounds implements Property {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     findings.checked();
     int rounds = block.certified().certificate().round() + 1;
     if (rounds > 5) {

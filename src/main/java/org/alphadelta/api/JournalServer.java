@@ -11,8 +11,8 @@ import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.ConnectionEviction;
 import org.alphadelta.api.http.HttpGateway;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.HttpServer;
-import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.http.Status;
@@ -35,11 +35,12 @@ public final class JournalServer {
    * @throws org.alphadelta.api.http.BindFailure if the port is in use
    */
   public static HttpServer bind(ServedJournal journal, int port) {
-    List<Operation> routes = new ArrayList<>(new BrowsingRoutes(journal).endpoints());
+    List<HttpOperation> routes = new ArrayList<>(new BrowsingRoutes(journal).endpoints());
     routes.addAll(new ConsoleFiles(ConsoleFiles.Mode.JOURNAL).endpoints());
     for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
       routes.add(
-          Operation.get("/{any}".repeat(segments), "Any other", call -> completedFuture(noNode()))
+          HttpOperation.get(
+                  "/{any}".repeat(segments), "Any other", call -> completedFuture(noNode()))
               .withAnyQuery());
     }
     HttpGateway gateway = new HttpGateway(new RouteTable(routes), new LocalHostOnly());

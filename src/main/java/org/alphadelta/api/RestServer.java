@@ -10,8 +10,8 @@ import org.alphadelta.api.console.ConsoleFiles;
 import org.alphadelta.api.console.VerifierFiles;
 import org.alphadelta.api.feed.FeedRoutes;
 import org.alphadelta.api.http.HttpGateway;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.HttpServer;
-import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.journal.BrowsingRoutes;
 import org.alphadelta.api.journal.LiveJournal;
@@ -50,8 +50,9 @@ public final class RestServer {
     this(endpoints(node, codecs, checks), Optional.of(node.metrics().http()), settings);
   }
 
-  private RestServer(List<Operation> routes, Optional<HttpMetrics> metrics, RestSettings settings) {
-    List<Operation> all = new ArrayList<>(routes);
+  private RestServer(
+      List<HttpOperation> routes, Optional<HttpMetrics> metrics, RestSettings settings) {
+    List<HttpOperation> all = new ArrayList<>(routes);
     if (settings.hasConsole()) {
       all.replaceAll(VerifierFiles::admit);
       all.addAll(new ConsoleFiles(ConsoleFiles.Mode.NODE).endpoints());
@@ -82,10 +83,10 @@ public final class RestServer {
         host, port, gateway, settings.connections(), settings.tls().map(PemTls::context));
   }
 
-  public static List<Operation> endpoints(
+  public static List<HttpOperation> endpoints(
       NodePort node, EventCodecs codecs, List<Supplier<SemanticCheck>> checks) {
     NodeClient client = new NodeClient(node);
-    List<Operation> all = new ArrayList<>();
+    List<HttpOperation> all = new ArrayList<>();
     all.addAll(new NetworkRoutes(client).endpoints());
     all.addAll(new MappingRoutes(client).endpoints());
     all.addAll(new ChainRoutes(client).endpoints());

@@ -68,7 +68,7 @@ public final class Restore {
    *     destination is retired, or 12 if it is too full
    */
   public static Restore plan(
-      Disk disk, BackupArchive archive, Destination to, Path scratch, Instant now)
+      Disk disk, BackupArchive archive, RestoreTarget to, Path scratch, Instant now)
       throws IOException {
     Restore restore = new Restore(disk, archive, to.home());
     HomeLayout saved = new HomeLayout(scratch);

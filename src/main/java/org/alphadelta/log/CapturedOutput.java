@@ -29,7 +29,7 @@ public final class CapturedOutput extends OutputStream {
       if (!text.isEmpty()) {
         LogCode.LIBRARY_OUTPUT.log("{}", text);
       }
-    } else if (line.size() < LogEntry.MAX_TEXT_CHARS) {
+    } else if (line.size() < LogContent.MAX_TEXT_CHARS) {
       line.write(b);
     }
   }

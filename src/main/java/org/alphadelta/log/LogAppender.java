@@ -72,7 +72,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
   @Override
   protected void append(ILoggingEvent event) {
-    LogEntry entry = LogEntry.of(event);
+    LogContent entry = LogContent.of(event);
     synchronized (throttle) {
       if (throttle.admits(entry)) {
         add(entry);
@@ -83,7 +83,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
     }
   }
 
-  private void add(LogEntry entry) {
+  private void add(LogContent entry) {
     queue.add(format.render(entry, zone));
   }
 
@@ -130,7 +130,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
     LogCode code = LogCode.LOG_LINES_LOST;
     String message = count + " lines were lost, because standard error was blocked or full";
     return format.render(
-        new LogEntry(
+        new LogContent(
             Instant.now(), code.level().name(), code, message, Map.of("lost", count), List.of()),
         zone);
   }

@@ -21,12 +21,12 @@ public enum LogFormat implements Labeled {
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSXXX", Locale.ROOT);
 
   /** Returns the entry as one or more lines, each with its line break. */
-  String render(LogEntry entry, ZoneId zone) {
+  String render(LogContent entry, ZoneId zone) {
     String time = TIME.format(entry.time().atZone(zone));
     return this == TEXT ? text(entry, time) : json(entry, time);
   }
 
-  private static String text(LogEntry entry, String time) {
+  private static String text(LogContent entry, String time) {
     String level = entry.level() + " ".repeat(Math.max(1, 6 - entry.level().length()));
     String head = time + " " + level + entry.code().code() + " ";
     StringBuilder text = new StringBuilder(head + Printable.line(entry.message()) + "\n");
@@ -34,7 +34,7 @@ public enum LogFormat implements Labeled {
     return text.toString();
   }
 
-  private static String json(LogEntry entry, String time) {
+  private static String json(LogContent entry, String time) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("time", time);
     fields.put("level", entry.level());

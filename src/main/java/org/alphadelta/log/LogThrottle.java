@@ -32,9 +32,9 @@ final class LogThrottle {
     private final Map<Object, Integer> byPeer = new HashMap<>();
     private int written;
     private long suppressed;
-    private LogEntry last;
+    private LogContent last;
 
-    private Window(long beganNanos, LogEntry first) {
+    private Window(long beganNanos, LogContent first) {
       this.beganNanos = beganNanos;
       this.last = first;
     }
@@ -48,7 +48,7 @@ final class LogThrottle {
   }
 
   /** Returns whether to write the entry. Otherwise it is counted. */
-  boolean admits(LogEntry entry) {
+  boolean admits(LogContent entry) {
     Window window =
         windows.computeIfAbsent(
             new Key(entry.code(), entry.level()), key -> new Window(clock.nanos(), entry));
@@ -70,18 +70,18 @@ final class LogThrottle {
   }
 
   /** Ends the minutes that are over, and returns a line for each that suppressed any. */
-  List<LogEntry> endExpired(Instant now) {
+  List<LogContent> endExpired(Instant now) {
     return end(WINDOW_NANOS, now);
   }
 
   /** Ends all minutes, because the process exits. */
-  List<LogEntry> endAll(Instant now) {
+  List<LogContent> endAll(Instant now) {
     return end(0, now);
   }
 
-  private List<LogEntry> end(long ageNanos, Instant now) {
+  private List<LogContent> end(long ageNanos, Instant now) {
     long nanos = clock.nanos();
-    List<LogEntry> counts = new ArrayList<>();
+    List<LogContent> counts = new ArrayList<>();
     for (Window window : windows.values()) {
       if (nanos - window.beganNanos >= ageNanos && window.suppressed > 0) {
         counts.add(window.last.standingFor(window.suppressed, now));

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.routes.AdminRoutes;
 import org.alphadelta.core.Bytes;
@@ -25,11 +25,11 @@ final class ApiSchemas {
       new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs(), List.of()));
   static final ApiSchemas ADMIN = new ApiSchemas(new AdminRoutes(NODE, NODE).endpoints());
 
-  final List<Operation> operations;
+  final List<HttpOperation> operations;
   final ObjectNode document;
   private final Map<JsonNode, JsonSchema> compiled = new ConcurrentHashMap<>();
 
-  private ApiSchemas(List<Operation> operations) {
+  private ApiSchemas(List<HttpOperation> operations) {
     this.operations = operations;
     Call call =
         new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
@@ -41,15 +41,16 @@ final class ApiSchemas {
     return path.startsWith("/v1/admin/") ? ADMIN : PUBLIC;
   }
 
-  Optional<Operation> operation(String method, String path) {
+  Optional<HttpOperation> operation(String method, String path) {
     List<String> segments = List.of(path.substring(1).split("/"));
     return operations.stream()
         .filter(operation -> operation.method().name().equals(method))
-        .filter(operation -> Operation.match(operation.templateSegments(), segments).isPresent())
+        .filter(
+            operation -> HttpOperation.match(operation.templateSegments(), segments).isPresent())
         .findFirst();
   }
 
-  JsonNode described(Operation operation) {
+  JsonNode described(HttpOperation operation) {
     String method = operation.method().name().toLowerCase(Locale.ROOT);
     return document.path("paths").path(operation.template()).path(method);
   }
@@ -58,7 +59,7 @@ final class ApiSchemas {
   static List<String> violations(HttpResponse<?> response, String body) {
     String path = response.uri().getPath();
     ApiSchemas port = of(path);
-    Optional<Operation> operation = port.operation(response.request().method(), path);
+    Optional<HttpOperation> operation = port.operation(response.request().method(), path);
     if (operation.isEmpty() || response.statusCode() == 304) {
       return List.of();
     }

@@ -19,7 +19,7 @@ import org.alphadelta.actor.peer.mesh.PeerChange;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.EventStream;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
 import org.alphadelta.api.routes.EventRoutes;
@@ -49,7 +49,8 @@ class EventTopicsTest {
   private final FakeNode node = new FakeNode();
   private final SmallWorld world = node.world;
   private final AtomicInteger reads = new AtomicInteger();
-  private final Operation route = new EventRoutes(node, NodeEvents.codecs()).endpoints().getFirst();
+  private final HttpOperation route =
+      new EventRoutes(node, NodeEvents.codecs()).endpoints().getFirst();
 
   private record Event(String type, String id, JsonNode data) {
     String text(String field) {

@@ -21,7 +21,7 @@ import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.node.NodeFeed;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.Offence;
@@ -157,7 +157,7 @@ public final class FakeNode implements NodePort {
 
   @Override
   public <T> CompletionStage<Optional<T>> read(
-      PairName pair, ChainKind kind, Function<LedgerView, T> question) {
+      PairSelector pair, ChainKind kind, Function<LedgerView, T> question) {
     boolean here =
         pair.network().filter(named -> named != network()).isEmpty()
             && pair.generation().filter(number -> number != 0).isEmpty();

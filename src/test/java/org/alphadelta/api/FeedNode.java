@@ -18,10 +18,10 @@ import org.alphadelta.actor.chain.ChainLedger;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.HttpGateway;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.json.FeedApi.FeedJson;
 import org.alphadelta.api.json.Json;
@@ -66,7 +66,7 @@ final class FeedNode implements AutoCloseable {
                 getClass().getClassLoader(),
                 new Class<?>[] {NodePort.class},
                 (self, method, arguments) -> answer(method, arguments));
-    List<Operation> routes =
+    List<HttpOperation> routes =
         Json.list(RestServer.endpoints(port, NodeEvents.codecs(), List.of()), this::lying);
     HttpGateway gateway =
         new HttpGateway(
@@ -81,8 +81,8 @@ final class FeedNode implements AutoCloseable {
     client = NodeHttpClient.at(URI.create("http://" + server));
   }
 
-  private Operation lying(Operation route) {
-    Operation.Handler changed =
+  private HttpOperation lying(HttpOperation route) {
+    HttpOperation.Handler changed =
         call ->
             route
                 .handler()
@@ -150,7 +150,8 @@ final class FeedNode implements AutoCloseable {
     return switch (method.getName()) {
       case "pairs" -> CompletableFuture.completedFuture(Json.list(pairs, GenesisPair::id));
       case "read" ->
-          CompletableFuture.completedFuture(view((PairName) arguments[0], (ChainKind) arguments[1]))
+          CompletableFuture.completedFuture(
+                  view((PairSelector) arguments[0], (ChainKind) arguments[1]))
               .thenApply(view -> view.map((Function<LedgerView, ?>) arguments[2]));
       case "genesis" ->
           CompletableFuture.completedFuture(
@@ -163,7 +164,7 @@ final class FeedNode implements AutoCloseable {
     };
   }
 
-  private Optional<LedgerView> view(PairName name, ChainKind kind) {
+  private Optional<LedgerView> view(PairSelector name, ChainKind kind) {
     return pairs.stream()
         .map(GenesisPair::id)
         .filter(pair -> name.generation().orElse(pair.generation()) == pair.generation())

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.FewDescriptorsProcess;
-import org.alphadelta.api.http.FewDescriptors;
+import org.alphadelta.api.http.ExhaustedHttpPort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ class FewDescriptorsTest {
   void keepsServingWithoutFreeDescriptorsAndLogsOnce() throws IOException {
     Path log = directory.resolve("log");
     List<Socket> silent = new ArrayList<>();
-    Process process = FewDescriptorsProcess.start(FewDescriptors.class, log);
+    Process process = FewDescriptorsProcess.start(ExhaustedHttpPort.class, log);
     try (BufferedReader out = process.inputReader(StandardCharsets.US_ASCII)) {
       int port = Integer.parseInt(out.readLine().replace("port ", ""));
       assertThat(answer(ask(port))).startsWith("HTTP/1.1 200");

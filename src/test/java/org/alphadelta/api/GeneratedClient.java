@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.alphadelta.api.http.EventStream;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
 
 /**
@@ -49,7 +49,7 @@ public final class GeneratedClient implements AutoCloseable {
   private final HttpServer relay;
   private final Process driver;
   private final AtomicReference<HttpResponse<String>> relayed = new AtomicReference<>();
-  private final Set<Operation> succeeded = new HashSet<>();
+  private final Set<HttpOperation> succeeded = new HashSet<>();
   private final List<String> differences = new ArrayList<>();
 
   /** Starts the client of the admin port if there is a token, and else that of the public port. */
@@ -86,8 +86,8 @@ public final class GeneratedClient implements AutoCloseable {
         .forEach(operation -> differences.add(operation.template() + " was not read"));
   }
 
-  private static boolean isReadable(Operation operation) {
-    return operation.method() == Operation.Method.GET
+  private static boolean isReadable(HttpOperation operation) {
+    return operation.method() == HttpOperation.Method.GET
         && !operation.contract().mediaType().equals(Optional.of(EventStream.MEDIA_TYPE));
   }
 
@@ -121,14 +121,14 @@ public final class GeneratedClient implements AutoCloseable {
 
   private Optional<JsonNode> call(String method, URI target, ObjectNode order, int status)
       throws IOException {
-    Operation operation = port.operation(method, target.getPath()).orElseThrow();
+    HttpOperation operation = port.operation(method, target.getPath()).orElseThrow();
     List<String> segments = List.of(target.getPath().substring(1).split("/"));
     Map<String, String> places =
-        Operation.match(operation.templateSegments(), segments).orElseThrow();
+        HttpOperation.match(operation.templateSegments(), segments).orElseThrow();
     ArrayNode path = order.put("operation", operation.contract().id()).putArray("path");
     operation.pathParams().forEach(name -> path.add(places.get(name)));
     ArrayNode query = order.putArray("query");
-    for (Operation.Query known : operation.queries()) {
+    for (HttpOperation.Query known : operation.queries()) {
       query.addObject().put("name", known.name()).put("value", query(target).get(known.name()));
     }
     relayed.set(null);

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,7 +81,7 @@ class OpenApiTest {
         .hasSameSizeAs(port.operations)
         .doesNotHaveDuplicates()
         .doesNotContain("");
-    for (Operation operation : port.operations) {
+    for (HttpOperation operation : port.operations) {
       JsonNode described = port.described(operation);
       assertThat(described.path("summary").asText()).isEqualTo(operation.summary());
       assertThat(described.path("parameters").size())

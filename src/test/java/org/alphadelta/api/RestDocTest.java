@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,9 +26,9 @@ class RestDocTest {
 
   @Test
   void everyRouteHasAnExampleAndEveryExampleARoute() {
-    List<Operation> operations = new ArrayList<>(ApiSchemas.PUBLIC.operations);
+    List<HttpOperation> operations = new ArrayList<>(ApiSchemas.PUBLIC.operations);
     operations.addAll(ApiSchemas.ADMIN.operations);
-    for (Operation operation : operations) {
+    for (HttpOperation operation : operations) {
       assertThat(EXAMPLES.examples())
           .as(operation.method() + " " + operation.template())
           .anyMatch(example -> fits(operation, example));
@@ -50,10 +50,10 @@ class RestDocTest {
     assertThat(fillable.differences(servers.open, Optional.empty(), places)).isEmpty();
   }
 
-  private static boolean fits(Operation operation, RestDocExamples.Example example) {
+  private static boolean fits(HttpOperation operation, RestDocExamples.Example example) {
     String path = example.target().split("\\?", 2)[0];
     return operation.method().name().equals(example.method())
-        && Operation.match(operation.templateSegments(), List.of(path.substring(1).split("/")))
+        && HttpOperation.match(operation.templateSegments(), List.of(path.substring(1).split("/")))
             .isPresent();
   }
 }

@@ -24,8 +24,8 @@ import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.HttpServer;
-import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.routes.BatchBody;
 import org.alphadelta.api.routes.ChainRoutes;
 import org.alphadelta.api.routes.NodeClient;
@@ -366,7 +366,7 @@ class RestServerTest {
 
   @Test
   void aRemoteBatchTakesOneTurnForEachTransaction() {
-    Operation.Handler route =
+    HttpOperation.Handler route =
         new ChainRoutes(new NodeClient(servers.node))
             .endpoints().stream()
                 .filter(one -> one.template().endsWith("/batch"))
@@ -383,7 +383,7 @@ class RestServerTest {
             BatchBody.encode(List.of(world.transfer, world.transfer)),
             Optional.empty(),
             false);
-    assertThat(route.handle(call)).isCompletedWithValue(Operation.InTurns.UNFINISHED);
+    assertThat(route.handle(call)).isCompletedWithValue(HttpOperation.InTurns.UNFINISHED);
     assertThat(servers.node.commands).hasSize(1);
   }
 

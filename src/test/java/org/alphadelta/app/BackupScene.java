@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.alphadelta.backup.BackupArchive;
-import org.alphadelta.backup.Destination;
 import org.alphadelta.backup.Restore;
+import org.alphadelta.backup.RestoreTarget;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -115,7 +115,7 @@ abstract class BackupScene {
 
   /** Returns false if the restore was killed. */
   boolean restores(Disk disk, Path file, Path home, Instant now) throws IOException {
-    var to = new Destination(new HomeLayout(home), Optional.empty(), false);
+    var to = new RestoreTarget(new HomeLayout(home), Optional.empty(), false);
     try (BackupArchive archive = BackupArchive.open(file)) {
       Restore.plan(disk, archive, to, Files.createTempDirectory(directory, "plan"), now).run();
       return true;

@@ -64,7 +64,7 @@ class AgreementBenchTest {
             100,
             PeerTraffic.parse(metrics + metrics));
     LoadResult result =
-        LoadResult.of(from, to, new Clients.Progress(100, 20_000, 1, 0, 5, 9, 2, 1), 1);
+        LoadResult.of(from, to, new LoadGenerator.Progress(100, 20_000, 1, 0, 5, 9, 2, 1), 1);
     var measured =
         new LoadedNetwork.Measured(
             result,

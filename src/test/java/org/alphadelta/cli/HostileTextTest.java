@@ -81,7 +81,7 @@ class HostileTextTest {
       String command, int status, Function<String, Record> response, int exitCode)
       throws IOException {
     for (String format : List.of("text", "json")) {
-      try (FakeNode node = new FakeNode()) {
+      try (StubServer node = new StubServer()) {
         Cli.Outcome hostile =
             run(
                 node.otherwise(status, Json.write(response.apply(HOSTILE)).utf8()),
@@ -102,7 +102,7 @@ class HostileTextTest {
   @ParameterizedTest
   @ValueSource(strings = {"{}", "{\"height\":[],\"streams\":[null],\"network\":7,\"alpha\":null}"})
   void aResponseWithMissingOrMistypedFieldsIsOneErrorLine(String body) throws IOException {
-    try (FakeNode node = new FakeNode().otherwise(200, body)) {
+    try (StubServer node = new StubServer().otherwise(200, body)) {
       for (String command :
           List.of(
               "status",
@@ -122,7 +122,7 @@ class HostileTextTest {
   }
 
   private static void compare(String command, int status, String format) throws IOException {
-    try (FakeNode node = new FakeNode().otherwise(status, document(HOSTILE))) {
+    try (StubServer node = new StubServer().otherwise(status, document(HOSTILE))) {
       Cli.Outcome hostile = run(node, command, format);
       node.otherwise(status, document("x"));
       Cli.Outcome harmless = run(node, command, format);
@@ -205,7 +205,7 @@ class HostileTextTest {
         .contains("'\u0664' is not");
   }
 
-  private static Cli.Outcome run(FakeNode node, String command, String format) {
+  private static Cli.Outcome run(StubServer node, String command, String format) {
     return new Cli().type(command.replace("ID", ID) + " -o %s --node %s", format, node.url());
   }
 

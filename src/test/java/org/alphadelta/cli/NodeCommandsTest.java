@@ -101,7 +101,7 @@ class NodeCommandsTest {
   @TempDir Path directory;
 
   private final Cli cli = new Cli();
-  private FakeNode node;
+  private StubServer node;
   private Path home;
 
   @BeforeAll
@@ -111,7 +111,7 @@ class NodeCommandsTest {
 
   @BeforeEach
   void startsANodeInAHome() throws Exception {
-    node = new FakeNode();
+    node = new StubServer();
     home = directory.resolve("home");
 
     Directories.copy(template, home);

@@ -25,7 +25,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalStatus;
 
-/** Complete responses for a {@link FakeNode}, with the values that tests vary as parameters. */
+/** Complete responses for a {@link StubServer}, with the values that tests vary as parameters. */
 public final class Responses {
   public static final Hash ID = Hash.ofHex("5f".repeat(32));
 

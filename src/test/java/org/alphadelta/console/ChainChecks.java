@@ -37,7 +37,7 @@ final class ChainChecks implements PageChecks {
       """;
 
   @Override
-  public void beforeProposal(Scene scene) throws Exception {
+  public void beforeProposal(ConsoleScene scene) throws Exception {
     Tab tab = scene.open(scene.node(), "#/validators");
     assertThat(tab.main().locator("li.signer")).hasCount(4);
     assertThat(tab.main().locator("li.signer .signed[d^=M]").first()).isAttached();
@@ -46,7 +46,7 @@ final class ChainChecks implements PageChecks {
     search(tab, scene.transfer());
     assertThat(tab.main().locator(".memo")).containsText("<script>alert(2)</script>‹U+202E›");
     assertThat(tab.main().locator("img, script")).hasCount(0);
-    assertThat(tab.main()).containsText(Scene.NONCE.hex());
+    assertThat(tab.main()).containsText(ConsoleScene.NONCE.hex());
     assertThat(tab.main()).containsText("4,321");
     tab.inspect("transaction");
 
@@ -67,14 +67,14 @@ final class ChainChecks implements PageChecks {
   }
 
   /** This network has no cluster, offender or hostile peer, so their responses are made up. */
-  private static void showsAClusterAndEvidence(Scene scene) throws Exception {
+  private static void showsAClusterAndEvidence(ConsoleScene scene) throws Exception {
     ObjectNode status = (ObjectNode) scene.node().node().get("/v1/node/status");
     status.set("seat", new ObjectMapper().readTree(CLUSTER));
     try (Tab tab = scene.watch(scene.node(), "#/search")) {
       answer(tab, "**/v1/node/status", status.toString());
       answer(tab, "**/v1/evidence", EVIDENCE);
       answer(tab, "**/v1/node/peers", PEERS);
-      tab.open(Scene.url(scene.node()) + "?again#/validators");
+      tab.open(ConsoleScene.url(scene.node()) + "?again#/validators");
       assertThat(rows(tab, "Machines").last()).containsText("1,200");
       assertThat(tab.main().locator(".cluster")).containsText("2 hours");
       assertThat(rows(tab, "Evidence")).containsText("4,321");
@@ -85,7 +85,7 @@ final class ChainChecks implements PageChecks {
   }
 
   @Override
-  public void afterUpgrade(Scene scene) throws Exception {
+  public void afterUpgrade(ConsoleScene scene) throws Exception {
     Tab tab = scene.open(scene.node(), "#/validators?chain=delta");
     assertThat(tab.main().locator("li.signer")).hasCount(3);
 
@@ -104,7 +104,7 @@ final class ChainChecks implements PageChecks {
   }
 
   /** The trigger has sent a transfer for most blocks of both generations. */
-  private static void pagesThroughAnAccount(Scene scene) throws Exception {
+  private static void pagesThroughAnAccount(ConsoleScene scene) throws Exception {
     String address =
         scene.node().node().get("/network/alpha/transactions").findPath("sender").asText();
     Tab tab = scene.open(scene.node(), "#/accounts/" + address);
@@ -117,7 +117,7 @@ final class ChainChecks implements PageChecks {
   }
 
   /** The stayer continues the old chains alone, and keeps no index. */
-  private static void marksATransferAfterTheSplit(Scene scene) throws Exception {
+  private static void marksATransferAfterTheSplit(ConsoleScene scene) throws Exception {
     NodeHttpClient stayer = scene.stayer().node();
     long sequence =
         stayer
@@ -147,13 +147,13 @@ final class ChainChecks implements PageChecks {
     }
   }
 
-  private static String balanceOfStayer(Scene scene) {
+  private static String balanceOfStayer(ConsoleScene scene) {
     String path = "/network/program/credits.alpha/mapping/account/" + scene.stayer().address();
     String digits = scene.node().node().get(path).at("/value/balance").asText();
     return digits.replaceAll("\\B(?=(\\d{3})+$)", ",");
   }
 
-  private static Locator.FilterOptions sent(Scene scene) {
+  private static Locator.FilterOptions sent(ConsoleScene scene) {
     return new Locator.FilterOptions().setHasText(scene.transfer().substring(0, 8));
   }
 

@@ -48,7 +48,7 @@ class ConsoleIT {
     Chromium browser = new Chromium();
     try (browser;
         LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
-      Scene scene = new Scene(network, browser);
+      ConsoleScene scene = new ConsoleScene(network, browser);
       scene.begin();
       check(browser, page -> page.beforeProposal(scene));
       scene.beginVoting();
@@ -74,7 +74,7 @@ class ConsoleIT {
   }
 
   /** The page of the validators follows a change from its proposal to the new committee. */
-  private void changeAValidator(Scene scene, Chromium browser) throws Exception {
+  private void changeAValidator(ConsoleScene scene, Chromium browser) throws Exception {
     Tab tab = scene.open(scene.node(), "#/validators");
     assertThat(tab.main()).containsText("The validators have not changed.");
     JsonNode proposed =
@@ -117,13 +117,13 @@ class ConsoleIT {
   }
 
   /** An open tab says that its node is down, and follows the chain again once the node is back. */
-  private void restartTheNode(Scene scene, Chromium browser) throws Exception {
+  private void restartTheNode(ConsoleScene scene, Chromium browser) throws Exception {
     LiveMember node = scene.node();
     Tab shared = browser.sharedTab();
     shared.leave();
     Tab tab = scene.watch(node, "#/blocks");
     assertThat(tab.main().locator("tbody tr").first()).isVisible();
-    tab.expectFailuresOf(Scene.url(node));
+    tab.expectFailuresOf(ConsoleScene.url(node));
 
     scene.network().stop(List.of(node));
     assertThat(tab.page().locator("#connection")).hasText("Reconnecting");

@@ -28,7 +28,7 @@ final class JournalChecks implements PageChecks {
   private @Nullable Tab following;
 
   @Override
-  public void beforeProposal(Scene scene) {
+  public void beforeProposal(ConsoleScene scene) {
     following = scene.watch(scene.node(), "#/journal?type=vote-cast");
     assertThat(following.main()).containsText("No event matches");
     textField(following).fill("half a word");
@@ -36,7 +36,7 @@ final class JournalChecks implements PageChecks {
 
   /** The node's vote appears in the open tab, which keeps what the visitor was typing. */
   @Override
-  public void duringVoting(Scene scene) {
+  public void duringVoting(ConsoleScene scene) {
     try (Tab tab = Objects.requireNonNull(following)) {
       assertThat(rows(tab)).hasCount(1);
       assertThat(rows(tab)).containsText(proposalDigits(scene));
@@ -46,7 +46,7 @@ final class JournalChecks implements PageChecks {
   }
 
   @Override
-  public void afterUpgrade(Scene scene) throws Exception {
+  public void afterUpgrade(ConsoleScene scene) throws Exception {
     Tab tab = scene.open(scene.node(), "#/journal");
     assertThat(rows(tab).nth(20)).isVisible();
     tab.inspect("journal");
@@ -58,7 +58,7 @@ final class JournalChecks implements PageChecks {
   }
 
   @Override
-  public void withoutNode(Scene scene, Tab tab) throws Exception {
+  public void withoutNode(ConsoleScene scene, Tab tab) throws Exception {
     String address = URI.create(tab.page().url()).resolve("/#/journal").toString();
     openTheActivation(tab.open(address));
     explainTheUpgrade(scene, tab);
@@ -85,7 +85,7 @@ final class JournalChecks implements PageChecks {
   }
 
   /** Follows the link of the open event. The explanation must cite that event. */
-  private static void explainTheUpgrade(Scene scene, Tab tab) {
+  private static void explainTheUpgrade(ConsoleScene scene, Tab tab) {
     String event = "#" + URI.create(tab.page().url()).getFragment();
     tab.main().locator("dd a[href^='#/journal/explain/']").click();
     Locator story = tab.main().locator(".journal-story");
@@ -132,7 +132,7 @@ final class JournalChecks implements PageChecks {
         new NodeEvent.NodeStarted("dev", "1", Histories.CHAIN, "", List.of(), List.of());
     events.add(new NodeEvent.JournalBegan(List.of()));
     events.add(start);
-    events.add(new NodeEvent.NodeStopped(1, Scene.HOSTILE_MEMO));
+    events.add(new NodeEvent.NodeStopped(1, ConsoleScene.HOSTILE_MEMO));
     while (events.size() < EVENTS) {
       events.add(start);
     }
@@ -159,7 +159,7 @@ final class JournalChecks implements PageChecks {
         .getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName(name).setExact(true));
   }
 
-  private static String proposalDigits(Scene scene) {
+  private static String proposalDigits(ConsoleScene scene) {
     return String.valueOf(scene.proposal().id()).substring(0, 8);
   }
 }

@@ -32,7 +32,7 @@ final class OverviewChecks implements PageChecks {
           "{'activity': 'archived'}", "no more blocks");
 
   @Override
-  public void beforeProposal(Scene scene) throws Exception {
+  public void beforeProposal(ConsoleScene scene) throws Exception {
     Tab tab = scene.open(scene.node(), "#/overview");
     assertThat(next(tab)).containsText("No upgrade");
     for (ChainKind kind : ChainKind.values()) {
@@ -49,7 +49,7 @@ final class OverviewChecks implements PageChecks {
   }
 
   @Override
-  public void duringVoting(Scene scene) throws Exception {
+  public void duringVoting(ConsoleScene scene) throws Exception {
     Tab tab = scene.open(scene.movers().getLast(), "#/overview");
     assertThat(next(tab))
         .containsText("Voting on proposal " + scene.proposal().id().toString().substring(0, 8));
@@ -59,7 +59,7 @@ final class OverviewChecks implements PageChecks {
   }
 
   @Override
-  public void beforeActivation(Scene scene) {
+  public void beforeActivation(ConsoleScene scene) {
     Tab tab = scene.open(scene.node(), "#/overview");
     String height = String.format(Locale.ROOT, "%,d", scene.proposal().activation() - 3);
     assertThat(tab.main().locator("#alpha b").first()).hasText(height);
@@ -67,7 +67,7 @@ final class OverviewChecks implements PageChecks {
   }
 
   @Override
-  public void afterUpgrade(Scene scene) {
+  public void afterUpgrade(ConsoleScene scene) {
     Tab tab = scene.open(scene.node(), "#/overview");
     assertThat(next(tab)).containsText("No upgrade");
     assertThat(tab.main().locator("tbody tr")).containsText(new String[] {"g0", "g0"});

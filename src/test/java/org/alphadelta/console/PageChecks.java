@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
  * calls these methods in the order in which they are declared. Override those that the page needs.
  *
  * <p>The chains make a block only when a transaction is waiting, so they stand still during a call.
- * Their block interval is a day: do not assert a pace or a duration. The {@link Scene} has the
- * nodes, identifiers and pin file, and {@link Scene#open} returns a {@link Tab}:
+ * Their block interval is a day: do not assert a pace or a duration. The {@link ConsoleScene} has
+ * the nodes, identifiers and pin file, and {@link ConsoleScene#open} returns a {@link Tab}:
  *
  * <pre>{@code
  * Tab tab = scene.open(scene.node(), "#/proposals/" + scene.proposal().id());
@@ -22,27 +22,31 @@ interface PageChecks {
   /** A waiting time from the measured pace. By the scene's block interval, it would be days. */
   Pattern MEASURED_WAIT = Pattern.compile("blocks, about \\d+ (second|minute)");
 
-  /** Generation 0 runs both chains. {@link Scene#transfer} is in a block. No proposal exists. */
-  default void beforeProposal(Scene scene) throws Exception {}
+  /**
+   * Generation 0 runs both chains. {@link ConsoleScene#transfer} is in a block. No proposal exists.
+   */
+  default void beforeProposal(ConsoleScene scene) throws Exception {}
 
   /**
-   * The first two {@link Scene#movers} have voted Yes and are ready. The {@link Scene#stayer} has
-   * voted No. The last mover has not voted.
+   * The first two {@link ConsoleScene#movers} have voted Yes and are ready. The {@link
+   * ConsoleScene#stayer} has voted No. The last mover has not voted.
    */
-  default void duringVoting(Scene scene) throws Exception {}
+  default void duringVoting(ConsoleScene scene) throws Exception {}
 
   /**
    * All three movers have voted Yes and are ready, voting has ended, and Alpha is three blocks
-   * before the activation height. To watch the swap, keep a tab from {@link Scene#watch}.
+   * before the activation height. To watch the swap, keep a tab from {@link ConsoleScene#watch}.
    */
-  default void beforeActivation(Scene scene) throws Exception {}
+  default void beforeActivation(ConsoleScene scene) throws Exception {}
 
   /**
    * The movers have completed the upgrade. Both chains of generation 1 have blocks and the
    * inherited accounts. The stayer is alone on generation 0.
    */
-  default void afterUpgrade(Scene scene) throws Exception {}
+  default void afterUpgrade(ConsoleScene scene) throws Exception {}
 
-  /** {@link Scene#node} is stopped, and {@code adn journal serve} shows its home in this tab. */
-  default void withoutNode(Scene scene, Tab tab) throws Exception {}
+  /**
+   * {@link ConsoleScene#node} is stopped, and {@code adn journal serve} shows its home in this tab.
+   */
+  default void withoutNode(ConsoleScene scene, Tab tab) throws Exception {}
 }

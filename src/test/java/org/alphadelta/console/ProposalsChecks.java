@@ -16,14 +16,14 @@ final class ProposalsChecks implements PageChecks {
   private @Nullable Tab watching;
 
   @Override
-  public void beforeProposal(Scene scene) {
+  public void beforeProposal(ConsoleScene scene) {
     assertThat(scene.open(scene.node(), "#/proposals").main()).containsText("no proposals");
     Tab unknown = scene.open(scene.node(), "#/proposals/" + "0".repeat(64));
     assertThat(unknown.main().locator("h1")).hasText("No such proposal");
   }
 
   @Override
-  public void duringVoting(Scene scene) throws Exception {
+  public void duringVoting(ConsoleScene scene) throws Exception {
     Tab tab = scene.watch(scene.node(), "#/proposals");
     watching = tab;
     assertThat(tab.main().locator("tbody .badge")).hasText(new String[] {"Open for votes"});
@@ -49,7 +49,7 @@ final class ProposalsChecks implements PageChecks {
   }
 
   @Override
-  public void beforeActivation(Scene scene) {
+  public void beforeActivation(ConsoleScene scene) {
     Tab tab = Objects.requireNonNull(watching);
     assertGovernors(tab, "Yes 3", "No 1", "Abstain 0", "Not voted 0");
     assertThat(tab.main()).containsText("4 of 4 voted, 3 ready");
@@ -59,7 +59,7 @@ final class ProposalsChecks implements PageChecks {
   }
 
   @Override
-  public void afterUpgrade(Scene scene) {
+  public void afterUpgrade(ConsoleScene scene) {
     try (Tab tab = Objects.requireNonNull(watching)) {
       assertThat(tab.main().locator(".proposal-head .badge")).hasText("Approved");
     }
@@ -72,7 +72,7 @@ final class ProposalsChecks implements PageChecks {
     assertThat(tab.main().locator(".proposal-head a")).hasAttribute("href", "#/timeline/" + id);
   }
 
-  private static void assertChangesAreThoseOfTheCommand(Scene scene, Tab tab) {
+  private static void assertChangesAreThoseOfTheCommand(ConsoleScene scene, Tab tab) {
     JsonNode shown =
         OperatorCommands.json(
             List.of("proposal", "show", scene.proposal().id(), "--home=" + scene.node().home()));
@@ -90,7 +90,7 @@ final class ProposalsChecks implements PageChecks {
   }
 
   /** The network's only proposal inherits the accounts, so the browser is given another root. */
-  private static void assertWarningOfDroppedBalances(Scene scene) {
+  private static void assertWarningOfDroppedBalances(ConsoleScene scene) {
     String list = scene.node().node().get("/v1/proposals").toString();
     String dropping = list.replace(GenesisHeader.INHERITED.hex(), "0".repeat(64));
     try (Tab tab = scene.watch(scene.node(), "#/proposals/none")) {
@@ -98,9 +98,9 @@ final class ProposalsChecks implements PageChecks {
           .route(
               url -> url.contains("/v1/proposals?"),
               route -> route.fulfill(new Route.FulfillOptions().setBody(dropping)));
-      tab.open(Scene.url(scene.node()) + "#/proposals");
+      tab.open(ConsoleScene.url(scene.node()) + "#/proposals");
       assertThat(tab.main().locator(".badge.bad")).containsText("Drops all balances");
-      tab.open(Scene.url(scene.node()) + "#/proposals/" + scene.proposal().id());
+      tab.open(ConsoleScene.url(scene.node()) + "#/proposals/" + scene.proposal().id());
       assertThat(tab.main().locator(".notice.bad")).containsText("drops all balances");
     }
   }

@@ -18,7 +18,7 @@ final class ShellChecks implements PageChecks {
   private static final int BURST = 20;
 
   @Override
-  public void beforeProposal(Scene scene) {
+  public void beforeProposal(ConsoleScene scene) {
     Tab tab = scene.open(scene.node(), "#/nothing");
     Page page = tab.page();
     assertThat(page.locator("h1")).hasText("No such page");
@@ -41,7 +41,7 @@ final class ShellChecks implements PageChecks {
 
   /** A browser has six connections to a node, so the event streams of six tabs would take all. */
   @Override
-  public void duringVoting(Scene scene) {
+  public void duringVoting(ConsoleScene scene) {
     List<Tab> tabs = new ArrayList<>();
     try {
       while (tabs.size() < 7) {
@@ -66,7 +66,7 @@ final class ShellChecks implements PageChecks {
    * what the visitor is typing. A slow machine only raises the limit.
    */
   @Override
-  public void afterUpgrade(Scene scene) {
+  public void afterUpgrade(ConsoleScene scene) {
     Tab tab = scene.open(scene.node(), "#/blocks");
     Page page = tab.page();
     assertThat(page.locator("header")).containsText("generation 1");
@@ -93,7 +93,7 @@ final class ShellChecks implements PageChecks {
   }
 
   @Override
-  public void withoutNode(Scene scene, Tab tab) {
+  public void withoutNode(ConsoleScene scene, Tab tab) {
     assertThat(tab.page().locator("#connection")).hasText("Journal only");
     tab.page().locator("header nav a[href='#/validators']").click();
     assertThat(tab.main()).containsText("needs a running node");

@@ -16,13 +16,13 @@ final class TimelineChecks implements PageChecks {
   private @Nullable Tab watching;
 
   @Override
-  public void beforeProposal(Scene scene) {
+  public void beforeProposal(ConsoleScene scene) {
     watching = scene.watch(scene.node(), "#/timeline");
     assertThat(watching.main()).containsText("no proposal");
   }
 
   @Override
-  public void duringVoting(Scene scene) throws Exception {
+  public void duringVoting(ConsoleScene scene) throws Exception {
     Tab tab = Objects.requireNonNull(watching);
     assertStage(tab, "open");
     assertSteps(tab, "done", List.of("proposed", "checked"));
@@ -35,7 +35,7 @@ final class TimelineChecks implements PageChecks {
   }
 
   @Override
-  public void beforeActivation(Scene scene) {
+  public void beforeActivation(ConsoleScene scene) {
     Tab tab = Objects.requireNonNull(watching);
     assertThat(step(tab, "votes")).containsText("3 yes, 1 no");
     assertThat(step(tab, "ready")).containsText("3 validators");
@@ -45,7 +45,7 @@ final class TimelineChecks implements PageChecks {
   }
 
   @Override
-  public void afterUpgrade(Scene scene) throws Exception {
+  public void afterUpgrade(ConsoleScene scene) throws Exception {
     try (Tab tab = Objects.requireNonNull(watching)) {
       assertCompleted(tab);
       assertThat(step(tab, "votes").locator("details")).hasAttribute("open", "");
@@ -66,7 +66,7 @@ final class TimelineChecks implements PageChecks {
   }
 
   @Override
-  public void withoutNode(Scene scene, Tab tab) {
+  public void withoutNode(ConsoleScene scene, Tab tab) {
     tab.page().evaluate("id => { location.hash = `#/timeline/${id}`; }", scene.proposal().id());
     assertCompleted(tab);
   }

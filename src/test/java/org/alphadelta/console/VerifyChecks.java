@@ -31,7 +31,7 @@ final class VerifyChecks implements PageChecks {
   private static final Pattern SIGNED = Pattern.compile("^(ok|old-block)$");
 
   @Override
-  public void beforeProposal(Scene scene) throws IOException {
+  public void beforeProposal(ConsoleScene scene) throws IOException {
     try (Tab tab = scene.watch(scene.node(), "#/verify")) {
       Page page = tab.page();
       page.fill("[name=pins]", "{\"network\": \"devnet\"}");
@@ -44,7 +44,7 @@ final class VerifyChecks implements PageChecks {
   }
 
   @Override
-  public void afterUpgrade(Scene scene) throws Exception {
+  public void afterUpgrade(ConsoleScene scene) throws Exception {
     try (Tab tab = scene.watch(scene.node(), "#/verify")) {
       Page page = tab.page();
       fill(scene, page);
@@ -67,28 +67,28 @@ final class VerifyChecks implements PageChecks {
     }
   }
 
-  private static void checkSavedFile(Scene scene, Tab tab) throws Exception {
+  private static void checkSavedFile(ConsoleScene scene, Tab tab) throws Exception {
     Page page = tab.page();
     fill(scene, page);
-    page.fill("[name=node]", Scene.url(scene.node()));
+    page.fill("[name=node]", ConsoleScene.url(scene.node()));
     assertHonest(scene, page);
     assertForgeriesAreRefused(page);
     tab.inspect("verify-saved");
 
-    tab.allow(Scene.url(scene.stayer()));
-    page.fill("[name=node]", Scene.url(scene.stayer()));
+    tab.allow(ConsoleScene.url(scene.stayer()));
+    page.fill("[name=node]", ConsoleScene.url(scene.stayer()));
     assertThat(page.locator("#verdict")).hasCount(0);
     assertThat(verify(page)).hasAttribute("data-code", "left");
     assertForged(page, CERTIFICATES, json -> json.putArray("upgrades"), "left");
   }
 
-  private static void fill(Scene scene, Page page) throws IOException {
+  private static void fill(ConsoleScene scene, Page page) throws IOException {
     page.fill("[name=pins]", Files.readString(scene.pins()));
     page.fill("[name=address]", scene.stayer().address().toString());
   }
 
   /** Verifies at the time of Alpha's newest block. */
-  private static void assertHonest(Scene scene, Page page) {
+  private static void assertHonest(ConsoleScene scene, Page page) {
     JsonNode block = scene.node().node().get("/network/alpha/block/latest");
     String path = "/network/program/credits.alpha/mapping/account/" + scene.stayer().address();
     long balance = scene.node().node().get(path).at("/value/balance").asLong();

@@ -76,7 +76,7 @@ class LogLineTest {
     assertThat(render(LogFormat.TEXT, event("adn.peer.slow", "x".repeat(100_000), null)))
         .singleElement()
         .asString()
-        .hasSizeLessThan(LogEntry.MAX_TEXT_CHARS + 100);
+        .hasSizeLessThan(LogContent.MAX_TEXT_CHARS + 100);
   }
 
   private static LoggingEvent event(String logger, String message, Throwable failure) {
@@ -88,6 +88,6 @@ class LogLineTest {
   }
 
   private static List<String> render(LogFormat format, LoggingEvent event) {
-    return format.render(LogEntry.of(event), ZoneOffset.ofHours(2)).lines().toList();
+    return format.render(LogContent.of(event), ZoneOffset.ofHours(2)).lines().toList();
   }
 }

@@ -21,7 +21,7 @@ class LogThrottleTest {
     assertThat(throttle.endExpired(Instant.EPOCH)).isEmpty();
     nanos += Duration.ofSeconds(1).toNanos();
 
-    LogEntry count = throttle.endExpired(Instant.EPOCH).getFirst();
+    LogContent count = throttle.endExpired(Instant.EPOCH).getFirst();
 
     assertThat(count.code()).isEqualTo(LogCode.CHAIN_BLOCK_REJECTED);
     assertThat(count.fields()).containsEntry("suppressed", 499L);
@@ -53,15 +53,15 @@ class LogThrottleTest {
     assertThat(admitted(100, i -> entry(LogCode.HTTP_REQUEST_FAILED, "path " + i))).isEqualTo(1);
   }
 
-  private long admitted(int count, IntFunction<LogEntry> entries) {
+  private long admitted(int count, IntFunction<LogContent> entries) {
     return IntStream.range(0, count).mapToObj(entries).filter(throttle::admits).count();
   }
 
-  private static LogEntry entry(LogCode code, String message) {
-    return new LogEntry(Instant.EPOCH, "WARN", code, message, Map.of(), List.of());
+  private static LogContent entry(LogCode code, String message) {
+    return new LogContent(Instant.EPOCH, "WARN", code, message, Map.of(), List.of());
   }
 
-  private static LogEntry about(LogCode code, String peer) {
-    return new LogEntry(Instant.EPOCH, "INFO", code, peer, Map.of("peer", peer), List.of());
+  private static LogContent about(LogCode code, String peer) {
+    return new LogContent(Instant.EPOCH, "INFO", code, peer, Map.of("peer", peer), List.of());
   }
 }

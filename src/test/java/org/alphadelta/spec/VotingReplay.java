@@ -44,7 +44,7 @@ import org.alphadelta.ledger.TransactionRules;
  * Replays {@code Voting.tla} with signed transactions in real blocks. In each state it also offers
  * the transactions that the trace does not take, so that the code must refuse the same ones.
  */
-final class VotingReplay implements Replay {
+final class VotingReplay implements SpecReplay {
   private static final Set<String> PROPOSALS = Set.of("upgrade", "rival", "removal", "rotation");
   private static final int RIVAL_EXTRA_BLOCKS = 4;
   private static final Hash UNKNOWN = Sha256.plain(Bytes.utf8("unknown"));

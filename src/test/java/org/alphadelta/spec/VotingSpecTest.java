@@ -20,8 +20,8 @@ class VotingSpecTest {
   void theSmallModelHoldsAndTheCodeFollowsItToEveryGoal() throws Exception {
     List<TlaValue> states = new Tlc(scratch, "Voting", "Small").witnesses();
 
-    assertThat(Replay.missedGoals(states)).isEmpty();
-    Replay.all(states, first -> new VotingReplay());
+    assertThat(SpecReplay.missedGoals(states)).isEmpty();
+    SpecReplay.all(states, first -> new VotingReplay());
   }
 
   @Test
@@ -29,7 +29,7 @@ class VotingSpecTest {
     List<TlaValue> states =
         new Tlc(scratch, "Voting", "Walks").walks(Integer.getInteger("spec.walks", 15), 70);
 
-    assertThat(Replay.all(states, first -> new VotingReplay()))
+    assertThat(SpecReplay.all(states, first -> new VotingReplay()))
         .containsOnly("Init", "Propose", "Withdraw", "Vote", "Report", "Diverge", "NextBlock");
   }
 }

@@ -31,15 +31,15 @@ class FilesOfARunTest {
 
   @Test
   void latestNamesTheNewestRun() throws Exception {
-    RunDirectory first = RunDirectory.create(directory, NOON);
-    RunDirectory second = RunDirectory.create(directory, NOON);
+    MissionDirectory first = MissionDirectory.create(directory, NOON);
+    MissionDirectory second = MissionDirectory.create(directory, NOON);
 
     assertThat(first.root().getFileName()).hasToString("20260102-120005");
     assertThat(second.root().getFileName()).hasToString("20260102-120005-2");
-    assertThat(RunDirectory.latest(directory)).contains(second);
+    assertThat(MissionDirectory.latest(directory)).contains(second);
     assertThat(Files.readSymbolicLink(directory.resolve("latest")))
         .isEqualTo(Path.of("20260102-120005-2"));
-    assertThat(RunDirectory.latest(directory.resolve("none"))).isEmpty();
+    assertThat(MissionDirectory.latest(directory.resolve("none"))).isEmpty();
   }
 
   @Test

@@ -216,11 +216,13 @@ class LocalNetworkIT {
   }
 
   private Path home() {
-    return RunDirectory.local(base()).home("v1");
+    return MissionDirectory.local(base()).home("v1");
   }
 
   private static List<ProcessHandle> nodes(Path base) throws IOException {
-    return RunDirectory.local(base).alive().stream().flatMap(one -> one.alive().stream()).toList();
+    return MissionDirectory.local(base).alive().stream()
+        .flatMap(one -> one.alive().stream())
+        .toList();
   }
 
   /** Runs a command in this process. */

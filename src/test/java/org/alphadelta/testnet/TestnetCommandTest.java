@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TestnetCommandTest {
   @TempDir Path directory;
 
-  private final Terminal terminal = new Terminal(BuildInfo.Kind.NETWORK_UPGRADES);
+  private final ScriptTerminal terminal = new ScriptTerminal(BuildInfo.Kind.NETWORK_UPGRADES);
 
   @ParameterizedTest
   @CsvSource(
@@ -64,7 +64,7 @@ class TestnetCommandTest {
       arguments.addAll(List.of("--dir", base));
     }
 
-    Terminal.Outcome outcome = terminal.type(arguments.toArray());
+    ScriptTerminal.Outcome outcome = terminal.type(arguments.toArray());
 
     assertThat(outcome.exitCode()).describedAs(outcome.toString()).isEqualTo(2);
     assertThat(outcome.err()).startsWith("adn: ").contains(says);
@@ -74,7 +74,7 @@ class TestnetCommandTest {
 
   @Test
   void reportsAllInvalidOptionsTogether() {
-    Terminal.Outcome outcome =
+    ScriptTerminal.Outcome outcome =
         terminal.type(
             "testnet",
             "run",
@@ -90,8 +90,8 @@ class TestnetCommandTest {
 
   @Test
   void aBuildThatDoesNotRunTheNetworkRefuses() {
-    Terminal.Outcome outcome =
-        new Terminal(BuildInfo.Kind.MAINNET)
+    ScriptTerminal.Outcome outcome =
+        new ScriptTerminal(BuildInfo.Kind.MAINNET)
             .type("testnet", "run", "--dir", directory.resolve("runs"));
 
     assertThat(outcome.exitCode()).isEqualTo(11);
@@ -109,7 +109,7 @@ class TestnetCommandTest {
 
   @Test
   void aDirectoryThatUpHasNotCreatedIsNeverEmptied() throws Exception {
-    RunDirectory local = RunDirectory.local(directory);
+    MissionDirectory local = MissionDirectory.local(directory);
     Path letter = Files.writeString(Files.createDirectory(local.root()).resolve("letter"), "dear");
 
     assertThatThrownBy(() -> LocalDirectory.claim(local)).isInstanceOf(OperatorError.class);
@@ -120,7 +120,7 @@ class TestnetCommandTest {
   @Test
   void aResetSparesARunningNodeAndFollowsNoLink() throws Exception {
     Path letter = Files.writeString(directory.resolve("letter"), "dear");
-    try (LocalDirectory local = LocalDirectory.claim(RunDirectory.local(directory))) {
+    try (LocalDirectory local = LocalDirectory.claim(MissionDirectory.local(directory))) {
       Path home = Files.createDirectory(local.run().home("v1"));
       Files.createSymbolicLink(home.resolve("link"), directory);
       assertThat(terminal.type("testnet", "up", "--dir", directory).exitCode()).isEqualTo(2);
@@ -139,9 +139,9 @@ class TestnetCommandTest {
   void stopWithoutARunIsAMistakeAndWithAnEndedOneIsDone() throws Exception {
     assertThat(terminal.type("testnet", "stop", "--dir", directory.resolve("none")).exitCode())
         .isEqualTo(2);
-    RunDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
+    MissionDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
 
-    Terminal.Outcome outcome = terminal.type("testnet", "stop", "--dir", directory);
+    ScriptTerminal.Outcome outcome = terminal.type("testnet", "stop", "--dir", directory);
 
     assertThat(outcome.exitCode()).isZero();
     assertThat(outcome.out()).contains("No node");
@@ -149,12 +149,12 @@ class TestnetCommandTest {
 
   @Test
   void aSecondRunIsRefusedWhileTheFirstOneRuns() throws Exception {
-    RunDirectory run =
-        RunDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
+    MissionDirectory run =
+        MissionDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
     StartedProcess.write(
         run.processes(), List.of(StartedProcess.of("v1", ProcessHandle.current())));
 
-    Terminal.Outcome outcome = terminal.type("testnet", "run", "--dir", directory);
+    ScriptTerminal.Outcome outcome = terminal.type("testnet", "run", "--dir", directory);
 
     assertThat(outcome.exitCode()).isEqualTo(2);
     assertThat(outcome.err()).contains("(v1)", "adn testnet stop");
@@ -165,8 +165,8 @@ class TestnetCommandTest {
 
   @Test
   void cleanDeletesRunsAndNothingElseAndAsks() throws Exception {
-    RunDirectory run =
-        RunDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
+    MissionDirectory run =
+        MissionDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
     Path letter = Files.writeString(directory.resolve("letter"), "dear");
 
     assertThat(terminal.type("testnet", "clean", "--dir", directory).exitCode()).isEqualTo(6);
@@ -179,7 +179,7 @@ class TestnetCommandTest {
 
   @Test
   void joinWithoutARunIsAMistake() throws Exception {
-    Terminal.Outcome outcome = terminal.type("testnet", "join", "--dir", directory);
+    ScriptTerminal.Outcome outcome = terminal.type("testnet", "join", "--dir", directory);
 
     assertThat(outcome.exitCode()).isEqualTo(2);
     assertThat(outcome.err()).contains("no run");

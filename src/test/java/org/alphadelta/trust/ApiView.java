@@ -28,7 +28,7 @@ import org.alphadelta.ledger.tree.StateKey;
 
 /** What a node's public API says about the newest blocks of a generation, and about one account. */
 record ApiView(
-    Generation generation,
+    PairVersion generation,
     List<SignedAttestation> attestations,
     List<UpgradeCertificate> certificates) {
   private static final Pattern FROM = Pattern.compile("from=(\\d+)");
@@ -39,11 +39,11 @@ record ApiView(
 
   /** Returns the body of the response to a path with its query. */
   Optional<Bytes> answer(String request) {
-    Chain chain = generation.of(request.matches(".*[/.]delta/.*") ? DELTA : ALPHA);
+    ChainVersion chain = generation.of(request.matches(".*[/.]delta/.*") ? DELTA : ALPHA);
     if (request.contains("/block/")) {
       return chain
           .last()
-          .map(Chain.Step::block)
+          .map(ChainVersion.Step::block)
           .map(
               block ->
                   request.contains("canonical=true")
@@ -80,10 +80,10 @@ record ApiView(
         .map(route -> Json.write(route.getValue().get()));
   }
 
-  Record entry(Chain chain) {
+  Record entry(ChainVersion chain) {
     StateKey key =
         new StateKey(Mappings.program(chain.id().kind()), Mappings.ACCOUNT, owner().toString());
-    Chain before = chain.upTo(chain.height() - 1);
+    ChainVersion before = chain.upTo(chain.height() - 1);
     return new StateApi.Version(
             chain.id(),
             chain.height(),
@@ -94,7 +94,7 @@ record ApiView(
         .entry(chain.state().prove(key).orElseThrow(), true);
   }
 
-  static Record changes(Chain chain, int from) {
+  static Record changes(ChainVersion chain, int from) {
     return StateApi.ChangeProofsJson.of(
         chain.id(), from, chain.changes().stream().skip(from).toList());
   }

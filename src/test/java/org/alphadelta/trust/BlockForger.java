@@ -21,10 +21,10 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.TestChains;
 
 /** Extends the chains of one generation with whatever blocks the adversary's keys can sign. */
-record BlockForger(Keyring keys, int index, Dice dice) {
+record BlockForger(Keyring keys, int index, NamedRandom dice) {
 
   /** Returns a beginning of a chain, mostly one whose next committee the adversary controls. */
-  Chain anyStart(Chain chain) {
+  ChainVersion anyStart(ChainVersion chain) {
     List<Committee> committees = chain.committees();
     List<Integer> open =
         IntStream.range(0, committees.size())
@@ -37,20 +37,20 @@ record BlockForger(Keyring keys, int index, Dice dice) {
   }
 
   /** Returns a beginning of a chain whose next block is in an epoch. */
-  Chain startIn(Chain chain, int epoch) {
-    List<Chain.Step> ends = chain.epochEnds();
+  ChainVersion startIn(ChainVersion chain, int epoch) {
+    List<ChainVersion.Step> ends = chain.epochEnds();
     long first = epoch == 0 ? 0 : ends.get(epoch - 1).height();
     long last = epoch == ends.size() ? chain.height() : ends.get(epoch).height() - 1;
     return chain.upTo(dice.chance(40) ? first : dice.between(first, last));
   }
 
-  long anyHeightAfter(Chain chain) {
+  long anyHeightAfter(ChainVersion chain) {
     return chain.height() + dice.pick(List.of(1, 1, dice.between(2, 30), 1_000));
   }
 
   /** Adds blocks that keep the committee, unless the chain has ended. */
-  Chain blocks(Chain start, Optional<Anchor> anchor) {
-    Chain chain = start;
+  ChainVersion blocks(ChainVersion start, Optional<Anchor> anchor) {
+    ChainVersion chain = start;
     for (int left = dice.between(1, 2); left > 0 && !chain.committee().isEmpty(); left--) {
       chain = block(chain, anyHeightAfter(chain), chain.committee(), Optional.empty(), anchor);
     }
@@ -58,7 +58,7 @@ record BlockForger(Keyring keys, int index, Dice dice) {
   }
 
   /** Adds an Alpha block that adds, replaces or removes a member. */
-  Chain change(Chain alpha, Committee trueSuccessors) {
+  ChainVersion change(ChainVersion alpha, Committee trueSuccessors) {
     List<Member> members = dice.shuffled(alpha.committee().members());
     Optional<PublicKey> added =
         dice.shuffled(dice.chance(70) ? Keyring.OWN : trueSuccessors.keys()).stream()
@@ -73,9 +73,10 @@ record BlockForger(Keyring keys, int index, Dice dice) {
   }
 
   /** Adds the closing blocks with which Delta follows Alpha's changes and split. */
-  Chain follow(Chain start, Chain alpha) {
-    Chain delta = start;
-    for (Chain.Step end : alpha.epochEnds().stream().skip(start.epochEnds().size()).toList()) {
+  ChainVersion follow(ChainVersion start, ChainVersion alpha) {
+    ChainVersion delta = start;
+    for (ChainVersion.Step end :
+        alpha.epochEnds().stream().skip(start.epochEnds().size()).toList()) {
       delta =
           block(
               delta,
@@ -88,8 +89,12 @@ record BlockForger(Keyring keys, int index, Dice dice) {
   }
 
   /** Adds one block. If it follows its parent and keeps the state, it often even executes. */
-  Chain block(
-      Chain chain, long height, Committee next, Optional<Hash> upgrade, Optional<Anchor> anchor) {
+  ChainVersion block(
+      ChainVersion chain,
+      long height,
+      Committee next,
+      Optional<Hash> upgrade,
+      Optional<Anchor> anchor) {
     Committee committee = chain.committee();
     ChainState state = dice.chance(70) ? enriched(chain.state()) : chain.state();
     Header header =
@@ -108,7 +113,7 @@ record BlockForger(Keyring keys, int index, Dice dice) {
             chain.origin().inherited().filter(any -> height == 1).map(any -> state.accountsRoot()),
             dice.chance(4) ? dice.between(0, 5) : chain.epochEnds().size());
     return chain.with(
-        new Chain.Step(
+        new ChainVersion.Step(
             new CertifiedBlock(new Block(header, List.of()), commit(header, committee)),
             next,
             state));

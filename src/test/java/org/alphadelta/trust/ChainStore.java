@@ -10,14 +10,14 @@ import org.alphadelta.ledger.SplitProof;
 
 /** A block store in memory that also keeps its state and its split. */
 final class ChainStore extends SimStore {
-  private final Chain chain;
+  private final ChainVersion chain;
 
-  ChainStore(Chain initial) {
-    chain = new Chain(initialize(initial.origin()));
+  ChainStore(ChainVersion initial) {
+    chain = new ChainVersion(initialize(initial.origin()));
     initial.steps().values().forEach(step -> append(step.block(), step.next(), step.state()));
   }
 
-  Chain chain() {
+  ChainVersion chain() {
     return chain;
   }
 
@@ -27,7 +27,7 @@ final class ChainStore extends SimStore {
 
   @Override
   public ChainState append(CertifiedBlock block, Committee next, ChainState state) {
-    chain.steps().put(block.block().height(), new Chain.Step(block, next, state));
+    chain.steps().put(block.block().height(), new ChainVersion.Step(block, next, state));
     return super.append(block, next, state);
   }
 

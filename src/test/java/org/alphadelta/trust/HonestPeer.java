@@ -16,7 +16,7 @@ record HonestPeer(
     Remote.Identity identity,
     BiFunction<PeerMessage, Optional<GenesisPairId>, List<PeerMessage>> server,
     int latestTicks,
-    Dice dice)
+    NamedRandom dice)
     implements Remote {
 
   /** The time in which a configured peer must connect to count as answering in time. */
@@ -26,10 +26,10 @@ record HonestPeer(
     dice = dice.fork();
   }
 
-  static HonestPeer telling(Supplier<Story> story, Identity identity, Dice dice) {
+  static HonestPeer telling(Supplier<NetworkStory> story, Identity identity, NamedRandom dice) {
     return new HonestPeer(
         identity,
-        (message, pair) -> new Narrator(story.get()).answer(message, pair).stream().toList(),
+        (message, pair) -> new StoryServer(story.get()).answer(message, pair).stream().toList(),
         IN_TIME_TICKS,
         dice);
   }

@@ -17,24 +17,25 @@ import org.alphadelta.wire.PeerClass;
  * block 1.
  */
 final class ImportTrial {
-  private final Story activated;
+  private final NetworkStory activated;
   private final int index;
   private final PublicKey member;
-  private final Dice dice;
+  private final NamedRandom dice;
   private final Coverage coverage;
-  private final Victim victim;
+  private final DurableNode victim;
 
   /** What the honest members know. */
-  private Story present;
+  private NetworkStory present;
 
-  private ImportTrial(Story truth, int index, PublicKey member, Dice dice, Coverage coverage) {
-    Generation target = truth.get(index).upTo(0, 0);
-    Generation source = truth.get(index - 1);
+  private ImportTrial(
+      NetworkStory truth, int index, PublicKey member, NamedRandom dice, Coverage coverage) {
+    PairVersion target = truth.get(index).upTo(0, 0);
+    PairVersion source = truth.get(index - 1);
     this.activated =
         truth.continued(
             index,
             List.of(
-                new Generation(
+                new PairVersion(
                     target.pair(), List.of(), target.alpha(), target.delta(), Optional.empty())));
     this.present =
         truth.continued(
@@ -44,12 +45,12 @@ final class ImportTrial {
     this.member = member;
     this.dice = dice;
     this.coverage = coverage;
-    this.victim = new Victim(activated, dice);
+    this.victim = new DurableNode(activated, dice);
   }
 
   /** Runs the trial for each key that an upgrade adds. */
-  static void runAll(Adversary adversary) {
-    Story truth = adversary.truth();
+  static void runAll(KeyHolder adversary) {
+    NetworkStory truth = adversary.truth();
     for (int index = 1; index <= truth.lastIndex(); index++) {
       Committee old = truth.get(index - 1).certificate().orElseThrow().committee();
       for (PublicKey member :
@@ -60,10 +61,10 @@ final class ImportTrial {
   }
 
   private void run() {
-    Generation target = activated.get(index);
+    PairVersion target = activated.get(index);
     Pin pin = dice.chance(50) ? Pin.ofGovernors(activated, index) : Pin.ofGenesis(activated, index);
-    Victim.Settings settings =
-        new Victim.Settings(pin.pins(), true, dice.chance(30), Optional.of(member));
+    DurableNode.Settings settings =
+        new DurableNode.Settings(pin.pins(), true, dice.chance(30), Optional.of(member));
     List<Remote> peers = peers();
     victim.importGenesis(target.pair());
     NodeRun node = victim.start(settings, peers);
@@ -95,8 +96,8 @@ final class ImportTrial {
   }
 
   private List<Remote> peers() {
-    Adversary adversary =
-        new Adversary(activated, new Keyring(activated, dice, Set.of(member)), dice, coverage);
+    KeyHolder adversary =
+        new KeyHolder(activated, new Keyring(activated, dice, Set.of(member)), dice, coverage);
     List<Remote> peers = new ArrayList<>(adversary.peers(index - 1, index));
     peers.add(
         adversary.peer(
@@ -121,6 +122,6 @@ final class ImportTrial {
     GenesisPairId id = activated.get(index).id();
     return victim
         .disk()
-        .exists(Victim.HOME.attestation(id.network().number(), id.generation(), member));
+        .exists(DurableNode.HOME.attestation(id.network().number(), id.generation(), member));
   }
 }

@@ -26,11 +26,11 @@ final class JoinTrial {
   private static final Remote.Identity HONEST =
       new Remote.Identity("honest", PeerClass.PINNED, List.of());
 
-  private final Adversary adversary;
+  private final KeyHolder adversary;
   private final Veteran veteran;
-  private final Story truth;
-  private final Dice dice;
-  private final Victim victim;
+  private final NetworkStory truth;
+  private final NamedRandom dice;
+  private final DurableNode victim;
   private final boolean follows;
   private final boolean snapshots;
 
@@ -41,12 +41,12 @@ final class JoinTrial {
   private final List<Remote> liars;
   private Pin pin;
 
-  JoinTrial(Adversary adversary, Veteran veteran) {
+  JoinTrial(KeyHolder adversary, Veteran veteran) {
     this.adversary = adversary;
     this.veteran = veteran;
     truth = adversary.truth();
     dice = adversary.dice();
-    victim = new Victim(truth, dice);
+    victim = new DurableNode(truth, dice);
     pin = Pin.any(truth, adversary.anyIndex(), dice);
     follows = dice.chance(60);
     snapshots = dice.chance(60);
@@ -90,7 +90,9 @@ final class JoinTrial {
     alone.runFor(15);
     assertThat(alone.asksForPin()).as("a dispute on a node that has run the chains").isFalse();
     boolean begun =
-        new SnapshotFiles(victim.disk(), Victim.HOME).begin(truth.get(target).id()).isPresent();
+        new SnapshotFiles(victim.disk(), DurableNode.HOME)
+            .begin(truth.get(target).id())
+            .isPresent();
     adversary.coverage().saw(begun ? "joined from a snapshot" : "joined from block 1");
   }
 
@@ -99,13 +101,13 @@ final class JoinTrial {
    * changes.
    */
   private void runEarlier() {
-    Generation whole = truth.get(pin.index());
-    Generation then = whole.atDelta(dice.between(1, whole.delta().height() / 2 + 1));
-    Story past = truth.continued(pin.index(), List.of(then));
+    PairVersion whole = truth.get(pin.index());
+    PairVersion then = whole.atDelta(dice.between(1, whole.delta().height() / 2 + 1));
+    NetworkStory past = truth.continued(pin.index(), List.of(then));
     Remote peer = HonestPeer.telling(() -> past, HONEST, dice);
     NodeRun node =
         victim.start(
-            new Victim.Settings(Pins.of(whole.pair()), false, false, Optional.empty()),
+            new DurableNode.Settings(Pins.of(whole.pair()), false, false, Optional.empty()),
             List.of(peer));
     assertThat(node.runUntil(() -> victim.hasReached(then), PATIENCE_TICKS))
         .as("%s has finished without liars", node)
@@ -125,7 +127,7 @@ final class JoinTrial {
       victim.crash(start(recent), dice.between(1, 80));
     }
     NodeRun node = start(recent);
-    Generation goal = truth.get(target);
+    PairVersion goal = truth.get(target);
     BooleanSupplier done = () -> node.runs(goal.id()) && victim.hasReached(goal);
     node.runUntil(() -> done.getAsBoolean() || node.asksForPin(), PATIENCE_TICKS);
     // Neither the end nor a dispute may give way to a lie.
@@ -152,8 +154,8 @@ final class JoinTrial {
     return victim.start(settings(), Stream.concat(liars.stream(), Stream.of(honest)).toList());
   }
 
-  private Victim.Settings settings() {
-    return new Victim.Settings(pin.pins(), follows, snapshots, Optional.empty());
+  private DurableNode.Settings settings() {
+    return new DurableNode.Settings(pin.pins(), follows, snapshots, Optional.empty());
   }
 
   private List<PeerMessage> honestAnswer(PeerMessage message, Optional<GenesisPairId> pair) {

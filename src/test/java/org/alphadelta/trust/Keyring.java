@@ -24,13 +24,13 @@ final class Keyring {
   /** The owner of the forged balances. */
   static final PublicKey BENEFICIARY = OWN.getFirst();
 
-  private final Story truth;
+  private final NetworkStory truth;
 
   /** The honest current keys, with the index of the generation in which each still signs. */
   private final Map<PublicKey, Integer> honest = new TreeMap<>();
 
   /** Corrupts as many current keys as both bounds allow, but none of {@code spared}. */
-  Keyring(Story truth, Dice dice, Set<PublicKey> spared) {
+  Keyring(NetworkStory truth, NamedRandom dice, Set<PublicKey> spared) {
     this.truth = truth;
     for (int index = 0; index <= truth.lastIndex(); index++) {
       Committee current = truth.get(index).alpha().committee();

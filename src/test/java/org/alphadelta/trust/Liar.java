@@ -26,9 +26,9 @@ import org.alphadelta.wire.StateMessage;
  */
 final class Liar implements Remote {
   private final Identity identity;
-  private final List<Story> stories;
-  private final Story truth;
-  private final Dice dice;
+  private final List<NetworkStory> stories;
+  private final NetworkStory truth;
+  private final NamedRandom dice;
   private final Coverage coverage;
   private final Set<PeerMessage> lies = Sets.newIdentityHashSet();
   private final Set<String> arrived = new TreeSet<>();
@@ -38,12 +38,17 @@ final class Liar implements Remote {
    */
   private List<Class<?>> truthful = List.of();
 
-  private Story story;
+  private NetworkStory story;
   private int erraticPercent;
   private int slowestTicks;
   private int connections;
 
-  Liar(Identity identity, List<Story> stories, Story truth, Dice dice, Coverage coverage) {
+  Liar(
+      Identity identity,
+      List<NetworkStory> stories,
+      NetworkStory truth,
+      NamedRandom dice,
+      Coverage coverage) {
     this.identity = identity;
     this.stories = stories;
     this.truth = truth;
@@ -86,15 +91,15 @@ final class Liar implements Remote {
 
   @Override
   public List<PeerMessage> answer(PeerMessage message, Optional<GenesisPairId> pair) {
-    Story usual = truthful.contains(message.getClass()) ? truth : story;
-    Story told =
+    NetworkStory usual = truthful.contains(message.getClass()) ? truth : story;
+    NetworkStory told =
         !dice.chance(erraticPercent) ? usual : dice.chance(50) ? truth : dice.pick(stories);
     // Requests for state are rare, so more of their answers are corrupted.
     boolean isState =
         message instanceof StateMessage.ChunkRequest
             || message instanceof StateMessage.OutlineRequest;
     Optional<PeerMessage> answer =
-        new Narrator(told)
+        new StoryServer(told)
             .answer(message, pair)
             .filter(any -> !dice.chance(erraticPercent / 2))
             .map(
@@ -104,7 +109,7 @@ final class Liar implements Remote {
                                 + (isState && slowestTicks + erraticPercent > 0 ? 30 : 0))
                         ? corrupted(one)
                         : one);
-    if (!answer.equals(new Narrator(truth).answer(message, pair))) {
+    if (!answer.equals(new StoryServer(truth).answer(message, pair))) {
       answer.ifPresent(lies::add);
     }
     return answer.stream().toList();

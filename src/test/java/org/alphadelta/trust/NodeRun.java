@@ -41,17 +41,17 @@ import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * One run of a {@link Victim}: the node's real actors for the genesis, the state and block sync.
- * This class stands in for the root actor and the sockets. It fails as soon as the actors accept
- * anything false.
+ * One run of a {@link DurableNode}: the node's real actors for the genesis, the state and block
+ * sync. This class stands in for the root actor and the sockets. It fails as soon as the actors
+ * accept anything false.
  */
 final class NodeRun {
   /** Every run begins long after the last true block. */
   private static final Instant STARTED = Instant.EPOCH.plus(Duration.ofDays(1));
 
-  private final Victim victim;
+  private final DurableNode victim;
   private final List<Remote> remotes;
-  private final Dice dice;
+  private final NamedRandom dice;
   private final int configured;
   private final VirtualActors actors;
   private final NodeEnvironment environment;
@@ -68,7 +68,8 @@ final class NodeRun {
   private boolean stopped;
   private String waitsFor = "";
 
-  NodeRun(Victim victim, Victim.Settings settings, List<Remote> remotes, Dice dice) {
+  NodeRun(
+      DurableNode victim, DurableNode.Settings settings, List<Remote> remotes, NamedRandom dice) {
     this.victim = victim;
     this.remotes = remotes;
     this.dice = dice;
@@ -77,7 +78,7 @@ final class NodeRun {
         Pairs.ofNewKey(
             new NodeEnvironment(
                 victim.disk(),
-                Victim.HOME,
+                DurableNode.HOME,
                 TestChains.VERIFIER,
                 settings.validator().map(Actors::pair),
                 settings.pins()));
@@ -192,19 +193,19 @@ final class NodeRun {
    * Opens the chains of a pair from their stores, a snapshot, the genesis or inherited accounts.
    */
   void open(GenesisPair pair, List<SignedAttestation> attestations) {
-    Generation real =
+    PairVersion real =
         victim
             .truth()
             .find(pair.id())
             .orElseThrow(() -> new AssertionError("accepted the false genesis " + pair.id()));
-    new ChainDirectory(victim.disk(), Victim.HOME, pair.id()).ensure(pair);
-    new ChainPointer(victim.disk(), Victim.HOME).pointAt(pair.id());
+    new ChainDirectory(victim.disk(), DurableNode.HOME, pair.id()).ensure(pair);
+    new ChainPointer(victim.disk(), DurableNode.HOME).pointAt(pair.id());
     store.tell(new GenesisStore.Hold(pair, attestations));
     environment.trust().awaitPoll(pair.id());
     store.tell(new GenesisStore.CatchUp(pair, configured));
     Optional<PairSnapshot> snapshot =
-        new SnapshotFiles(victim.disk(), Victim.HOME).begin(pair.id());
-    for (Chain chain : real.chains()) {
+        new SnapshotFiles(victim.disk(), DurableNode.HOME).begin(pair.id());
+    for (ChainVersion chain : real.chains()) {
       if (victim.stores().containsKey(chain.id())) {
         continue;
       }
@@ -220,8 +221,8 @@ final class NodeRun {
   }
 
   private void inherited(GenesisFetcher.InheritanceFound found) {
-    Generation real = victim.truth().find(found.pair()).orElseThrow();
-    Chain chain = real.of(found.proof().kind());
+    PairVersion real = victim.truth().find(found.pair()).orElseThrow();
+    ChainVersion chain = real.of(found.proof().kind());
     assertThat(found.proof().root())
         .as("the accounts that %s inherits", chain.id())
         .isEqualTo(chain.origin().state().accountsRoot());
@@ -229,7 +230,7 @@ final class NodeRun {
     sync(real);
   }
 
-  private void sync(Generation real) {
+  private void sync(PairVersion real) {
     List<ChainStore> both =
         real.chains().stream()
             .flatMap(chain -> Stream.ofNullable(victim.stores().get(chain.id())))

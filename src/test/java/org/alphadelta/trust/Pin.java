@@ -14,18 +14,18 @@ import org.alphadelta.genesis.Pins;
  */
 record Pin(Pins pins, int index, int epoch) {
 
-  static Pin ofGovernors(Story truth, int index) {
+  static Pin ofGovernors(NetworkStory truth, int index) {
     Pins full = Pins.of(truth.get(index).pair());
     return new Pin(new Pins(full.network(), full.generation(), full.governors()), index, 0);
   }
 
-  static Pin ofGenesis(Story truth, int index) {
+  static Pin ofGenesis(NetworkStory truth, int index) {
     return new Pin(Pins.of(truth.get(index).pair()), index, 0);
   }
 
   /** Pins a Delta block and its anchor. */
-  static Pin ofBlocks(Story truth, int index, long deltaHeight) {
-    Generation then = truth.get(index).atDelta(deltaHeight);
+  static Pin ofBlocks(NetworkStory truth, int index, long deltaHeight) {
+    PairVersion then = truth.get(index).atDelta(deltaHeight);
     return new Pin(
         Pins.of(then.pair())
             .withBlocks(Map.of(ALPHA, then.alpha().pin(), DELTA, then.delta().pin())),
@@ -34,13 +34,13 @@ record Pin(Pins pins, int index, int epoch) {
   }
 
   /** Pins blocks after the last change of a generation's committee. */
-  static Pin recent(Story truth, int index, Dice dice) {
-    Chain delta = truth.get(index).delta();
+  static Pin recent(NetworkStory truth, int index, NamedRandom dice) {
+    ChainVersion delta = truth.get(index).delta();
     long least = delta.epochEnds().isEmpty() ? 1 : delta.epochEnds().getLast().height();
     return ofBlocks(truth, index, dice.between(least, delta.height()));
   }
 
-  static Pin any(Story truth, int index, Dice dice) {
+  static Pin any(NetworkStory truth, int index, NamedRandom dice) {
     return switch (dice.between(0, 3)) {
       case 0 -> ofGovernors(truth, index);
       case 1 -> ofGenesis(truth, index);

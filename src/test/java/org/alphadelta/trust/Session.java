@@ -14,7 +14,7 @@ final class Session {
   private final Remote remote;
   private final Optional<GenesisPairId> pair;
   private final Deque<InFlight> inFlight = new ArrayDeque<>();
-  private Optional<Link> link = Optional.empty();
+  private Optional<PeerEnd> link = Optional.empty();
   private long ticks;
   private long connectTick;
 
@@ -27,13 +27,13 @@ final class Session {
 
   void tick() {
     if (link.isEmpty() && ticks >= connectTick) {
-      link = Optional.of(new Link(node, remote.connect(), pair));
+      link = Optional.of(new PeerEnd(node, remote.connect(), pair));
     }
     link.ifPresent(this::exchange);
     ticks++;
   }
 
-  private void exchange(Link open) {
+  private void exchange(PeerEnd open) {
     remote.volunteer().forEach(this::post);
     answer(open);
     while (open.dropped().isEmpty()
@@ -50,7 +50,7 @@ final class Session {
     }
   }
 
-  private void answer(Link open) {
+  private void answer(PeerEnd open) {
     open.receive().forEach(message -> remote.answer(message, pair).forEach(this::post));
   }
 
@@ -59,7 +59,7 @@ final class Session {
   }
 
   void close() {
-    link.ifPresent(Link::close);
+    link.ifPresent(PeerEnd::close);
     link = Optional.empty();
     inFlight.clear();
     connectTick = ticks + remote.ticksToConnect();

@@ -37,13 +37,13 @@ import org.alphadelta.ledger.Transaction;
  * each chain and the upgrade are independently true, outdated or forged.
  */
 final class StoryForger {
-  private final Story truth;
+  private final NetworkStory truth;
   private final Keyring keys;
   private final int index;
-  private final Dice dice;
+  private final NamedRandom dice;
   private final BlockForger forger;
 
-  StoryForger(Story truth, Keyring keys, int index, Dice dice) {
+  StoryForger(NetworkStory truth, Keyring keys, int index, NamedRandom dice) {
     this.truth = truth;
     this.keys = keys;
     this.index = index;
@@ -52,8 +52,8 @@ final class StoryForger {
   }
 
   /** Returns a forgery of any kind. */
-  Story forge() {
-    Generation base =
+  NetworkStory forge() {
+    PairVersion base =
         dice.chance(12) ? founded(otherGenesis(truth.get(index).pair())) : truth.get(index);
     return switch (dice.between(0, 9)) {
       case 0 -> relabeled(base);
@@ -65,29 +65,29 @@ final class StoryForger {
   }
 
   /** Returns a forgery of the generation's upgrade, on Alpha or on Delta alone. */
-  Story forgeUpgrade() {
-    Generation base = truth.get(index);
+  NetworkStory forgeUpgrade() {
+    PairVersion base = truth.get(index);
     return dice.chance(50) ? forked(base, true) : besideTrueAlpha(base, base.alpha());
   }
 
   /** Returns a forgery that continues an earlier version of the generation. */
-  Story forgeSequel(Generation past) {
-    Chain alpha = forger.blocks(past.alpha(), Optional.empty());
-    Chain delta = forger.blocks(past.delta(), Optional.of(past.alpha().tip()));
+  NetworkStory forgeSequel(PairVersion past) {
+    ChainVersion alpha = forger.blocks(past.alpha(), Optional.empty());
+    ChainVersion delta = forger.blocks(past.delta(), Optional.of(past.alpha().tip()));
     return truth.continued(
         index,
         List.of(
-            new Generation(past.pair(), past.attestations(), alpha, delta, past.certificate())));
+            new PairVersion(past.pair(), past.attestations(), alpha, delta, past.certificate())));
   }
 
   /** Returns a forgery whose snapshot beats every true one, and needs no forged change. */
-  Story forgeSnapshot() {
-    Generation base = truth.get(index);
-    Chain start =
+  NetworkStory forgeSnapshot() {
+    PairVersion base = truth.get(index);
+    ChainVersion start =
         dice.chance(50)
             ? forger.startIn(base.alpha(), base.alpha().changes().size())
             : forger.anyStart(base.alpha());
-    Chain alpha =
+    ChainVersion alpha =
         dice.chance(40)
             ? base.alpha()
             : forger.block(
@@ -96,30 +96,30 @@ final class StoryForger {
                 start.committee(),
                 Optional.empty(),
                 Optional.empty());
-    Chain delta =
+    ChainVersion delta =
         forger.blocks(
             forger.startIn(base.delta(), start.epochEnds().size()), Optional.of(alpha.tip()));
     return truth.continued(
         index,
         List.of(
-            new Generation(base.pair(), base.attestations(), alpha, delta, base.certificate())));
+            new PairVersion(base.pair(), base.attestations(), alpha, delta, base.certificate())));
   }
 
   /** Returns the true upgrade with another closing block on Delta, which no certificate names. */
-  Story forgeClosing() {
-    Generation base = truth.get(index);
-    Chain delta =
+  NetworkStory forgeClosing() {
+    PairVersion base = truth.get(index);
+    ChainVersion delta =
         forger.follow(forger.startIn(base.delta(), base.delta().changes().size()), base.alpha());
     return truth.continued(
         index,
         List.of(
-            new Generation(
+            new PairVersion(
                 base.pair(), base.attestations(), base.alpha(), delta, base.certificate()),
             truth.get(index + 1).upTo(0, 0)));
   }
 
   /** Puts the attestations of another genesis into a true certificate. */
-  private Story relabeled(Generation base) {
+  private NetworkStory relabeled(PairVersion base) {
     Optional<UpgradeCertificate> certificate =
         base.certificate()
             .map(
@@ -129,12 +129,12 @@ final class StoryForger {
                         "attestations",
                         attest(otherGenesis(base.pair()), UnaryOperator.identity())));
     return besideTrueAlpha(
-        new Generation(base.pair(), base.attestations(), base.alpha(), base.delta(), certificate),
+        new PairVersion(base.pair(), base.attestations(), base.alpha(), base.delta(), certificate),
         base.alpha());
   }
 
-  private Story besideTrueAlpha(Generation base, Chain alpha) {
-    List<Generation> rest =
+  private NetworkStory besideTrueAlpha(PairVersion base, ChainVersion alpha) {
+    List<PairVersion> rest =
         new ArrayList<>(List.of(completed(base, alpha, alpha, base.certificate())));
     if (base.certificate().isPresent()) {
       rest.add(truth.get(index + 1).upTo(0, 0));
@@ -142,9 +142,9 @@ final class StoryForger {
     return truth.continued(index, rest);
   }
 
-  private Story forked(Generation base, boolean upgrades) {
-    Chain start = forger.anyStart(base.alpha());
-    Chain alpha = dice.chance(30) ? forger.blocks(start, Optional.empty()) : start;
+  private NetworkStory forked(PairVersion base, boolean upgrades) {
+    ChainVersion start = forger.anyStart(base.alpha());
+    ChainVersion alpha = dice.chance(30) ? forger.blocks(start, Optional.empty()) : start;
     while (dice.chance(25)) {
       alpha = forger.change(alpha, truth.get(truth.lastIndex()).pair().committee());
     }
@@ -162,28 +162,31 @@ final class StoryForger {
   }
 
   /** Adds a Delta chain and attestations to an Alpha chain that is true up to {@code start}. */
-  private Generation completed(
-      Generation base, Chain start, Chain alpha, Optional<UpgradeCertificate> certificate) {
-    Chain delta = base.delta();
+  private PairVersion completed(
+      PairVersion base,
+      ChainVersion start,
+      ChainVersion alpha,
+      Optional<UpgradeCertificate> certificate) {
+    ChainVersion delta = base.delta();
     if (delta.height() == 0 || dice.chance(90)) {
       boolean fits = dice.chance(start.tip().equals(alpha.tip()) ? 50 : 80);
       int epoch =
           Math.max(
               0, start.epochEnds().size() - (start.split().isPresent() || dice.chance(15) ? 1 : 0));
       delta = fits ? forger.follow(forger.startIn(delta, epoch), alpha) : forger.anyStart(delta);
-      Chain anchored = dice.chance(85) ? alpha : alpha.upTo(dice.between(0, alpha.height()));
+      ChainVersion anchored = dice.chance(85) ? alpha : alpha.upTo(dice.between(0, alpha.height()));
       delta = forger.blocks(delta, Optional.of(anchored.tip()));
     }
-    return new Generation(base.pair(), attestations(base), alpha, delta, certificate);
+    return new PairVersion(base.pair(), attestations(base), alpha, delta, certificate);
   }
 
-  private Generation founded(GenesisPair pair) {
-    Function<Genesis, Chain> empty =
+  private PairVersion founded(GenesisPair pair) {
+    Function<Genesis, ChainVersion> empty =
         genesis ->
-            new Chain(
+            new ChainVersion(
                 TruthGenerator.origin(
                     genesis, () -> forger.enriched(truth.get(0).alpha().state())));
-    return new Generation(
+    return new PairVersion(
         pair,
         attest(pair, UnaryOperator.identity()),
         empty.apply(pair.alpha()),
@@ -207,7 +210,7 @@ final class StoryForger {
             pair.alpha().header().predecessor());
   }
 
-  private List<SignedAttestation> attestations(Generation base) {
+  private List<SignedAttestation> attestations(PairVersion base) {
     List<SignedAttestation> all = new ArrayList<>();
     while (dice.chance(50)) {
       Manifest wrong = new Manifest(base.pair().alpha().canonical().length(), List.of(dice.hash()));
@@ -249,7 +252,7 @@ final class StoryForger {
   }
 
   /** Ends a chain with an upgrade to the true successor or to a false one. */
-  private List<Generation> upgraded(Generation base, Chain start, Chain before) {
+  private List<PairVersion> upgraded(PairVersion base, ChainVersion start, ChainVersion before) {
     Committee committee = before.committee();
     GenesisPair target =
         base.certificate().isPresent() && dice.chance(50)
@@ -261,9 +264,9 @@ final class StoryForger {
     SortedMap<PublicKey, SignedTransaction> votes =
         votes(base, committee, new Payload.CastVote(id, Ballot.YES));
     Committee stayers = committee.without(votes.keySet());
-    Chain alpha =
+    ChainVersion alpha =
         forger.block(before, terms.activationHeight(), stayers, Optional.of(id), Optional.empty());
-    Chain.Step activation = alpha.last().orElseThrow();
+    ChainVersion.Step activation = alpha.last().orElseThrow();
     UpgradeCertificate certificate =
         new UpgradeCertificate(
             base.pair().alpha().header(),
@@ -292,8 +295,8 @@ final class StoryForger {
             .successor(target));
   }
 
-  private Generation successor(GenesisPair target) {
-    Generation base =
+  private PairVersion successor(GenesisPair target) {
+    PairVersion base =
         truth.find(target.id()).map(real -> real.upTo(0, 0)).orElseGet(() -> founded(target));
     return dice.chance(50)
         ? base
@@ -316,7 +319,7 @@ final class StoryForger {
   }
 
   /** Returns a true proposal, which may have lapsed, or a new one. */
-  private Transaction proposal(Generation base, Chain before, GenesisPair target) {
+  private Transaction proposal(PairVersion base, ChainVersion before, GenesisPair target) {
     List<Transaction> real =
         transactions(base)
             .map(SignedTransaction::transaction)
@@ -336,7 +339,7 @@ final class StoryForger {
   }
 
   private SortedMap<PublicKey, SignedTransaction> votes(
-      Generation base, Committee committee, Payload yes) {
+      PairVersion base, Committee committee, Payload yes) {
     SortedMap<PublicKey, SignedTransaction> votes = new TreeMap<>();
     keys.held(committee.keys(), index).stream()
         .filter(key -> !Keyring.OWN.contains(key) || dice.chance(70))
@@ -351,7 +354,7 @@ final class StoryForger {
     return votes;
   }
 
-  private static Stream<SignedTransaction> transactions(Generation base) {
+  private static Stream<SignedTransaction> transactions(PairVersion base) {
     return base.alpha().steps().values().stream()
         .flatMap(step -> step.block().block().transactions().stream());
   }

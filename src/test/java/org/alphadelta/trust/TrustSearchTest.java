@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Searches for violations of the promise in {@code docs/trust.md}. Each seed generates a true
- * {@link Story}. In each trial, an {@link Adversary} composes lies about it for the node's real
- * code. The generated truth alone judges the result.
+ * {@link NetworkStory}. In each trial, an {@link KeyHolder} composes lies about it for the node's
+ * real code. The generated truth alone judges the result.
  *
  * <p>{@code -Dtrust.seeds=FIRST-LAST} selects other seeds, and {@code -Dtrust.trial=N} one trial of
  * each.
@@ -36,7 +36,7 @@ class TrustSearchTest {
 
   private final BoundedMap<Integer, Network> networks = new BoundedMap<>(DEFAULT_SEEDS);
 
-  private record Network(Story truth, Supplier<Veteran> veteran) {
+  private record Network(NetworkStory truth, Supplier<Veteran> veteran) {
     /** The first trial of a verifier asks an honest node. */
     Optional<Veteran> source(int trial) {
       return trial == 0 ? Optional.of(veteran.get()) : Optional.empty();
@@ -44,7 +44,7 @@ class TrustSearchTest {
   }
 
   private interface Trial {
-    void run(Network network, Adversary adversary, int number) throws IOException;
+    void run(Network network, KeyHolder adversary, int number) throws IOException;
   }
 
   @Test
@@ -171,7 +171,7 @@ class TrustSearchTest {
           Network network = network(seed);
           trial.run(
               network,
-              new Adversary(network.truth(), new Dice(seed, method + number), coverage),
+              new KeyHolder(network.truth(), new NamedRandom(seed, method + number), coverage),
               number);
         } catch (AssertionError | IOException | RuntimeException e) {
 
@@ -198,7 +198,7 @@ class TrustSearchTest {
 
   private Network network(int seed) {
     if (networks.get(seed).isEmpty()) {
-      Story truth = TruthGenerator.generate(seed);
+      NetworkStory truth = TruthGenerator.generate(seed);
       networks.put(
           seed,
           new Network(
@@ -206,7 +206,8 @@ class TrustSearchTest {
               Suppliers.memoize(
                   () ->
                       new Veteran(
-                          new Adversary(truth, new Dice(seed, "veteran"), new Coverage())))));
+                          new KeyHolder(
+                              truth, new NamedRandom(seed, "veteran"), new Coverage())))));
     }
     return networks.get(seed).orElseThrow();
   }

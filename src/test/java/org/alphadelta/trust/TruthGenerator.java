@@ -62,28 +62,30 @@ final class TruthGenerator {
   private static final int MAX_MEMBERS = 8;
   private static final int BLOCKS_TO_ACTIVATION = 19;
 
-  private final Dice dice;
+  private final NamedRandom dice;
   private final Deque<PublicKey> unused;
   private final GenesisPair pair;
   private final TestChains chains;
-  private final Chain alpha;
-  private final Chain delta;
+  private final ChainVersion alpha;
+  private final ChainVersion delta;
 
   private TruthGenerator(
-      Dice dice, Deque<PublicKey> unused, GenesisPair pair, List<Generation> earlier) {
+      NamedRandom dice, Deque<PublicKey> unused, GenesisPair pair, List<PairVersion> earlier) {
     this.dice = dice;
     this.unused = unused;
     this.pair = pair;
-    this.alpha = new Chain(origin(pair.alpha(), () -> earlier.getLast().alpha().stateAtSplit()));
-    this.delta = new Chain(origin(pair.delta(), () -> earlier.getLast().delta().stateAtSplit()));
+    this.alpha =
+        new ChainVersion(origin(pair.alpha(), () -> earlier.getLast().alpha().stateAtSplit()));
+    this.delta =
+        new ChainVersion(origin(pair.delta(), () -> earlier.getLast().delta().stateAtSplit()));
     this.chains = new TestChains(List.of(alpha.origin(), delta.origin()));
   }
 
   /**
    * The seed itself sets the number of founders and upgrades, so that a few seeds cover them all.
    */
-  static Story generate(int seed) {
-    Dice dice = new Dice(seed, "truth");
+  static NetworkStory generate(int seed) {
+    NamedRandom dice = new NamedRandom(seed, "truth");
     Deque<PublicKey> unused =
         new ArrayDeque<>(IntStream.rangeClosed(1, LAST_KEY).mapToObj(Actors::v).toList());
     List<Member> founders =
@@ -95,7 +97,7 @@ final class TruthGenerator {
             .toList();
     GenesisPair pair =
         genesis(NetworkId.TESTNET, 0, Committee.of(founders), Optional.empty(), 1_000);
-    List<Generation> all = new ArrayList<>();
+    List<PairVersion> all = new ArrayList<>();
     for (int upgrades = seed % 3; upgrades >= 0; upgrades--) {
       TruthGenerator run = new TruthGenerator(dice, unused, pair, all);
       run.changes(seed % 9 == 0 ? ChangePage.SIZE + dice.between(0, 1) : dice.between(0, 4));
@@ -107,7 +109,7 @@ final class TruthGenerator {
       }
       all.add(run.finish(certificate));
     }
-    return new Story(all);
+    return new NetworkStory(all);
   }
 
   /** Returns a genesis in which every member has this balance. With 0, it inherits its accounts. */
@@ -143,7 +145,7 @@ final class TruthGenerator {
     return Records.with(Pairs.terms(source, target, activation), "readinessRequired", false);
   }
 
-  private static Role role(Dice dice) {
+  private static Role role(NamedRandom dice) {
     return dice.chance(80) ? Role.GOVERNOR : Role.PUBLIC;
   }
 
@@ -262,13 +264,13 @@ final class TruthGenerator {
         .toList();
   }
 
-  private Generation finish(Optional<UpgradeCertificate> certificate) {
+  private PairVersion finish(Optional<UpgradeCertificate> certificate) {
     long end = alpha.height() + dice.between(1, 6);
     advanceUntil(() -> chains.alpha.concluded() || alpha.height() == end);
     while (chains.delta.anchor().orElseThrow().height() < alpha.height()) {
       deltaBlock();
     }
-    return new Generation(pair, attestations(), alpha, delta, certificate);
+    return new PairVersion(pair, attestations(), alpha, delta, certificate);
   }
 
   private void advanceUntil(BooleanSupplier done) {
@@ -296,8 +298,10 @@ final class TruthGenerator {
     add(delta, chains.deltaBlock(payment(chains.delta)), chains.delta);
   }
 
-  private static void add(Chain chain, CertifiedBlock block, ChainHead after) {
-    chain.steps().put(after.height(), new Chain.Step(block, after.committee(), after.state()));
+  private static void add(ChainVersion chain, CertifiedBlock block, ChainHead after) {
+    chain
+        .steps()
+        .put(after.height(), new ChainVersion.Step(block, after.committee(), after.state()));
   }
 
   private SignedTransaction[] payment(ChainHead head) {

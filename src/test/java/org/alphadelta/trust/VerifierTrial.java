@@ -25,8 +25,8 @@ import org.alphadelta.genesis.UpgradeCertificate;
  * must fail if the pin is recent, or if the same answer proves that its signers have left.
  */
 final class VerifierTrial {
-  private final Story truth;
-  private final Dice dice;
+  private final NetworkStory truth;
+  private final NamedRandom dice;
   private final Coverage coverage;
   private final Path directory;
   private final int index;
@@ -43,7 +43,7 @@ final class VerifierTrial {
    *     generation
    */
   VerifierTrial(
-      Adversary adversary, Optional<Veteran> veteran, boolean readsCertificates, Path directory) {
+      KeyHolder adversary, Optional<Veteran> veteran, boolean readsCertificates, Path directory) {
     this.directory = directory;
     truth = adversary.truth();
     dice = adversary.dice();
@@ -74,14 +74,14 @@ final class VerifierTrial {
                             : adversary.forger(index).forge()));
   }
 
-  private ApiView forged(Story story) {
+  private ApiView forged(NetworkStory story) {
     Set<UpgradeCertificate> certificates = new LinkedHashSet<>(story.certificates());
     if (!recent || dice.chance(30)) {
       certificates.addAll(truth.certificates());
     }
     boolean falseSuccessor =
         story.lastIndex() > index && truth.find(story.get(index + 1).id()).isEmpty();
-    Generation shown = story.get(falseSuccessor && dice.chance(50) ? index + 1 : index);
+    PairVersion shown = story.get(falseSuccessor && dice.chance(50) ? index + 1 : index);
     return new ApiView(shown, shown.attestations(), dice.shuffled(certificates));
   }
 
@@ -101,12 +101,12 @@ final class VerifierTrial {
     boolean informed = !honest && !recent && dice.chance(40);
     console.reload();
     if (informed) {
-      Generation real = truth.get(index);
+      PairVersion real = truth.get(index);
       ApiView first = new ApiView(real, real.attestations(), truth.certificates());
       console.verify(server.serve(first), pin.pins(), first.owner());
     }
     JsonNode verdicts = console.verify(server.serve(view), pin.pins(), view.owner());
-    for (Chain chain : view.generation().chains()) {
+    for (ChainVersion chain : view.generation().chains()) {
       String verdict = verdicts.path(chain.id().kind().label()).asText();
       judge(
           "console",
@@ -133,8 +133,8 @@ final class VerifierTrial {
 
   /** Without a recent pin, the file also has the true block that ends the last true epoch. */
   void proofVerify() throws IOException {
-    Chain chain = dice.pick(view.generation().chains());
-    Chain real = truth.get(index).of(chain.id().kind());
+    ChainVersion chain = dice.pick(view.generation().chains());
+    ChainVersion real = truth.get(index).of(chain.id().kind());
     List<Record> responses = new ArrayList<>(List.of(view.entry(chain), ApiView.changes(chain, 0)));
     boolean afterSplit = Json.tree(responses.getFirst()).has("after_split");
     chain.last().ifPresent(step -> responses.add(ChainApi.BlockJson.of(step.block(), afterSplit)));
@@ -164,13 +164,13 @@ final class VerifierTrial {
    * An upgrade certificate does not name Delta's closing block, so only a pin or an honest node
    * can.
    */
-  private boolean isBeyondCertificate(Chain chain) {
+  private boolean isBeyondCertificate(ChainVersion chain) {
     return !recent
         && chain.id().kind() == ChainKind.DELTA
         && chain.last().flatMap(step -> step.header().upgrade()).isPresent();
   }
 
-  private boolean isTrue(Chain chain) {
+  private boolean isTrue(ChainVersion chain) {
     return truth
         .find(chain.id())
         .filter(real -> real.contains(chain.height(), chain.tip().hash()))

@@ -41,20 +41,20 @@ import org.alphadelta.wire.PeerMessage;
 final class Veteran {
   private static final int FORGERIES = 6;
 
-  private final Story truth;
-  private final Adversary adversary;
-  private final Dice dice;
-  private final Victim victim;
-  private final Victim.Settings settings;
+  private final NetworkStory truth;
+  private final KeyHolder adversary;
+  private final NamedRandom dice;
+  private final DurableNode victim;
+  private final DurableNode.Settings settings;
   private NodeRun node;
 
-  Veteran(Adversary adversary) {
+  Veteran(KeyHolder adversary) {
     this.adversary = adversary;
     truth = adversary.truth();
     dice = adversary.dice();
-    victim = new Victim(truth, dice);
+    victim = new DurableNode(truth, dice);
     settings =
-        new Victim.Settings(
+        new DurableNode.Settings(
             (dice.chance(60) ? Pin.ofGovernors(truth, 0) : Pin.ofGenesis(truth, 0)).pins(),
             false,
             false,
@@ -66,11 +66,11 @@ final class Veteran {
   }
 
   private void live(int index) {
-    Generation now = truth.get(index);
+    PairVersion now = truth.get(index);
     now.chains().forEach(victim::store);
     restart(index, IntStream.rangeClosed(0, index).mapToObj(this::liar).toList());
     for (int i = 0; i < FORGERIES; i++) {
-      Generation forged = adversary.forger(index).forgeUpgrade().get(index);
+      PairVersion forged = adversary.forger(index).forgeUpgrade().get(index);
       link()
           .send(
               new GenesisMessage.Attestations(
@@ -106,14 +106,14 @@ final class Veteran {
     node.actors().settle();
   }
 
-  private Link link() {
-    return new Link(
+  private PeerEnd link() {
+    return new PeerEnd(
         node,
         new Remote.Identity("client", PeerClass.UNTRUSTED, List.of()),
         Optional.of(truth.get(0).id()));
   }
 
-  private void certify(Generation source, Hash proposal) {
+  private void certify(PairVersion source, Hash proposal) {
     ChainStore blocks = new ChainStore(source.alpha());
     UpgradeCertificate built =
         UpgradeCertificates.ofChain(blocks.head(), blocks, proposal, served(source).attestations())
@@ -129,15 +129,16 @@ final class Veteran {
   }
 
   /** Returns what the node's API and its certificate builder get. */
-  ServedGenesis served(Generation generation) {
+  ServedGenesis served(PairVersion generation) {
     TestInbox<Optional<ServedGenesis>> reply = TestInbox.create();
     node.tell(new GenesisStore.Served(generation.id(), reply.getRef()));
     return reply.receiveMessage().orElseThrow();
   }
 
-  private void publish(Chain chain) {
-    new ChangeFiles(victim.disk(), Victim.HOME).write(chain.id(), chain.changes(), chain.split());
-    InheritanceFiles files = new InheritanceFiles(victim.disk(), Victim.HOME);
+  private void publish(ChainVersion chain) {
+    new ChangeFiles(victim.disk(), DurableNode.HOME)
+        .write(chain.id(), chain.changes(), chain.split());
+    InheritanceFiles files = new InheritanceFiles(victim.disk(), DurableNode.HOME);
     truth
         .inheritance(chain.id())
         .ifPresent(
@@ -149,8 +150,8 @@ final class Veteran {
   }
 
   /** Offers a snapshot of the pair as it is in this version. */
-  void offerSnapshot(Generation then) {
-    SnapshotFiles files = new SnapshotFiles(victim.disk(), Victim.HOME);
+  void offerSnapshot(PairVersion then) {
+    SnapshotFiles files = new SnapshotFiles(victim.disk(), DurableNode.HOME);
     files.offer(then.id(), then.snapshot().orElseThrow());
     then.chains()
         .forEach(
@@ -160,9 +161,9 @@ final class Veteran {
   /** Answers a peer. Blocks come straight from the truth, and all else from the node's server. */
   List<PeerMessage> answer(PeerMessage message, Optional<GenesisPairId> pair) {
     if (!(message instanceof GenesisMessage.Request)) {
-      return new Narrator(truth).answer(message, pair).stream().toList();
+      return new StoryServer(truth).answer(message, pair).stream().toList();
     }
-    Link link = link();
+    PeerEnd link = link();
     link.send(message);
     List<PeerMessage> answers =
         link.receive().stream()
@@ -178,14 +179,14 @@ final class Veteran {
    * archives it.
    */
   void assertStarts(Path directory, Coverage coverage) {
-    if (!victim.disk().list(Victim.HOME.rivalCertificates()).isEmpty()) {
+    if (!victim.disk().list(DurableNode.HOME.rivalCertificates()).isEmpty()) {
       coverage.saw("kept a rival certificate");
     }
     if (!victim.journal().state().contradictions().all().isEmpty()) {
       coverage.saw("journaled a second attestation");
     }
     HomeLayout home = victim.export(directory);
-    Generation last = truth.get(truth.lastIndex());
+    PairVersion last = truth.get(truth.lastIndex());
     Takeover takeover = new Takeover(new FileDisk(), home, TestChains.VERIFIER);
     new JournalRepair(new FileDisk(), home).accept();
     StartCheck.run(new FileDisk(), home);

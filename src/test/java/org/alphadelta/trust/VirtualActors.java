@@ -34,11 +34,11 @@ final class VirtualActors {
   /** Holds the tasks that actors hand to other threads. */
   private final ControlledExecutor tasks;
 
-  private final Dice dice;
+  private final NamedRandom dice;
   private long millis;
   private int spawned;
 
-  VirtualActors(Dice dice) {
+  VirtualActors(NamedRandom dice) {
     this.dice = dice;
     add(root);
     tasks = inRoot(context -> (ControlledExecutor) context.getSystem().executionContext());

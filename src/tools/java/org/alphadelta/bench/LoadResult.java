@@ -29,7 +29,7 @@ record LoadResult(
     int blocks,
     int secondRoundBlocks) {
   static LoadResult of(
-      NetworkSample from, NetworkSample to, Clients.Progress progress, int validators) {
+      NetworkSample from, NetworkSample to, LoadGenerator.Progress progress, int validators) {
     double seconds = to.processor().seconds(from.processor());
     double done = (double) progress.done();
     double micros = to.processor().micros(from.processor());

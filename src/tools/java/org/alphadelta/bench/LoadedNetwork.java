@@ -115,7 +115,7 @@ record LoadedNetwork(
    */
   Measured closedLoop(Load load, int warmUp, int seconds, boolean drained) throws IOException {
     try (BlockWatch watch = watch();
-        Clients clients = clients(load)) {
+        LoadGenerator clients = clients(load)) {
       clients.keep(load.window());
       Measured measured = measure(watch, clients, warmUp, seconds);
       if (drained) {
@@ -128,12 +128,13 @@ record LoadedNetwork(
   /** Measures the network at a fixed rate of transfers. No other load may follow. */
   Measured atRate(Load load, int perSecond, int warmUp, int seconds) throws IOException {
     try (BlockWatch watch = watch();
-        Clients clients = clients(load)) {
+        LoadGenerator clients = clients(load)) {
       return atRate(watch, clients, perSecond, warmUp, seconds);
     }
   }
 
-  Measured atRate(BlockWatch watch, Clients clients, double perSecond, int warmUp, int seconds)
+  Measured atRate(
+      BlockWatch watch, LoadGenerator clients, double perSecond, int warmUp, int seconds)
       throws IOException {
     clients.offer(perSecond);
     return measure(watch, clients, warmUp, seconds);
@@ -142,19 +143,19 @@ record LoadedNetwork(
   /** Applies a load like {@link #closedLoop}, but measures nothing. */
   void exercise(Load load, int seconds) throws IOException {
     try (BlockWatch watch = watch();
-        Clients clients = clients(load)) {
+        LoadGenerator clients = clients(load)) {
       clients.keep(load.window());
       follow(watch, clients, seconds);
       drain(watch, clients);
     }
   }
 
-  private Clients clients(Load load) throws IOException {
+  private LoadGenerator clients(Load load) throws IOException {
     int connections = Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MAX_CONNECTIONS);
-    return new Clients(senders, load.bytes(), entries(load.via(), connections, status -> {}));
+    return new LoadGenerator(senders, load.bytes(), entries(load.via(), connections, status -> {}));
   }
 
-  private void drain(BlockWatch watch, Clients clients) throws IOException {
+  private void drain(BlockWatch watch, LoadGenerator clients) throws IOException {
     for (long waited = 0; !clients.drain(); waited++) {
       if (waited > TIMEOUT.toSeconds()) {
         throw new IOException("some transfers were never included in a block");
@@ -171,14 +172,14 @@ record LoadedNetwork(
     Map<Integer, Integer> statuses = new ConcurrentHashMap<>();
     IntConsumer count = status -> statuses.merge(status, 1, Integer::sum);
     try (BlockWatch watch = watch();
-        Clients clients =
-            new Clients(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
+        LoadGenerator clients =
+            new LoadGenerator(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
       Measured measured = atRate(watch, clients, perSecond, warmUp, seconds);
       return new Overload(measured, new TreeMap<>(statuses), Rounded.to(1, perSecond));
     }
   }
 
-  private Measured measure(BlockWatch watch, Clients clients, int warmUp, int seconds)
+  private Measured measure(BlockWatch watch, LoadGenerator clients, int warmUp, int seconds)
       throws IOException {
     follow(watch, clients, warmUp);
     clients.take();
@@ -190,7 +191,7 @@ record LoadedNetwork(
       largest.add(Collections.max(resident()));
       anonymous.add((int) mostAnonymous());
     }
-    Clients.Progress progress = clients.take();
+    LoadGenerator.Progress progress = clients.take();
     NetworkSample to = NetworkSample.of(network, validators);
     return new Measured(
         LoadResult.of(from, to, progress, validators.size()),
@@ -269,7 +270,7 @@ record LoadedNetwork(
   }
 
   /** Follows the chain for this time and up to the next block, so that only whole blocks count. */
-  private void follow(BlockWatch watch, Clients clients, int seconds) throws IOException {
+  private void follow(BlockWatch watch, LoadGenerator clients, int seconds) throws IOException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.nanos() + Duration.ofSeconds(seconds).toNanos();
     boolean atBlock = true;

@@ -107,7 +107,7 @@ final class MemberBench extends Benchmark {
     LoadedNetwork loaded =
         new LoadedNetwork(network, network.members(), network.members(), senders);
     try (BlockWatch watch = loaded.watch(played::decided);
-        Clients clients = new Clients(senders, FloorBench.TRANSACTION_BYTES, entries)) {
+        LoadGenerator clients = new LoadGenerator(senders, FloorBench.TRANSACTION_BYTES, entries)) {
       LoadedNetwork.Measured measured =
           loaded.atRate(watch, clients, rate, run.warmUp, run.seconds);
       return new Report(

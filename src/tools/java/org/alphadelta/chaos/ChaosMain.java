@@ -1,11 +1,11 @@
 package org.alphadelta.chaos;
 
 import org.alphadelta.app.Main;
+import org.alphadelta.chaos.cli.ChaosJoinCommand;
+import org.alphadelta.chaos.cli.ChaosRunCommand;
 import org.alphadelta.chaos.cli.ExploreCommand;
-import org.alphadelta.chaos.cli.JoinCommand;
 import org.alphadelta.chaos.cli.ListCommand;
 import org.alphadelta.chaos.cli.ReplayCommand;
-import org.alphadelta.chaos.cli.RunCommand;
 import org.alphadelta.chaos.cli.ShowCommand;
 import org.alphadelta.chaos.cli.ShrinkCommand;
 import org.alphadelta.chaos.cli.SimulateCommand;
@@ -35,11 +35,11 @@ import picocli.CommandLine.Command;
     subcommands = {
       ListCommand.class,
       ShowCommand.class,
-      RunCommand.class,
+      ChaosRunCommand.class,
       ReplayCommand.class,
       ShrinkCommand.class,
       ExploreCommand.class,
-      JoinCommand.class,
+      ChaosJoinCommand.class,
       SimulateCommand.class,
       TwinsCommand.class,
       KillCommand.class,

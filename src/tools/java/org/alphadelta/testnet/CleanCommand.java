@@ -42,8 +42,8 @@ final class CleanCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    List<RunDirectory> runs = runs();
-    for (RunDirectory run : runs) {
+    List<MissionDirectory> runs = runs();
+    for (MissionDirectory run : runs) {
       if (!run.alive().isEmpty()) {
         throw OperatorError.usage(
             "The network in " + run + " is still running. Run 'adn testnet stop' first.");
@@ -58,7 +58,7 @@ final class CleanCommand extends AdnCommand {
               + " in "
               + where.base()
               + ", including their home directories and keys.");
-      for (RunDirectory run : runs) {
+      for (MissionDirectory run : runs) {
         if (run.isLocal()) {
           try (LocalDirectory local = LocalDirectory.claim(run)) {
             local.empty();
@@ -70,22 +70,22 @@ final class CleanCommand extends AdnCommand {
     }
     print(
         "Deleted " + Quantities.counted(runs.size(), "network") + ".",
-        Map.of("deleted", Json.list(runs, RunDirectory::toString)));
+        Map.of("deleted", Json.list(runs, MissionDirectory::toString)));
     return ExitCode.DONE;
   }
 
-  private List<RunDirectory> runs() throws IOException {
-    List<RunDirectory> runs = new ArrayList<>();
+  private List<MissionDirectory> runs() throws IOException {
+    List<MissionDirectory> runs = new ArrayList<>();
     if (Files.isDirectory(where.base())) {
       try (Stream<Path> entries = Files.list(where.base())) {
         entries
             .filter(p -> RUN.matcher(p.getFileName().toString()).matches())
             .filter(p -> Files.isDirectory(p, LinkOption.NOFOLLOW_LINKS))
             .sorted()
-            .forEach(p -> runs.add(new RunDirectory(p)));
+            .forEach(p -> runs.add(new MissionDirectory(p)));
       }
     }
-    Optional.of(RunDirectory.local(where.base()))
+    Optional.of(MissionDirectory.local(where.base()))
         .filter(LocalDirectory::isMarked)
         .ifPresent(runs::add);
     return runs;

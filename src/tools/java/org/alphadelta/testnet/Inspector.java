@@ -18,7 +18,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.harness.ChainReader;
+import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Terminal;
@@ -154,8 +154,8 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
         .toList();
   }
 
-  ChainReader reader(LiveMember node, ChainName chain) {
-    return new ChainReader(node.node(), scene.pair(chain.pair()).chain(chain.kind()));
+  ChainProbe reader(LiveMember node, ChainName chain) {
+    return new ChainProbe(node.node(), scene.pair(chain.pair()).chain(chain.kind()));
   }
 
   /** Checks that none of these nodes had to be killed at its last stop. */

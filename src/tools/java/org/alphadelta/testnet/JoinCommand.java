@@ -15,7 +15,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.harness.ChainReader;
+import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
@@ -59,7 +59,7 @@ final class JoinCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    RunDirectory directory = where.latest();
+    MissionDirectory directory = where.latest();
     if (!NAME.matcher(name).matches() || Files.exists(directory.home(name))) {
       throw OperatorError.usage(
           "--name", "'" + name + "'", "an unused name of lower-case letters, digits and hyphens");
@@ -75,7 +75,7 @@ final class JoinCommand extends AdnCommand {
   /** A running node, with the pair that it runs and the pin file of that pair. */
   private record Contact(LiveMember node, GenesisPairId pair, Path pins) {}
 
-  private int join(RunDirectory directory, Contact contact) throws IOException {
+  private int join(MissionDirectory directory, Contact contact) throws IOException {
     GenesisPairId pair = contact.pair();
     Generation generation = new Generation(pair.network(), pair.generation());
     RunLog log = new RunLog(shell());
@@ -95,8 +95,8 @@ final class JoinCommand extends AdnCommand {
             List.of(contact.node().p2pPort()),
             List.of("--observer", "--pins", contact.pins().toString()));
     LiveMember joiner = LiveMember.in(directory.home(name));
-    long alpha = new ChainReader(contact.node().node(), pair.chain(ChainKind.ALPHA)).height();
-    long delta = new ChainReader(contact.node().node(), pair.chain(ChainKind.DELTA)).height();
+    long alpha = new ChainProbe(contact.node().node(), pair.chain(ChainKind.ALPHA)).height();
+    long delta = new ChainProbe(contact.node().node(), pair.chain(ChainKind.DELTA)).height();
 
     Processes processes =
         new Processes(
@@ -135,7 +135,7 @@ final class JoinCommand extends AdnCommand {
   }
 
   /** Returns a running node, of the new chains if there is one. */
-  private static Contact contact(RunDirectory directory) throws IOException {
+  private static Contact contact(MissionDirectory directory) throws IOException {
     List<LiveMember> nodes =
         directory.alive().stream()
             .map(StartedProcess::name)
@@ -143,7 +143,7 @@ final class JoinCommand extends AdnCommand {
             .map(node -> LiveMember.in(directory.home(node)))
             .toList();
     for (Path pins : List.of(directory.pins(1), directory.pins(0))) {
-      String pinned = RunDirectory.json(pins).at("/genesis/alpha").asText();
+      String pinned = MissionDirectory.json(pins).at("/genesis/alpha").asText();
       for (LiveMember node : nodes) {
         Optional<PairJson> pair = node.ask("/network/genesis/hash", PairJson.class);
         if (pair.isPresent() && (directory.isLocal() || pair.get().alpha().hex().equals(pinned))) {

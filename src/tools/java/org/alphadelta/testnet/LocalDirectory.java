@@ -14,12 +14,12 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 
 /** The directory of {@code adn testnet up}, locked against a second such command. */
-record LocalDirectory(RunDirectory run, HomeLock lock) implements AutoCloseable {
+record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoCloseable {
   /** Only a directory with this file is ever emptied. */
   private static final String MARKER = "created-by-testnet-up";
 
   /** Creates or locks the directory. Fails with exit code 2 if it is in use or somebody else's. */
-  static LocalDirectory claim(RunDirectory run) throws IOException {
+  static LocalDirectory claim(MissionDirectory run) throws IOException {
     Path root = run.root();
     if (Files.isSymbolicLink(root)) {
       throw OperatorError.usage(root + " is a link. Choose another --dir.");
@@ -34,7 +34,7 @@ record LocalDirectory(RunDirectory run, HomeLock lock) implements AutoCloseable 
     throw OperatorError.usage("Another command is working in " + root + ". Wait until it ends.");
   }
 
-  static boolean isMarked(RunDirectory run) {
+  static boolean isMarked(MissionDirectory run) {
     return Files.exists(run.root().resolve(MARKER));
   }
 

@@ -51,12 +51,12 @@ record LocalNetwork(
 
   /** A funded account. */
   record Holder(String name, PublicKey key) {
-    Path keyFile(RunDirectory directory) {
+    Path keyFile(MissionDirectory directory) {
       return directory.root().resolve(name + ".key");
     }
   }
 
-  static Optional<LocalNetwork> read(RunDirectory directory) throws IOException {
+  static Optional<LocalNetwork> read(MissionDirectory directory) throws IOException {
     Path file = directory.root().resolve(FILE);
     try {
       return Files.exists(file)
@@ -69,7 +69,7 @@ record LocalNetwork(
 
   /** Creates the homes, keys and genesis. The first validator gets the public port {@code port}. */
   static LocalNetwork create(
-      RunDirectory directory, int validators, OptionalInt port, Optional<Path> from)
+      MissionDirectory directory, int validators, OptionalInt port, Optional<Path> from)
       throws IOException {
     // Everybody knows the keys of the funded accounts, so a copy of mainnet must not look like it.
     NetworkId network =
@@ -104,7 +104,7 @@ record LocalNetwork(
     return created;
   }
 
-  private static List<Holder> writeKeys(RunDirectory directory) throws IOException {
+  private static List<Holder> writeKeys(MissionDirectory directory) throws IOException {
     RecoveryPhrase phrase = RecoveryPhrase.parse(RecoveryPhrase.WELL_KNOWN);
     List<Holder> holders = new ArrayList<>();
     for (String name : HOLDERS) {
@@ -118,7 +118,7 @@ record LocalNetwork(
   /** Writes a genesis with the balances and parameters of a home, and returns the notes. */
   private static List<String> copy(
       Path home,
-      RunDirectory directory,
+      MissionDirectory directory,
       NetworkId network,
       StandIns standIns,
       List<GenesisAccount> funded)

@@ -33,15 +33,15 @@ final class Mission implements Narrator {
   private final Plan plan;
   private final Scenario scenario;
   private final Allowance allowed;
-  private final RunDirectory directory;
+  private final MissionDirectory directory;
   private final RunLog log;
   private final Map<LiveMember, Optional<StatusJson>> lastSeen = new LinkedHashMap<>();
   private Optional<Checker> checker = Optional.empty();
-  private Optional<Story> story = Optional.empty();
+  private Optional<MissionStory> story = Optional.empty();
   private int operations;
   private boolean finished;
 
-  Mission(Plan plan, long seed, Allowance allowed, RunDirectory directory, Shell shell) {
+  Mission(Plan plan, long seed, Allowance allowed, MissionDirectory directory, Shell shell) {
     this.plan = plan;
     this.scenario = plan.scenario().withSeed(seed);
     this.allowed = allowed;
@@ -125,7 +125,7 @@ final class Mission implements Narrator {
     story =
         Optional.of(
             plan.flags().changeValidators
-                ? new ChangeStory(inspector(scene), scene)
+                ? new ChangeNarration(inspector(scene), scene)
                 : new UpgradeStory(inspector(scene), plan, directory));
     log.step("agreement", "Start " + scenario.network().members() + ", each in its own process");
   }

@@ -89,7 +89,7 @@ final class RunCommand extends AdnCommand {
   protected int run() throws IOException {
     long chosen = seed.orElseGet(() -> context.shell().random().nextLong() >>> 1);
     Plan plan = new Plan(flags, numbers, until);
-    RunDirectory directory = where.create(plan, mistakes(), context);
+    MissionDirectory directory = where.create(plan, mistakes(), context);
     Mission.Allowance allowed = new Mission.Allowance(keep, maxResidentMib, maxSeconds);
     Summary summary = new Mission(plan, chosen, allowed, directory, shell()).run();
     Files.writeString(directory.summary(), summary.json().toPrettyString() + "\n");

@@ -32,8 +32,8 @@ final class RunsOption {
   }
 
   /** Returns the latest run, or throws a usage error. */
-  RunDirectory latest() throws IOException {
-    return RunDirectory.latest(base)
+  MissionDirectory latest() throws IOException {
+    return MissionDirectory.latest(base)
         .orElseThrow(
             () ->
                 OperatorError.usage(
@@ -46,7 +46,7 @@ final class RunsOption {
    * @throws OperatorError with exit code 2 and all reasons if the run is impossible, or with exit
    *     code 11 if this build does not support its networks
    */
-  RunDirectory create(Plan plan, List<String> mistakes, CliContext context) throws IOException {
+  MissionDirectory create(Plan plan, List<String> mistakes, CliContext context) throws IOException {
     List<String> lines = new ArrayList<>(plan.impossible());
     lines.addAll(mistakes);
     lines.addAll(obstacles(Optional.empty()));
@@ -60,21 +60,21 @@ final class RunsOption {
       }
     }
     refuse(RealRun.lacks(plan.scenario()));
-    return RunDirectory.create(base, LocalDateTime.now(ZoneId.systemDefault()));
+    return MissionDirectory.create(base, LocalDateTime.now(ZoneId.systemDefault()));
   }
 
   /**
    * Fails with exit code 2 if another network runs here, which {@code stop} would no longer find.
    */
-  void requireFreeFor(RunDirectory run) throws IOException {
+  void requireFreeFor(MissionDirectory run) throws IOException {
     refuse(obstacles(Optional.of(run)));
   }
 
-  private List<String> obstacles(Optional<RunDirectory> own) throws IOException {
+  private List<String> obstacles(Optional<MissionDirectory> own) throws IOException {
     if (Files.exists(base) && !Files.isDirectory(base)) {
       return List.of("--dir: found a file at " + base + ", expected a directory or nothing");
     }
-    Optional<RunDirectory> latest = RunDirectory.latest(base);
+    Optional<MissionDirectory> latest = MissionDirectory.latest(base);
     List<StartedProcess> alive =
         latest.isEmpty() || latest.equals(own) ? List.of() : latest.get().alive();
     return alive.isEmpty()

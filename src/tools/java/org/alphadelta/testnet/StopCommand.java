@@ -26,7 +26,7 @@ final class StopCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    RunDirectory latest = where.latest();
+    MissionDirectory latest = where.latest();
     List<StartedProcess> alive = latest.alive();
     List<ProcessHandle> handles = new ArrayList<>();
     alive.forEach(s -> s.alive().ifPresent(handles::add));

@@ -96,7 +96,7 @@ final class UpCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    RunDirectory run = RunDirectory.local(where.base());
+    MissionDirectory run = MissionDirectory.local(where.base());
     requirePossible(run);
     try (LocalDirectory directory = LocalDirectory.claim(run)) {
       Optional<LocalNetwork> existing = reset ? Optional.empty() : LocalNetwork.read(run);
@@ -114,7 +114,7 @@ final class UpCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private void requirePossible(RunDirectory run) throws IOException {
+  private void requirePossible(MissionDirectory run) throws IOException {
     validators.ifPresent(StandIns::requireCount);
     if (port.filter(chosen -> chosen < 1 || chosen > MAX_PORT).isPresent()) {
       throw OperatorError.usage("--port", port.get().toString(), "1 to " + MAX_PORT);

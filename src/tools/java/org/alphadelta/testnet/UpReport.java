@@ -30,7 +30,7 @@ record UpReport(
   record AccountRow(String name, Address address, String keyFile) {}
 
   static UpReport of(
-      RunDirectory run,
+      MissionDirectory run,
       LocalNetwork local,
       boolean created,
       PairJson genesis,

@@ -25,7 +25,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.harness.ChainReader;
+import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.store.disk.HomeLayout;
@@ -173,7 +173,7 @@ record UpgradeChecks(
         List.of(
             handovers,
             check.status(node).build(),
-            RunDirectory.json(new HomeLayout(home).upgradeInfo()).at("/target/alpha").asText()),
+            MissionDirectory.json(new HomeLayout(home).upgradeInfo()).at("/target/alpha").asText()),
         List.of(1L, "mainnet", target.hex()),
         "1 handover to genesis " + target.brief() + "; the mainnet build is running");
     check.files("handover.home." + node, home, TARGET);
@@ -279,7 +279,7 @@ record UpgradeChecks(
   }
 
   /** An archive may have followed the old chain to a block that holds the transfer. */
-  private String fate(ChainReader chain, Hash id) {
+  private String fate(ChainProbe chain, Hash id) {
     return scene.await(
         "the drop of " + id.brief(),
         () ->

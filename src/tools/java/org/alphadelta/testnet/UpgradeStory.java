@@ -21,7 +21,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.LiveMember;
 
 /** The story of the scenario {@code mission}, with all its edits. */
-final class UpgradeStory implements Story {
+final class UpgradeStory implements MissionStory {
   private final Inspector check;
   private final Scene scene;
   private final Plan plan;
@@ -34,7 +34,7 @@ final class UpgradeStory implements Story {
   private Map<ChainName, Long> began = Map.of();
 
   /** Prepares the target genesis: for the user if the run proposes none, or else to compare. */
-  UpgradeStory(Inspector check, Plan plan, RunDirectory directory) {
+  UpgradeStory(Inspector check, Plan plan, MissionDirectory directory) {
     this.check = check;
     this.scene = check.scene();
     this.plan = plan;

@@ -54,7 +54,7 @@ import org.alphadelta.ledger.TestChains;
  * Replays {@code Swap.tla} on three {@link ReplayedNode}s. It plays consensus and the Byzantine
  * validator, which tries every anchor and offers the accounts of every block.
  */
-final class SwapReplay implements Replay {
+final class SwapReplay implements SpecReplay {
   private static final int NEVER = 99;
   private static final Object NONE = List.of();
 

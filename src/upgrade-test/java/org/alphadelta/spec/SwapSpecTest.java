@@ -23,8 +23,8 @@ class SwapSpecTest {
   void theSmallModelHoldsAndTheCodeFollowsItToEveryGoal() throws Exception {
     List<TlaValue> states = new Tlc(scratch, "Swap", "Small").witnesses();
 
-    assertThat(Replay.missedGoals(states)).isEmpty();
-    Replay.all(states, SwapReplay::new);
+    assertThat(SpecReplay.missedGoals(states)).isEmpty();
+    SpecReplay.all(states, SwapReplay::new);
   }
 
   @Test
@@ -32,7 +32,7 @@ class SwapSpecTest {
     List<TlaValue> states =
         new Tlc(scratch, "Swap", "Walks").walks(Integer.getInteger("spec.walks", 6), 110);
 
-    assertThat(Replay.all(states, SwapReplay::new))
+    assertThat(SpecReplay.all(states, SwapReplay::new))
         .containsOnly(
             "Init",
             "SourceBlock",

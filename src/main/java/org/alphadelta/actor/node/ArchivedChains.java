@@ -63,7 +63,7 @@ public final class ArchivedChains implements AutoCloseable {
   }
 
   /** Returns a chain as it was when this process first read it. */
-  Optional<LedgerView> view(PairName name, ChainKind kind) {
+  Optional<LedgerView> view(PairSelector name, ChainKind kind) {
     return pairs.get().stream()
         .filter(pair -> name.fits(pair.id(), pair.id()))
         .findFirst()

@@ -105,7 +105,7 @@ public final class LiveNode implements NodePort {
 
   @Override
   public <T> CompletionStage<Optional<T>> read(
-      PairName pair, ChainKind kind, java.util.function.Function<LedgerView, T> question) {
+      PairSelector pair, ChainKind kind, java.util.function.Function<LedgerView, T> question) {
     CompletionStage<Optional<LedgerView>> view =
         ask(replyTo -> new NodeQueries.AskView(pair, kind, replyTo));
     if (pair.network().filter(network()::isLaterThan).isPresent()) {

@@ -53,7 +53,7 @@ public interface NodePort extends ValidatorPort {
    * state. The result is empty if the node does not have the chain or has not opened it yet.
    */
   <T> CompletionStage<Optional<T>> read(
-      PairName pair, ChainKind kind, Function<LedgerView, T> question);
+      PairSelector pair, ChainKind kind, Function<LedgerView, T> question);
 
   /** Returns the pairs that {@link #read} can find: the running one, and then ever earlier ones. */
   CompletionStage<List<GenesisPairId>> pairs();

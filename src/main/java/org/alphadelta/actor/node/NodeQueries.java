@@ -46,7 +46,7 @@ record NodeQueries(
 
   record AskEvidence(ActorRef<List<Offence>> replyTo) implements Query {}
 
-  record AskView(PairName pair, ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
+  record AskView(PairSelector pair, ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
       implements Query {}
 
   record Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo)

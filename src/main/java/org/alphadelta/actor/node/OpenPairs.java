@@ -72,7 +72,7 @@ final class OpenPairs {
    * Returns the actor of the chain pair that {@code name} selects. If several pairs match, the
    * current pair is preferred, and then the newest.
    */
-  Optional<ActorRef<ChainPair.Command>> named(PairName name) {
+  Optional<ActorRef<ChainPair.Command>> named(PairSelector name) {
     return current.flatMap(
         now ->
             name.fits(now, now)

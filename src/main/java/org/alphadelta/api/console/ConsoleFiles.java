@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.core.Bytes;
@@ -65,15 +65,17 @@ public final class ConsoleFiles {
   }
 
   /** Returns the routes. They match every path under {@code /console/}, so list them last. */
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     Answer modeFile = Answer.immutable(Map.of("mode", mode.name().toLowerCase(Locale.ROOT)));
-    List<Operation> all = new ArrayList<>();
-    all.add(Operation.get("/", "The web console", call -> completedFuture(page())).withAnyQuery());
-    all.add(Operation.get("/console/mode.json", "Its mode", call -> completedFuture(modeFile)));
+    List<HttpOperation> all = new ArrayList<>();
+    all.add(
+        HttpOperation.get("/", "The web console", call -> completedFuture(page())).withAnyQuery());
+    all.add(HttpOperation.get("/console/mode.json", "Its mode", call -> completedFuture(modeFile)));
     StringBuilder template = new StringBuilder("/console");
     for (int depth = 1; depth <= MAX_DEPTH; depth++) {
       template.append("/{name").append(depth).append('}');
-      all.add(Operation.get(template.toString(), "A file", call -> completedFuture(file(call))));
+      all.add(
+          HttpOperation.get(template.toString(), "A file", call -> completedFuture(file(call))));
     }
     return all;
   }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 
@@ -48,7 +48,7 @@ public final class VerifierFiles {
   private VerifierFiles() {}
 
   /** Opens a route to local files if the saved page reads it, and returns others unchanged. */
-  public static Operation admit(Operation route) {
+  public static HttpOperation admit(HttpOperation route) {
     return ROUTES.contains(route.contract().id()) ? route.openToFiles() : route;
   }
 

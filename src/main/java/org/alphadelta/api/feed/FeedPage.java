@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.feed.FeedCursor.Position;
 import org.alphadelta.api.feed.FeedCursor.Scope;
 import org.alphadelta.api.http.ProblemException;
@@ -230,6 +230,6 @@ final class FeedPage {
   }
 
   private Optional<LedgerView> view(GenesisPairId pair, ChainKind kind) {
-    return node.read(PairName.of(pair), kind, view -> view).toCompletableFuture().join();
+    return node.read(PairSelector.of(pair), kind, view -> view).toCompletableFuture().join();
   }
 }

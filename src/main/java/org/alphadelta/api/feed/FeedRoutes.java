@@ -8,7 +8,7 @@ import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.feed.FeedCursor.Scope;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.FeedApi.FeedJson;
@@ -21,9 +21,9 @@ public record FeedRoutes(NodePort node) {
   private static final int DEFAULT_ENTRIES = 100;
   private static final int MAX_ENTRIES = 1_000;
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get(
+        HttpOperation.get(
                 "/{network}/account/{address}/transfers",
                 "List an account's transfers on both chains and across upgrades",
                 this::transfers)

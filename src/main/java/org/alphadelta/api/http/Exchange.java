@@ -105,7 +105,7 @@ final class Exchange {
     return route;
   }
 
-  void matched(Operation operation) {
+  void matched(HttpOperation operation) {
     route = Optional.of(operation.template());
     if (operation.isOpenToFiles()) {
       HttpFields.Mutable headers = response.getHeaders();

@@ -195,7 +195,7 @@ public final class HttpGateway {
         case RouteTable.Found.NotFound() -> RouteTable.notFound(call);
         case RouteTable.Found.WrongMethod(String allowed) ->
             RouteTable.wrongMethod(call.method(), allowed);
-        case RouteTable.Found.Route(Operation operation, Map<String, String> parameters) ->
+        case RouteTable.Found.Route(HttpOperation operation, Map<String, String> parameters) ->
             handle(operation, call.at(parameters), exchange)
                 .unless(exchange.header("If-None-Match"));
       };
@@ -209,13 +209,13 @@ public final class HttpGateway {
     }
   }
 
-  private Answer handle(Operation operation, Call call, Exchange exchange)
+  private Answer handle(HttpOperation operation, Call call, Exchange exchange)
       throws IOException, InterruptedException {
     exchange.matched(operation);
     if (!operation.isVital() && !requests.enter(exchange.connection())) {
       return overloaded(policy.requestsPerClient());
     }
-    Operation.Body body = operation.body();
+    HttpOperation.Body body = operation.body();
     if (body.maxBytes() == 0) {
       return withinShare(operation, call, exchange);
     }
@@ -240,10 +240,10 @@ public final class HttpGateway {
     }
   }
 
-  private Answer inTurns(Operation operation, Call whole, Exchange exchange)
+  private Answer inTurns(HttpOperation operation, Call whole, Exchange exchange)
       throws IOException, InterruptedException {
     Answer answer = withinShare(operation, whole, exchange);
-    while (answer.equals(Operation.InTurns.UNFINISHED)) {
+    while (answer.equals(HttpOperation.InTurns.UNFINISHED)) {
       exchange.connection().now(Activity.QUEUED);
       awaitReading(exchange.connection().client());
       answer = withinShare(operation, whole, exchange);
@@ -259,7 +259,7 @@ public final class HttpGateway {
         .answer();
   }
 
-  private Answer withinShare(Operation operation, Call whole, Exchange exchange)
+  private Answer withinShare(HttpOperation operation, Call whole, Exchange exchange)
       throws IOException, InterruptedException {
     exchange.connection().now(operation.isVital() ? Activity.SERVED : Activity.QUEUED);
     try (ClientTimeShare.Permit permit =
@@ -273,7 +273,7 @@ public final class HttpGateway {
     }
   }
 
-  private Answer submit(Operation operation, Call whole, Exchange exchange)
+  private Answer submit(HttpOperation operation, Call whole, Exchange exchange)
       throws InterruptedException {
     if (!submitting.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
       return busy();
@@ -285,7 +285,7 @@ public final class HttpGateway {
     }
   }
 
-  private Answer serve(Operation operation, Call whole, Exchange exchange)
+  private Answer serve(HttpOperation operation, Call whole, Exchange exchange)
       throws InterruptedException {
     if (!served.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
       return busy();
@@ -301,7 +301,7 @@ public final class HttpGateway {
     }
   }
 
-  private Answer result(Operation operation, Call call) throws InterruptedException {
+  private Answer result(HttpOperation operation, Call call) throws InterruptedException {
     try {
       return routes.answer(operation, call).toCompletableFuture().get();
     } catch (ExecutionException e) {

@@ -23,17 +23,17 @@ public final class RouteTable {
   /** A request that takes longer than this fails with the code {@code node-silent}. */
   private static final long ANSWER_SECONDS = 10;
 
-  private final List<Operation> operations;
+  private final List<HttpOperation> operations;
   private final List<List<String>> templates;
 
-  public RouteTable(List<Operation> operations) {
+  public RouteTable(List<HttpOperation> operations) {
     this.operations = List.copyOf(operations);
-    this.templates = operations.stream().map(Operation::templateSegments).toList();
+    this.templates = operations.stream().map(HttpOperation::templateSegments).toList();
   }
 
   /** The result of looking up a request's path in the route table. */
   sealed interface Found {
-    record Route(Operation operation, Map<String, String> parameters) implements Found {}
+    record Route(HttpOperation operation, Map<String, String> parameters) implements Found {}
 
     record WrongMethod(String allowed) implements Found {}
 
@@ -43,8 +43,8 @@ public final class RouteTable {
   Found find(String method, List<String> segments) {
     TreeSet<String> allowed = new TreeSet<>();
     for (int i = 0; i < operations.size(); i++) {
-      Operation operation = operations.get(i);
-      Optional<Map<String, String>> parameters = Operation.match(templates.get(i), segments);
+      HttpOperation operation = operations.get(i);
+      Optional<Map<String, String>> parameters = HttpOperation.match(templates.get(i), segments);
       if (parameters.isPresent() && operation.method().name().equals(method)) {
         return new Found.Route(operation, parameters.get());
       }
@@ -75,7 +75,7 @@ public final class RouteTable {
   }
 
   /** Runs an operation. The returned stage never fails, because failures become error responses. */
-  CompletionStage<Answer> answer(Operation operation, Call call) {
+  CompletionStage<Answer> answer(HttpOperation operation, Call call) {
     try {
       checkQueries(operation, call);
       return operation
@@ -90,10 +90,10 @@ public final class RouteTable {
     }
   }
 
-  private static void checkQueries(Operation operation, Call call) {
-    List<String> known = operation.queries().stream().map(Operation.Query::name).toList();
+  private static void checkQueries(HttpOperation operation, Call call) {
+    List<String> known = operation.queries().stream().map(HttpOperation.Query::name).toList();
     for (String name : new TreeSet<>(call.query().keySet())) {
-      if (!known.contains(name) && !known.contains(Operation.Query.ANY)) {
+      if (!known.contains(name) && !known.contains(HttpOperation.Query.ANY)) {
         String expected = known.isEmpty() ? "no query parameters" : String.join(", ", known);
         throw Problem.of(Status.BAD_REQUEST, "unknown-query", Call.brief(name), expected)
             .exception();

@@ -3,7 +3,7 @@
  * parses requests and handles sockets. This package adds request deadlines, limits per client (also
  * behind trusted proxies), and a limit on the time that the node spends on remote clients.
  *
- * <p>To add a route, read {@link org.alphadelta.api.http.Operation}. To follow a request, read
+ * <p>To add a route, read {@link org.alphadelta.api.http.HttpOperation}. To follow a request, read
  * {@link org.alphadelta.api.http.HttpServer}, then {@link org.alphadelta.api.http.HttpGateway}.
  */
 @NullMarked

@@ -124,7 +124,7 @@ final class Analyses {
       String topic, Optional<String> id, EventCodecs codecs) {
     return switch (topic) {
       case "upgrade", "proposal", "join" -> {
-        Optional<String> digits = id.map(text -> Selection.digits("id", text));
+        Optional<String> digits = id.map(text -> EventCriteria.digits("id", text));
         yield source -> {
           Optional<Hash> named = digits.flatMap(prefix -> expand(prefix, source, codecs));
           return digits.isPresent() && named.isEmpty()

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
@@ -36,7 +36,7 @@ public final class BrowsingRoutes {
     this.analyses = new Analyses(journal, MonotonicClock.system());
   }
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
         get("/v1/journal", "Get the journal's size and event types", call -> summary())
             .named("getJournal", JournalSummaryJson.class),
@@ -67,8 +67,8 @@ public final class BrowsingRoutes {
             .named("verifyJournal", JournalVerificationJson.class));
   }
 
-  private static Operation get(String template, String summary, Function<Call, Record> json) {
-    return Operation.get(
+  private static HttpOperation get(String template, String summary, Function<Call, Record> json) {
+    return HttpOperation.get(
         template, summary, call -> CompletableFuture.completedFuture(Answer.ok(json.apply(call))));
   }
 
@@ -90,13 +90,13 @@ public final class BrowsingRoutes {
     boolean withFields = call.flag("fields");
     int limit = (int) call.number("limit", DEFAULT_EVENTS, 1, MAX_EVENTS);
     SortedMap<String, Long> ends = journal.ends();
-    Position start =
+    JournalCursor start =
         call.text("cursor")
-            .map(text -> Call.parsed("cursor", text, "the cursor of a page", Position::parse))
-            .orElse(isForward ? Position.BEGINNING : new Position(ends));
+            .map(text -> Call.parsed("cursor", text, "the cursor of a page", JournalCursor::parse))
+            .orElse(isForward ? JournalCursor.BEGINNING : new JournalCursor(ends));
     EventCodecs codecs = journal.codecs();
     Search.Page page =
-        new Search(segments, codecs, Selection.of(call), isForward).run(ends, start, limit);
+        new Search(segments, codecs, EventCriteria.of(call), isForward).run(ends, start, limit);
     EventDetails details = new EventDetails(journal, segments, codecs);
     return new JournalEntriesJson(
         Json.list(page.found(), found -> details.brief(found.stream(), found.entry(), withFields)),

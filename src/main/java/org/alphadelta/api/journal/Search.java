@@ -29,17 +29,17 @@ final class Search {
   record Found(String stream, StoredEntry entry) {}
 
   /** {@code searched} counts the events that were passed on the way to {@code next}. */
-  record Page(List<Found> found, Position next, boolean more, long searched) {}
+  record Page(List<Found> found, JournalCursor next, boolean more, long searched) {}
 
   private final Segments segments;
   private final EventCodecs codecs;
-  private final Selection selection;
+  private final EventCriteria selection;
   private final boolean isForward;
   private long read;
   private long readBytes;
   private long searched;
 
-  Search(Segments segments, EventCodecs codecs, Selection selection, boolean isForward) {
+  Search(Segments segments, EventCodecs codecs, EventCriteria selection, boolean isForward) {
     this.segments = segments;
     this.codecs = codecs;
     this.selection = selection;
@@ -47,7 +47,7 @@ final class Search {
   }
 
   /** Returns up to {@code limit} events. {@code ends} has each stream's last sequence number. */
-  Page run(SortedMap<String, Long> ends, Position start, int limit) {
+  Page run(SortedMap<String, Long> ends, JournalCursor start, int limit) {
     SortedMap<String, Long> reached = new TreeMap<>();
     List<Reader> open = new ArrayList<>();
     ends.forEach(
@@ -71,7 +71,7 @@ final class Search {
     }
     all.forEach(reader -> reached.put(reader.stream, reader.older));
     boolean more = all.stream().anyMatch(Reader::hasMore);
-    return new Page(found, new Position(reached), more, searched);
+    return new Page(found, new JournalCursor(reached), more, searched);
   }
 
   /** Events that are in memory already may still be used after the limit is reached. */

@@ -56,7 +56,7 @@ final class Segments {
   }
 
   /** Returns whether the segment that contains this event is known to have no wanted event. */
-  boolean excludes(String stream, long sequence, Selection selection) {
+  boolean excludes(String stream, long sequence, EventCriteria selection) {
     Summary summary = summaries.get(new EventId(stream, start(sequence)));
     return summary != null && !summary.mayMatch(selection);
   }
@@ -126,7 +126,7 @@ final class Segments {
               .toArray();
     }
 
-    private boolean mayMatch(Selection wanted) {
+    private boolean mayMatch(EventCriteria wanted) {
       return times.getMax() >= wanted.sinceMillis()
           && times.getMin() <= wanted.untilMillis()
           && (wanted.types().isEmpty() || !Collections.disjoint(types, wanted.types()))
@@ -135,7 +135,7 @@ final class Segments {
     }
 
     private static int prefix(String hex) {
-      return HexFormat.fromHexDigits(hex, 0, Selection.MIN_SUBJECT_DIGITS);
+      return HexFormat.fromHexDigits(hex, 0, EventCriteria.MIN_SUBJECT_DIGITS);
     }
   }
 }

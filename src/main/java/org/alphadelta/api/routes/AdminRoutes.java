@@ -10,7 +10,7 @@ import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.JournalApi.StreamsJson;
@@ -38,14 +38,15 @@ import org.alphadelta.wire.Limits;
  * its validator key.
  */
 public record AdminRoutes(NodePort node, ValidatorPort validator) {
-  private static final Operation.Body SMALL = new Operation.Body(List.of(Answer.JSON), 4 * 1024);
-  private static final Operation.Body TERMS =
-      new Operation.Body(List.of(Answer.JSON), ChainRoutes.BROADCAST_BYTES);
-  private static final Operation.Body PARAMETERS =
-      new Operation.Body(List.of(ChainRoutes.BINARY), Limits.PARAMETERS_BYTES);
+  private static final HttpOperation.Body SMALL =
+      new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
+  private static final HttpOperation.Body TERMS =
+      new HttpOperation.Body(List.of(Answer.JSON), ChainRoutes.BROADCAST_BYTES);
+  private static final HttpOperation.Body PARAMETERS =
+      new HttpOperation.Body(List.of(ChainRoutes.BINARY), Limits.PARAMETERS_BYTES);
 
-  public List<Operation> endpoints() {
-    List<Operation> routes =
+  public List<HttpOperation> endpoints() {
+    List<HttpOperation> routes =
         List.of(
             post("castVote", "/votes", "Vote on a proposal", SMALL, this::vote)
                 .accepting(VoteRequestJson.class),
@@ -55,9 +56,9 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                 "withdrawProposal",
                 "/proposals/{proposal}/withdraw",
                 "Withdraw this validator's proposal",
-                Operation.Body.NONE,
+                HttpOperation.Body.NONE,
                 this::withdraw),
-            Operation.post("/v1/admin/transfers", "Transfer credits", SMALL, this::transfer)
+            HttpOperation.post("/v1/admin/transfers", "Transfer credits", SMALL, this::transfer)
                 .named("transfer", AcceptedJson.class)
                 .accepting(TransferRequestJson.class),
             post(
@@ -70,21 +71,22 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                 "retryUpgrade",
                 "/upgrades/retry",
                 "Retry a blocked upgrade",
-                Operation.Body.NONE,
+                HttpOperation.Body.NONE,
                 call -> validator.retryUpgrade()),
-            Operation.get("/v1/admin/status", "Get the node's status", this::status)
+            HttpOperation.get("/v1/admin/status", "Get the node's status", this::status)
                 .named("getAdminStatus", StatusJson.class),
-            Operation.get("/v1/admin/peers", "List the peers with their addresses", this::peers)
+            HttpOperation.get("/v1/admin/peers", "List the peers with their addresses", this::peers)
                 .named("listAdminPeers", PeersJson.class),
-            Operation.get("/v1/admin/journal/streams", "List the journal's streams", this::streams)
+            HttpOperation.get(
+                    "/v1/admin/journal/streams", "List the journal's streams", this::streams)
                 .named("listAdminStreams", StreamsJson.class),
             JournalPage.paged(
-                    Operation.get(
+                    HttpOperation.get(
                         "/v1/admin/journal/streams/{stream}/records",
                         "List a stream's records as canonical bytes, for verification",
                         this::records))
                 .named("listRecords", RecordsJson.class));
-    List<Operation> all =
+    List<HttpOperation> all =
         Stream.of(
                 routes,
                 new ValidatorAdminRoutes(new NodeClient(node), validator).endpoints(),
@@ -94,15 +96,16 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
     return Stream.concat(all.stream(), Stream.of(OpenApi.adminEndpoint(all))).toList();
   }
 
-  private static Operation post(
+  private static HttpOperation post(
       String id,
       String path,
       String summary,
-      Operation.Body body,
+      HttpOperation.Body body,
       Function<Call, CompletionStage<CommandResult>> command) {
-    Operation.Handler handler =
+    HttpOperation.Handler handler =
         call -> command.apply(call).thenApply(result -> ChainRoutes.verdict(result, any -> false));
-    return Operation.post("/v1/admin" + path, summary, body, handler).named(id, AcceptedJson.class);
+    return HttpOperation.post("/v1/admin" + path, summary, body, handler)
+        .named(id, AcceptedJson.class);
   }
 
   private CompletionStage<CommandResult> vote(Call call) {

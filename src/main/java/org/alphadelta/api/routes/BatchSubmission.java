@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
@@ -26,7 +26,7 @@ import org.alphadelta.metrics.MempoolMetrics;
  * each turn, so a batch gains it nothing over other clients. A local client's are submitted
  * together.
  */
-final class BatchSubmission implements Operation.Handler {
+final class BatchSubmission implements HttpOperation.Handler {
   private final NodeClient client;
   private final MempoolMetrics metrics;
   private final List<BatchResultJson> results = new ArrayList<>();
@@ -57,7 +57,7 @@ final class BatchSubmission implements Operation.Handler {
     submit(decoded, call.isLocal());
     return CompletableFuture.completedFuture(
         end < items.size()
-            ? Operation.InTurns.UNFINISHED
+            ? HttpOperation.InTurns.UNFINISHED
             : Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(new BatchJson(results))));
   }
 

@@ -10,7 +10,7 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
@@ -51,9 +51,9 @@ public record ChainRoutes(NodeClient client) {
   /** The size limit of a JSON body that holds one transaction in hexadecimal. */
   static final int BROADCAST_BYTES = 2 * Limits.TRANSACTION_BYTES + 256;
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get(
+        HttpOperation.get(
                 "/{network}/{chain}/block/{block}",
                 "Get a block and its certificate by height, by hash, or as 'latest'",
                 this::block)
@@ -61,40 +61,40 @@ public record ChainRoutes(NodeClient client) {
             .producing(BINARY)
             .with("canonical", "If true, the response is the canonical bytes instead of JSON.")
             .ofGeneration(),
-        Operation.get("/{network}/{chain}/height/latest", "Get the latest height", this::latest)
+        HttpOperation.get("/{network}/{chain}/height/latest", "Get the latest height", this::latest)
             .named("getLatestHeight", HeadJson.class)
             .ofGeneration(),
-        Operation.get(
+        HttpOperation.get(
                 "/{network}/{chain}/committee/{height}",
                 "Get the validators of a height; 'latest' means the next block",
                 this::committee)
             .named("getCommittee", CommitteeAtJson.class)
             .ofGeneration(),
-        Operation.get(
+        HttpOperation.get(
                 "/{network}/{chain}/transaction/{id}",
                 "Get a transaction's status: pending, included, dropped, pruned or after-split",
                 this::transaction)
             .named("getTransaction", TransactionStatusJson.class)
             .with("proof", "If true, a transaction in a stored block comes with a proof.")
             .with("generation", "Search only this generation. Default: all that this node stores."),
-        Operation.get(
+        HttpOperation.get(
                 "/{network}/{chain}/mempool/account/{address}",
                 "Get an account as it will be after its pending transactions",
                 this::available)
             .named("getAvailableAccount", AvailableJson.class)
             .ofGeneration(),
-        Operation.post(
+        HttpOperation.post(
                 "/{network}/transaction/broadcast",
                 "Submit a signed transaction to the mempool",
-                new Operation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
+                new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
                 this::broadcast)
             .named("broadcastTransaction", AcceptedJson.class)
             .accepting(BroadcastRequestJson.class),
-        Operation.post(
+        HttpOperation.post(
                 "/{network}/transaction/batch",
                 "Submit up to 100 signed transactions, and get a result for each",
-                new Operation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
-                new Operation.InTurns(() -> new BatchSubmission(client)))
+                new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
+                new HttpOperation.InTurns(() -> new BatchSubmission(client)))
             .named("broadcastBatch", BatchJson.class)
             .accepting(BatchRequestJson.class));
   }

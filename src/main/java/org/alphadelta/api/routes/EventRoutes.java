@@ -12,7 +12,7 @@ import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.EventStream;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
@@ -37,13 +37,13 @@ public final class EventRoutes {
             ChangeEvents.conditions(node));
   }
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     Class<?>[] data =
         Stream.concat(Stream.of(Topic.values()).map(Topic::data), Stream.of(GapEventJson.class))
             .distinct()
             .toArray(Class<?>[]::new);
     return List.of(
-        Operation.get("/v1/events", "Follow the node as server-sent events", this::follow)
+        HttpOperation.get("/v1/events", "Follow the node as server-sent events", this::follow)
             .named("followEvents", data)
             .producing(EventStream.MEDIA_TYPE)
             .with("topics", "Some of " + Topic.labels() + ", separated by commas. Default: all."));

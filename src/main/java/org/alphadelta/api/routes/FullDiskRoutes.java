@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.alphadelta.api.http.Answer;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.core.condition.ConditionCode;
@@ -22,16 +22,16 @@ public final class FullDiskRoutes {
   private FullDiskRoutes() {}
 
   /** Returns the routes. {@code freeBytes} measures the fullest volume. */
-  public static List<Operation> endpoints(LongSupplier freeBytes) {
-    List<Operation> all = new ArrayList<>();
+  public static List<HttpOperation> endpoints(LongSupplier freeBytes) {
+    List<HttpOperation> all = new ArrayList<>();
     all.add(
-        Operation.get(
+        HttpOperation.get(
             "/metrics",
             "The full disk",
             call -> completedFuture(Metrics.ofFullDisk(freeBytes.getAsLong()))));
     for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
       all.add(
-          Operation.get(
+          HttpOperation.get(
               "/{any}".repeat(segments), "Any other query", call -> completedFuture(refusal())));
     }
     return all;

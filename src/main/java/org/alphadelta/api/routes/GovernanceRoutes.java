@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.GenesisApi.ParameterFileJson;
@@ -54,9 +54,9 @@ public final class GovernanceRoutes {
   /** The most closed proposals in one response, besides the approved one. */
   private static final int MAX_CLOSED = 100;
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get("/v1/proposals", "List the upgrade proposals", this::proposals)
+        HttpOperation.get("/v1/proposals", "List the upgrade proposals", this::proposals)
             .named("listProposals", ProposalsJson.class)
             .with("skip", "The number of most recently closed proposals to leave out. Default: 0.")
             .ofPair(),
@@ -66,13 +66,13 @@ public final class GovernanceRoutes {
             .named("listVotes", VotesJson.class),
         ofProposal("/tally", "Get a proposal's tally and approval rules", this::tally)
             .named("getTally", TallyJson.class),
-        Operation.get(
+        HttpOperation.get(
                 "/v1/proposals/{proposal}/changes",
                 "Compare a proposal's target chains with its source chains",
                 this::changes)
             .named("getProposalChanges", ChangesJson.class)
             .ofPair(),
-        Operation.get(
+        HttpOperation.get(
                 "/v1/proposals/{proposal}/parameters/{chain}",
                 "Get one of a proposal's two parameter files",
                 this::parameters)
@@ -109,15 +109,15 @@ public final class GovernanceRoutes {
    * Creates a GET route below {@code /v1/proposals/{proposal}}. The route looks up the proposal
    * named in the path and passes it to {@code response}.
    */
-  private Operation ofProposal(
+  private HttpOperation ofProposal(
       String suffix, String summary, BiFunction<LedgerView, Proposal, Record> response) {
-    Operation.Handler handler =
+    HttpOperation.Handler handler =
         call -> {
           Hash id = call.hash("proposal");
           return client.chain(
               call, ChainKind.ALPHA, view -> Answer.ok(response.apply(view, proposal(view, id))));
         };
-    return Operation.get("/v1/proposals/{proposal}" + suffix, summary, handler).ofPair();
+    return HttpOperation.get("/v1/proposals/{proposal}" + suffix, summary, handler).ofPair();
   }
 
   private static Proposal proposal(LedgerView view, Hash id) {
@@ -136,8 +136,9 @@ public final class GovernanceRoutes {
     Hash id = call.hash("proposal");
     LedgerView alpha = client.chain(call, ChainKind.ALPHA, v -> v).toCompletableFuture().join();
     Proposal proposal = proposal(alpha, id);
-    PairName pair =
-        new PairName(Optional.of(alpha.chain().network()), Optional.of(alpha.chain().generation()));
+    PairSelector pair =
+        new PairSelector(
+            Optional.of(alpha.chain().network()), Optional.of(alpha.chain().generation()));
     Optional<Genesis> delta =
         client.node().read(pair, ChainKind.DELTA, LedgerView::genesis).toCompletableFuture().join();
     return CompletableFuture.completedFuture(

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.HistoryApi.BlockSummaryJson;
@@ -58,7 +58,7 @@ public record HistoryRoutes(NodeClient client) {
   /** Where a walk towards block 1 has ended. Both fields are explained at {@link BlocksJson}. */
   private record End(Optional<Long> next, boolean pruned) {}
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
         get("blocks", "List blocks, the newest first", this::blocks)
             .named("listBlocks", BlocksJson.class)
@@ -80,8 +80,9 @@ public record HistoryRoutes(NodeClient client) {
   }
 
   /** The page is made on the request's thread, so that no thread of the actors is held up. */
-  private Operation get(String name, String summary, BiFunction<Call, LedgerView, Record> page) {
-    return Operation.get("/{network}/{chain}/" + name, summary, call -> answer(call, page))
+  private HttpOperation get(
+      String name, String summary, BiFunction<Call, LedgerView, Record> page) {
+    return HttpOperation.get("/{network}/{chain}/" + name, summary, call -> answer(call, page))
         .ofGeneration();
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.journal.JournalRecord;
 
 /** A page of records of one journal stream. */
@@ -27,7 +27,7 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
   }
 
   /** Adds the paging query parameters, which {@link #read} parses, to a route. */
-  static Operation paged(Operation operation) {
+  static HttpOperation paged(HttpOperation operation) {
     return operation
         .with("from", "The first sequence number to return. Default: 1.")
         .with(

@@ -10,7 +10,7 @@ import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.JournalApi.EventJson;
 import org.alphadelta.api.json.JournalApi.EventsJson;
 import org.alphadelta.api.json.JournalApi.StreamStateJson;
@@ -42,15 +42,15 @@ public final class JournalRoutes {
     this.codecs = codecs;
   }
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get("/v1/journal/streams", "List the journal's streams", this::streams)
+        HttpOperation.get("/v1/journal/streams", "List the journal's streams", this::streams)
             .named("listStreams", StreamsJson.class),
         JournalPage.paged(
-                Operation.get(
+                HttpOperation.get(
                     "/v1/journal/streams/{stream}/events", "List a stream's events", this::events))
             .named("listEvents", EventsJson.class),
-        Operation.get("/v1/journal/state", "Get the hash of each stream's state", this::state)
+        HttpOperation.get("/v1/journal/state", "Get the hash of each stream's state", this::state)
             .named("getJournalState", StreamStatesJson.class));
   }
 

@@ -10,7 +10,7 @@ import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
 import org.alphadelta.api.json.ValidatorApi.OwnKeyJson;
@@ -60,7 +60,8 @@ record KeyNeeds(
   }
 
   private static Optional<LedgerView> open(NodePort node, ChainId ofPair, ChainKind kind) {
-    PairName pair = new PairName(Optional.of(ofPair.network()), Optional.of(ofPair.generation()));
+    PairSelector pair =
+        new PairSelector(Optional.of(ofPair.network()), Optional.of(ofPair.generation()));
     return node.read(pair, kind, view -> view).toCompletableFuture().join();
   }
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.Json;
@@ -19,16 +19,17 @@ import org.alphadelta.log.LogLevels;
  */
 record LogRoutes(LogLevels levels) {
   private static final String PATH = "/v1/admin/log/levels";
-  private static final Operation.Body SMALL = new Operation.Body(List.of(Answer.JSON), 1024);
+  private static final HttpOperation.Body SMALL =
+      new HttpOperation.Body(List.of(Answer.JSON), 1024);
 
-  List<Operation> endpoints() {
+  List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get(
+        HttpOperation.get(
                 PATH,
                 "List the log levels",
                 call -> CompletableFuture.completedFuture(Answer.ok(all())))
             .named("listLogLevels", LogLevelsJson.class),
-        Operation.post(PATH, "Set a log level until the node's process exits", SMALL, this::set)
+        HttpOperation.post(PATH, "Set a log level until the node's process exits", SMALL, this::set)
             .named("setLogLevel", LogLevelsJson.class)
             .accepting(LogLevelJson.class));
   }

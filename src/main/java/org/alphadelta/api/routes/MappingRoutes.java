@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.json.Json;
@@ -38,9 +38,9 @@ public record MappingRoutes(NodeClient client) {
   /** A page of validator changes ends once their proofs have about this many bytes. */
   private static final int PAGE_BYTES = 128 * 1024;
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get(
+        HttpOperation.get(
                 "/{network}/program/{program}/mapping/{name}/{key}",
                 "Get a value of the chain state from one of these mappings: "
                     + String.join(", ", Mappings.of(ChainKind.ALPHA)),
@@ -49,7 +49,7 @@ public record MappingRoutes(NodeClient client) {
             .with("proof", "If true, the response has a Merkle proof against the state root.")
             .with("height", "A recent height whose state is still stored. Default: the latest.")
             .ofGeneration(),
-        Operation.get(
+        HttpOperation.get(
                 "/{network}/{chain}/committee-changes",
                 "Get a page of the proofs that lead from the genesis committee to the current one",
                 this::changes)

@@ -7,7 +7,7 @@ import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
@@ -35,24 +35,24 @@ public record NetworkRoutes(NodeClient client) {
   private static final String CHAIN = "alpha or delta. Limits the response to that chain.";
   private static final String IGNORED = "Ignored: the response is the same for both chains.";
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get("/network/genesis", "Get the genesis blocks", this::genesis)
+        HttpOperation.get("/network/genesis", "Get the genesis blocks", this::genesis)
             .named("getGenesis", GenesisPairJson.class, GenesisJson.class)
             .producing(ChainRoutes.BINARY)
             .with("chain", CHAIN)
             .with("canonical", "If true, the response is the canonical bytes instead of JSON.")
             .ofPair(),
-        Operation.get("/network/genesis/hash", "Get the genesis hashes", this::hash)
+        HttpOperation.get("/network/genesis/hash", "Get the genesis hashes", this::hash)
             .named("getGenesisHash", PairJson.class, ChainIdJson.class)
             .with("chain", CHAIN),
-        Operation.get(
+        HttpOperation.get(
                 "/network/genesis/certificate",
                 "Get the governors' attestations and all upgrade certificates",
                 call -> client.genesis().thenApply(NetworkRoutes::certificate))
             .named("getGenesisCertificate", GenesisCertificateJson.class)
             .with("chain", IGNORED),
-        Operation.get(
+        HttpOperation.get(
                 "/network/governors",
                 "List the governors of the current generation",
                 call -> client.genesis().thenApply(NetworkRoutes::governors))

@@ -10,7 +10,7 @@ import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
@@ -91,13 +91,13 @@ public final class NodeClient {
    * node does not have that chain open.
    */
   <T> CompletionStage<T> chain(Call call, ChainKind kind, Function<LedgerView, T> query) {
-    PairName pair = pair(call);
+    PairSelector pair = pair(call);
     return node.read(pair, kind, query)
         .thenApply(
             found ->
                 found.orElseThrow(
                     () ->
-                        (pair.equals(PairName.RUNNING) ? notOpen(kind) : notHere(pair))
+                        (pair.equals(PairSelector.RUNNING) ? notOpen(kind) : notHere(pair))
                             .exception()));
   }
 
@@ -114,14 +114,14 @@ public final class NodeClient {
    * first. Blocks.
    */
   Stream<LedgerView> generations(Call call) {
-    PairName named = pair(call);
+    PairSelector named = pair(call);
     String network = call.pathParam("network");
-    Stream<PairName> pairs =
+    Stream<PairSelector> pairs =
         named.generation().isPresent()
             ? Stream.of(named)
             : node.pairs().toCompletableFuture().join().stream()
                 .filter(pair -> network.equals(ANY) || network.equals(pair.network().label()))
-                .map(PairName::of);
+                .map(PairSelector::of);
     return pairs.flatMap(
         pair -> node.read(pair, call.chain(), view -> view).toCompletableFuture().join().stream());
   }
@@ -132,7 +132,7 @@ public final class NodeClient {
         .withHint("GET /v1/node/status shows what the node is waiting for.");
   }
 
-  private static Problem notHere(PairName pair) {
+  private static Problem notHere(PairSelector pair) {
     return Problem.of(Status.NOT_FOUND, "other-network", pair.toString(), "a stored chain pair")
         .withDetail("This node does not store the chains of " + pair + ".")
         .withHint("GET /v1/node/status lists the node's chains.");
@@ -143,7 +143,7 @@ public final class NodeClient {
    * network and its generation (how often that network's genesis had been replaced). The network
    * comes from the path or from {@code ?network=}, and the generation from {@code ?generation=}.
    */
-  private PairName pair(Call call) {
+  private PairSelector pair(Call call) {
     Optional<Integer> generation =
         call.text(GENERATION)
             .map(found -> (int) Call.number(GENERATION, found, 0, Integer.MAX_VALUE));
@@ -152,7 +152,7 @@ public final class NodeClient {
             .filter(named -> !named.equals(ANY))
             .map(named -> NetworkId.ofLabel(named).orElseThrow(() -> other(named).exception()))
             .filter(named -> generation.isPresent() || named != node.network());
-    return new PairName(network, generation);
+    return new PairSelector(network, generation);
   }
 
   /**

@@ -8,7 +8,7 @@ import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.NodeApi.ConditionsJson;
 import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.api.json.NodeApi.IdentityJson;
@@ -29,7 +29,7 @@ public final class NodeRoutes {
     this.node = client.node();
   }
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
         status("/v1/node/identity", "Get the node's keys", NodeResponses::identity)
             .named("getIdentity", IdentityJson.class),
@@ -44,26 +44,28 @@ public final class NodeRoutes {
             .named("listConditions", ConditionsJson.class),
         status("/v1/node/peers", "List the connected peers", NodeResponses::peers)
             .named("listPeers", PeersJson.class),
-        Operation.get("/v1/evidence", "List the evidence of validator misbehaviour", this::evidence)
+        HttpOperation.get(
+                "/v1/evidence", "List the evidence of validator misbehaviour", this::evidence)
             .named("listEvidence", EvidenceJson.class),
         status("/v1/upgrades", "List the upgrades on this node", NodeResponses::upgrades)
             .named("listUpgrades", UpgradesJson.class),
-        Operation.get("/v1/upgrades/{proposal}", "Get the progress of an upgrade", this::upgrade)
+        HttpOperation.get(
+                "/v1/upgrades/{proposal}", "Get the progress of an upgrade", this::upgrade)
             .named("getUpgrade", UpgradeJson.class),
-        Operation.get("/livez", "Check that the process responds", NodeRoutes::live)
+        HttpOperation.get("/livez", "Check that the process responds", NodeRoutes::live)
             .named("checkLive", LiveJson.class)
             .vital(),
-        Operation.get("/readyz", "Check that the node is ready to serve clients", this::ready)
+        HttpOperation.get("/readyz", "Check that the node is ready to serve clients", this::ready)
             .named("checkReady", ReadyJson.class)
             .with("verbose", "If true, the response lists each check and each condition.")
             .vital(),
-        Operation.get("/metrics", "Get metrics in the Prometheus text format", this::metrics)
+        HttpOperation.get("/metrics", "Get metrics in the Prometheus text format", this::metrics)
             .named("getMetrics")
             .producing("text/plain"));
   }
 
-  private Operation status(String template, String summary, Function<NodeStatus, Record> view) {
-    return Operation.get(
+  private HttpOperation status(String template, String summary, Function<NodeStatus, Record> view) {
+    return HttpOperation.get(
         template, summary, call -> node.status().thenApply(view).thenApply(Answer::ok));
   }
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.EventStream;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
 import org.alphadelta.api.json.RequestApi.ProblemJson;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** Generates the OpenAPI 3.1 document of a port from its operations and their JSON records. */
 public final class OpenApi {
   private final boolean isAdmin;
-  private final List<Operation> operations;
+  private final List<HttpOperation> operations;
   private @Nullable Answer cached;
 
-  private OpenApi(String path, boolean isAdmin, List<Operation> others) {
+  private OpenApi(String path, boolean isAdmin, List<HttpOperation> others) {
     this.isAdmin = isAdmin;
     this.operations = new ArrayList<>(others);
     operations.add(
-        Operation.get(
+        HttpOperation.get(
                 path,
                 "Get this OpenAPI document",
                 call -> CompletableFuture.completedFuture(answer()))
@@ -38,11 +38,11 @@ public final class OpenApi {
    * Returns the route {@code /openapi.json} of the public port. The document that it serves
    * describes the routes in {@code others} and the route {@code /openapi.json} itself.
    */
-  public static Operation endpoint(List<Operation> others) {
+  public static HttpOperation endpoint(List<HttpOperation> others) {
     return new OpenApi("/openapi.json", false, others).operations.getLast();
   }
 
-  static Operation adminEndpoint(List<Operation> others) {
+  static HttpOperation adminEndpoint(List<HttpOperation> others) {
     return new OpenApi("/v1/admin/openapi.json", true, others).operations.getLast();
   }
 
@@ -66,7 +66,7 @@ public final class OpenApi {
     info.putObject("license").put("name", "Apache-2.0").put("identifier", "Apache-2.0");
     document.putArray("servers").addObject().put("url", "/");
     ArrayNode security = document.putArray("security");
-    for (Operation operation : operations) {
+    for (HttpOperation operation : operations) {
       String method = operation.method().name().toLowerCase(Locale.ROOT);
       ObjectNode path =
           document.withObjectProperty("paths").withObjectProperty(operation.template());
@@ -80,14 +80,14 @@ public final class OpenApi {
     return document;
   }
 
-  private static void describe(Operation operation, ObjectNode json, JsonSchemas schemas) {
-    Operation.Contract contract = operation.contract();
+  private static void describe(HttpOperation operation, ObjectNode json, JsonSchemas schemas) {
+    HttpOperation.Contract contract = operation.contract();
     json.put("operationId", contract.id()).put("summary", operation.summary());
     ArrayNode parameters = json.putArray("parameters");
     for (String name : operation.pathParams()) {
       parameter(parameters, name, "path").put("required", true);
     }
-    for (Operation.Query query : operation.queries()) {
+    for (HttpOperation.Query query : operation.queries()) {
       parameter(parameters, query.name(), "query").put("description", query.meaning());
     }
     // A generated client sends the first media type.
@@ -100,7 +100,7 @@ public final class OpenApi {
           type,
           type.equals(Answer.JSON) ? schemas.of(contract.request().orElseThrow()) : raw(type));
     }
-    boolean isPost = operation.method() == Operation.Method.POST;
+    boolean isPost = operation.method() == HttpOperation.Method.POST;
     ObjectNode success = response(json, isPost ? "202" : "200", isPost ? "Accepted" : "OK");
     describeSuccess(contract, success, schemas);
     if (contract.responses().contains(ReadyJson.class)) {
@@ -119,7 +119,7 @@ public final class OpenApi {
   }
 
   private static void describeSuccess(
-      Operation.Contract contract, ObjectNode success, JsonSchemas schemas) {
+      HttpOperation.Contract contract, ObjectNode success, JsonSchemas schemas) {
     if (contract.mediaType().filter(EventStream.MEDIA_TYPE::equals).isPresent()) {
       success.put(
           "description", "Server-sent events. x-event-data lists the schemas of their data.");

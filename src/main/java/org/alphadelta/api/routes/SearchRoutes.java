@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.HistoryApi.MatchJson;
 import org.alphadelta.api.json.HistoryApi.MatchesJson;
@@ -30,9 +30,10 @@ import org.alphadelta.ledger.Account;
 public record SearchRoutes(NodePort node) {
   private static final int MAX_COMPLETIONS = 4;
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get("/v1/search", "Find a block, transaction, proposal or account", this::search)
+        HttpOperation.get(
+                "/v1/search", "Find a block, transaction, proposal or account", this::search)
             .named("search", MatchesJson.class)
             .with("q", "A height, a hash, an id, an address or a public key."));
   }
@@ -45,7 +46,7 @@ public record SearchRoutes(NodePort node) {
     for (GenesisPairId pair : pairs.reversed()) {
       for (ChainKind kind : ChainKind.values()) {
         Optional<LedgerView> view =
-            node.read(PairName.of(pair), kind, open -> open).toCompletableFuture().join();
+            node.read(PairSelector.of(pair), kind, open -> open).toCompletableFuture().join();
         view.ifPresent(
             open -> readings(open, text).forEach(one -> matches.addAll(inChain(open, one))));
         if (matches.isEmpty() && pair.equals(pairs.getFirst())) {

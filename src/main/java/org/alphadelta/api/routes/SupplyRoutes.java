@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.StateApi.SupplyJson;
@@ -30,9 +30,9 @@ public final class SupplyRoutes {
     this.client = client;
   }
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get(
+        HttpOperation.get(
                 "/{network}/{chain}/supply",
                 "Get the number of accounts and the sum of their balances",
                 this::supply)

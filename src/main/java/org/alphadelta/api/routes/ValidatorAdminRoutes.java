@@ -12,7 +12,7 @@ import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
@@ -56,17 +56,18 @@ import org.alphadelta.ledger.Transaction;
  */
 record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
   private static final String PATH = "/v1/admin/validators";
-  private static final Operation.Body SMALL = new Operation.Body(List.of(Answer.JSON), 4 * 1024);
+  private static final HttpOperation.Body SMALL =
+      new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
 
   /** More than the transactions of one sender that a mempool holds. */
   private static final int MAX_PENDING = 2_000;
 
-  List<Operation> endpoints() {
+  List<HttpOperation> endpoints() {
     return List.of(
         post(
                 "/application",
                 "Sign an application to join the committee",
-                Operation.Body.NONE,
+                HttpOperation.Body.NONE,
                 this::apply)
             .named("signApplication", ApplicationJson.class)
             .with("name", "The name that the validator asks for. Default: none."),
@@ -76,21 +77,21 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
         post("/changes/{change}/vote", "Vote on a validator change", SMALL, this::vote)
             .named("voteOnValidatorChange", SubmittedChangeJson.class)
             .accepting(ChangeVoteRequestJson.class),
-        post("/rotation", "Give this validator a new key", Operation.Body.NONE, this::rotate)
+        post("/rotation", "Give this validator a new key", HttpOperation.Body.NONE, this::rotate)
             .named("rotateKey", SubmittedChangeJson.class),
         post("/departure", "Take this validator out of the committee", SMALL, this::leave)
             .named("leaveCommittee", SubmittedChangeJson.class)
             .accepting(DepartureRequestJson.class),
-        Operation.get(
+        HttpOperation.get(
                 PATH + "/keys",
                 "List this validator's keys, and why each is still needed",
                 this::ownKeys)
             .named("listOwnKeys", OwnKeysJson.class));
   }
 
-  private static Operation post(
-      String path, String summary, Operation.Body body, Function<Call, Record> command) {
-    return Operation.post(
+  private static HttpOperation post(
+      String path, String summary, HttpOperation.Body body, Function<Call, Record> command) {
+    return HttpOperation.post(
         PATH + path,
         summary,
         body,

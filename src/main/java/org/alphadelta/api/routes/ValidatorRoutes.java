@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
@@ -39,22 +39,22 @@ public record ValidatorRoutes(NodeClient client) {
   /** The most changes in one response. */
   static final int PAGE = 50;
 
-  public List<Operation> endpoints() {
+  public List<HttpOperation> endpoints() {
     return List.of(
-        Operation.get("/v1/validators", "List the validators of both chains", this::validators)
+        HttpOperation.get("/v1/validators", "List the validators of both chains", this::validators)
             .named("listValidators", ValidatorsJson.class),
-        Operation.get(
+        HttpOperation.get(
                 "/v1/validators/names",
                 "List the names of present and former validators",
                 this::names)
             .named("listValidatorNames", NamesJson.class),
-        Operation.get(
+        HttpOperation.get(
                 "/v1/validators/changes", "List the validator changes, newest first", this::changes)
             .named("listValidatorChanges", ChangeListJson.class)
             .with("status", "Only the changes with this status, such as open or effective.")
             .with("skip", "The number of changes to leave out. Default: 0.")
             .ofPair(),
-        Operation.get(
+        HttpOperation.get(
                 "/v1/validators/changes/{change}",
                 "Get a validator change with its tally and this node's quorum check",
                 this::change)
@@ -64,7 +64,7 @@ public record ValidatorRoutes(NodeClient client) {
 
   private CompletionStage<Answer> validators(Call call) {
     Optional<CommitteeView> alpha =
-        open(PairName.RUNNING, ChainKind.ALPHA).map(view -> CommitteeView.of(client, view));
+        open(PairSelector.RUNNING, ChainKind.ALPHA).map(view -> CommitteeView.of(client, view));
     NetworkId network = client.node().network();
     ValidatorChanges changes = alpha.map(CommitteeView::changes).orElse(ValidatorChanges.EMPTY);
     return CompletableFuture.completedFuture(
@@ -73,7 +73,8 @@ public record ValidatorRoutes(NodeClient client) {
                 alpha.map(view -> members(view.alpha(), view)),
                 alpha.flatMap(
                     view ->
-                        open(PairName.RUNNING, ChainKind.DELTA).map(delta -> members(delta, view))),
+                        open(PairSelector.RUNNING, ChainKind.DELTA)
+                            .map(delta -> members(delta, view))),
                 changes.scheduled().map(one -> ChangeJson.of(network, one)),
                 Json.list(changes.open(), one -> ChangeJson.of(network, one)))));
   }
@@ -90,7 +91,7 @@ public record ValidatorRoutes(NodeClient client) {
         .toList();
   }
 
-  private Optional<LedgerView> open(PairName pair, ChainKind kind) {
+  private Optional<LedgerView> open(PairSelector pair, ChainKind kind) {
     return client.node().read(pair, kind, view -> view).toCompletableFuture().join();
   }
 
@@ -158,7 +159,8 @@ public record ValidatorRoutes(NodeClient client) {
     CommitteeView view = CommitteeView.read(client, call);
     ChangeProposal proposal = view.change(id);
     ChainId chain = view.alpha().chain();
-    PairName pair = new PairName(Optional.of(chain.network()), Optional.of(chain.generation()));
+    PairSelector pair =
+        new PairSelector(Optional.of(chain.network()), Optional.of(chain.generation()));
     return CompletableFuture.completedFuture(
         Answer.ok(
             new ChangeDetailJson(

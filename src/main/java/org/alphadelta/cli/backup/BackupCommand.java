@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.backup.BackupArchive;
-import org.alphadelta.backup.Destination;
 import org.alphadelta.backup.HomeCheck;
 import org.alphadelta.backup.MoveTicket;
+import org.alphadelta.backup.RestoreTarget;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
@@ -110,7 +110,7 @@ public final class BackupCommand extends CommandGroup {
     protected int run() throws IOException {
       HomeLayout layout = new HomeLayout(home.path());
       HomeFiles.requireAccess(layout.home());
-      Destination.requireHomeOrNew(layout);
+      RestoreTarget.requireHomeOrNew(layout);
       SharedRecords.requireNone(layout);
       HomeFiles.privateDirectory(layout.home());
       try (HomeLock lock = HomeLock.require(layout)) {

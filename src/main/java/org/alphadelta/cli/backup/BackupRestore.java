@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import org.alphadelta.backup.BackupArchive;
-import org.alphadelta.backup.Destination;
 import org.alphadelta.backup.Restore;
+import org.alphadelta.backup.RestoreTarget;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
@@ -52,7 +52,7 @@ final class BackupRestore extends ContextCommand {
   protected int run() throws IOException, ConfigException {
     HomeLayout layout = new HomeLayout(home.path());
     HomeFiles.requireAccess(layout.home());
-    Destination.requireHomeOrNew(layout);
+    RestoreTarget.requireHomeOrNew(layout);
     Optional<HomeLock.InUse> running =
         HomeLock.heldBy(layout).or(() -> HomeLock.heldBy(layout.archive()));
     if (running.isPresent()) {
@@ -100,7 +100,7 @@ final class BackupRestore extends ContextCommand {
       throws IOException, ConfigException {
     Home existing = new Home(layout.home());
     var to =
-        new Destination(
+        new RestoreTarget(
             layout,
             existing.exists()
                 ? Optional.of(HomeFiles.config(existing, context).network())

@@ -94,7 +94,7 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
    * @param deletions messages about records that an operator has pruned, which are reported first
    * @return whether the journal is damaged
    */
-  boolean report(CheckedRecords read, List<String> deletions, Consumer<String> say) {
+  boolean report(ContinuityCheck read, List<String> deletions, Consumer<String> say) {
     deletions.forEach(say);
     read.faults().forEach(say);
     findings.stream().map(Finding::sentence).forEach(say);

@@ -62,8 +62,8 @@ final class JournalDiff extends ContextCommand {
   protected int run() throws IOException {
     Journal a = Journal.of(one, context);
     Journal b = Journal.of(other, context);
-    CheckedRecords ofA = new CheckedRecords(a.counted(progress()).source());
-    CheckedRecords ofB = new CheckedRecords(b.counted(progress()).source());
+    ContinuityCheck ofA = new ContinuityCheck(a.counted(progress()).source());
+    ContinuityCheck ofB = new ContinuityCheck(b.counted(progress()).source());
     // Use one address format for both journals, even if they started on different networks.
     EventCodecs codecs = Story.named(Story.named(context.codecs(), ofB), ofA);
     DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);

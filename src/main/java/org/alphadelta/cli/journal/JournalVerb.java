@@ -52,7 +52,7 @@ abstract class JournalVerb extends ContextCommand {
     Journal journal = journal();
     codecs = Story.named(codecs, journal.source());
     List<String> deletions = journal.deletions(codecs);
-    CheckedRecords read = new CheckedRecords(journal.source());
+    ContinuityCheck read = new ContinuityCheck(journal.source());
     int exitCode;
     boolean isWrong;
     try {

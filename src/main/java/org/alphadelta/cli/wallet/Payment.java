@@ -18,7 +18,7 @@ import org.alphadelta.ledger.Transaction;
  */
 final class Payment {
   private final Delivery delivery;
-  private final Preflight preflight;
+  private final PaymentChecks preflight;
   private final ProvenChains chains;
   private final TransferOptions options;
   private final TransferPublic terms;
@@ -30,7 +30,7 @@ final class Payment {
 
   /** {@code lock} keeps the commands of one machine from choosing the same sequence number. */
   Payment(
-      Preflight preflight,
+      PaymentChecks preflight,
       TransferOptions options,
       TransferPublic terms,
       Supplier<Closeable> lock) {
@@ -53,7 +53,7 @@ final class Payment {
   TransactionReport pay() throws IOException, InterruptedException {
     Deadline deadline = delivery.fates().deadline();
     Optional<Lost> lost = Optional.empty();
-    Preflight.Look look;
+    PaymentChecks.Look look;
     do {
       look = preflight.look(options.chain(), terms);
       ProvenChain chain = look.chain();
@@ -84,7 +84,7 @@ final class Payment {
       return Verdicts.report(lost.get().transaction(), lost.get().fate());
     }
     preflight.requireOpen(look.chain());
-    throw deadline.exceeded("the node to take the transfer", Preflight.UNPAID);
+    throw deadline.exceeded("the node to take the transfer", PaymentChecks.UNPAID);
   }
 
   /**
@@ -117,7 +117,7 @@ final class Payment {
       long next = Math.max(0, sender.get().nextSequence());
       long sequence = lost.map(last -> sequenceAfter(last, next)).orElse(next);
       Transaction transaction = draft(chain, sequence);
-      Preflight.requireUnexpired(chain, terms);
+      PaymentChecks.requireUnexpired(chain, terms);
       // The transfer that has taken the credits may be a pending one with the same idempotency key.
       if (sequence > next
           || (terms.idempotent()

@@ -62,8 +62,8 @@ final class SendOptions {
   }
 
   /** Starts the time limit. */
-  Preflight start(ProvenChains chains, Payer payer, Shell shell) {
-    return new Preflight(
+  PaymentChecks start(ProvenChains chains, Payer payer, Shell shell) {
+    return new PaymentChecks(
         new Delivery(new Fates(chains, inclusion.start()), payer, inclusion.isWanted(), shell),
         keySince,
         afterSplit);

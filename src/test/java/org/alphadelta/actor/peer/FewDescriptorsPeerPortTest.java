@@ -32,7 +32,7 @@ class FewDescriptorsPeerPortTest {
     Path log = directory.resolve("log");
     Process process =
         FewDescriptorsProcess.start(
-            FewDescriptors.class, log, directory.resolve("home").toString());
+            ExhaustedPeerPort.class, log, directory.resolve("home").toString());
     try (BufferedReader out = process.inputReader(StandardCharsets.US_ASCII)) {
       int port = Integer.parseInt(out.readLine().replace("port ", ""));
       // Load the connection classes now, because class files cannot be opened later.

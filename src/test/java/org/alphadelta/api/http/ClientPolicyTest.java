@@ -44,10 +44,11 @@ class ClientPolicyTest {
   private final RouteTable routes =
       new RouteTable(
           List.of(
-              Operation.get("/livez", "", call -> CompletableFuture.completedFuture(DONE)).vital(),
-              Operation.get("/quick", "", call -> CompletableFuture.completedFuture(DONE)),
-              Operation.get("/held", "", call -> held),
-              Operation.get("/stream", "", call -> CompletableFuture.completedFuture(STREAM))));
+              HttpOperation.get("/livez", "", call -> CompletableFuture.completedFuture(DONE))
+                  .vital(),
+              HttpOperation.get("/quick", "", call -> CompletableFuture.completedFuture(DONE)),
+              HttpOperation.get("/held", "", call -> held),
+              HttpOperation.get("/stream", "", call -> CompletableFuture.completedFuture(STREAM))));
   private final ClientPolicy policy =
       new ClientPolicy(
           new TrustedProxies(List.of(AddressBlock.parse(PROXY).orElseThrow()), ClientHeader.EITHER),

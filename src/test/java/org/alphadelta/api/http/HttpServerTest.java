@@ -41,17 +41,20 @@ class HttpServerTest {
       new HttpGateway(
           new RouteTable(
               List.of(
-                  Operation.get("/livez", "", call -> done("alive")).vital(),
-                  Operation.get("/small", "", call -> done("small")),
-                  Operation.get("/echo/{a}/{b}", "", call -> done(call.segments().toString())),
-                  Operation.get("/large", "", call -> LARGE_ANSWER),
-                  Operation.get("/never", "", call -> never),
-                  Operation.post(
-                      "/never", "", new Operation.Body(List.of("text/plain"), 100), call -> never),
-                  Operation.post(
+                  HttpOperation.get("/livez", "", call -> done("alive")).vital(),
+                  HttpOperation.get("/small", "", call -> done("small")),
+                  HttpOperation.get("/echo/{a}/{b}", "", call -> done(call.segments().toString())),
+                  HttpOperation.get("/large", "", call -> LARGE_ANSWER),
+                  HttpOperation.get("/never", "", call -> never),
+                  HttpOperation.post(
+                      "/never",
+                      "",
+                      new HttpOperation.Body(List.of("text/plain"), 100),
+                      call -> never),
+                  HttpOperation.post(
                       "/body",
                       "",
-                      new Operation.Body(List.of("text/plain"), 100),
+                      new HttpOperation.Body(List.of("text/plain"), 100),
                       call -> done(call.body().utf8())))),
           authorization -> authorization.filter(a -> !a.equals(TOKEN)).map(a -> Answer.ok(a)));
   private final HttpServer server =

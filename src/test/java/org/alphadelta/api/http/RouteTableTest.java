@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Isolated("reads the log of the process")
 class RouteTableTest {
-  private final List<Operation> operations =
+  private final List<HttpOperation> operations =
       RestServer.endpoints(new FakeNode(), NodeEvents.codecs(), List.of());
   private final RouteTable routes = new RouteTable(operations);
 
@@ -48,7 +48,7 @@ class RouteTableTest {
 
   @Test
   void noRouteHidesAnother() {
-    for (Operation operation : operations) {
+    for (HttpOperation operation : operations) {
       assertThat(route(operation.method().name(), operation.templateSegments()).operation())
           .isEqualTo(operation);
     }
@@ -60,8 +60,8 @@ class RouteTableTest {
 
   @Test
   void aFailureThatClientsCauseAtWillIsLoggedOnceAMinute() {
-    Operation failing =
-        Operation.get(
+    HttpOperation failing =
+        HttpOperation.get(
             "/failing",
             "",
             call -> {

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class BrowsingRoutesTest {
   private final Memory journal = new Memory();
-  private final List<Operation> routes = new BrowsingRoutes(journal).endpoints();
+  private final List<HttpOperation> routes = new BrowsingRoutes(journal).endpoints();
 
   @Test
   void pagesInBothDirectionsInTheOrderOfTheCommandLine() {
@@ -243,8 +243,8 @@ class BrowsingRoutesTest {
         parts.size() == 1
             ? Map.of()
             : Splitter.on('&').withKeyValueSeparator('=').split(parts.getLast());
-    for (Operation route : routes) {
-      Optional<Map<String, String>> places = Operation.match(route.templateSegments(), path);
+    for (HttpOperation route : routes) {
+      Optional<Map<String, String>> places = HttpOperation.match(route.templateSegments(), path);
       if (places.isPresent()) {
         Call call =
             new Call("GET", path, places.get(), query, "", Bytes.EMPTY, Optional.empty(), false);

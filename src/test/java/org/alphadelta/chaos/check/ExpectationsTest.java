@@ -172,7 +172,7 @@ class ExpectationsTest {
     Property oneBlock =
         new NamedProperty("one-block", "") {
           @Override
-          public void onBlock(FinalBlock block, RunFacts facts, Findings findings) {
+          public void onBlock(FinalBlock block, RunFacts facts, PropertyFindings findings) {
             if (block.height() > 1) {
               findings.violation("There is a second block.", block.node());
             }
@@ -181,7 +181,7 @@ class ExpectationsTest {
     Property broken =
         new NamedProperty("broken", "") {
           @Override
-          public void onEvent(Event event, RunFacts facts, Findings findings) {
+          public void onEvent(Event event, RunFacts facts, PropertyFindings findings) {
             throw new AssertionError("a bug");
           }
         };

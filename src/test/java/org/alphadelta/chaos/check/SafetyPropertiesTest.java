@@ -245,7 +245,7 @@ class SafetyPropertiesTest {
     ChainState before = facts.chain(ALPHA).state().orElseThrow();
     ChainState after =
         before.with(new TreeMap<>(Map.of(key("v2"), new Account(1_005, 0))), before.governance());
-    Findings findings = new Findings(facts);
+    PropertyFindings findings = new PropertyFindings(facts);
     new CreditsConserved()
         .onBlock(
             new FinalBlock(

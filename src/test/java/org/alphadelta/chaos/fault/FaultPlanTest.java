@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.Catalog;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the plan together with its {@link RuleSchedule}, on a hand-made history. */
 class FaultPlanTest implements Scheduler, Machines {
-  private final History history = new History();
+  private final RunHistory history = new RunHistory();
   private final NavigableMap<Long, List<Runnable>> timers = new TreeMap<>();
   private final List<String> calls = new ArrayList<>();
   private long now;

@@ -17,8 +17,8 @@ import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.check.FinalBlock;
-import org.alphadelta.chaos.check.Findings;
 import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MessageKind;
@@ -71,7 +71,7 @@ class ChaosRunTest {
     }
 
     @Override
-    public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
       findings.violation("There is a block.");
     }
   }

@@ -236,7 +236,7 @@ class ScenarioReaderTest {
 
   @Test
   void refusesHugeAndDeepFiles() {
-    assertThat(problems("#".repeat(Limits.CHARACTERS + 1))).hasSize(1);
+    assertThat(problems("#".repeat(ScenarioLimits.CHARACTERS + 1))).hasSize(1);
     assertThat(problems("seed = " + "[".repeat(100_000))).hasSize(1);
   }
 }

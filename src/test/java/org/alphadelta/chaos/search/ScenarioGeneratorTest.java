@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.Quorum;
@@ -84,7 +84,7 @@ class ScenarioGeneratorTest {
             SIGNERS.get(3),
             GENERATOR.brief(new Dice(1)))) {
       assertThat(FakeRunner.read(ScenarioWriter.write(scenario)))
-          .isEqualTo(Draft.of(scenario, d -> d.name = "test"));
+          .isEqualTo(ScenarioDraft.of(scenario, d -> d.name = "test"));
     }
   }
 }

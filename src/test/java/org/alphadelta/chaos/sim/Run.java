@@ -12,8 +12,8 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
@@ -40,7 +40,7 @@ record Run(List<Entry> entries, Result result) {
     VerificationCache cache = new VerificationCache(caching);
     Checker checker = new Checker(scenario, cache, List.of());
     List<Entry> entries = new ArrayList<>();
-    History history = new History();
+    RunHistory history = new RunHistory();
     history.subscribe(entries::add);
     history.subscribe(checker);
     Simulator.run(

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.cli.client.ProofCase.Node;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
@@ -39,11 +39,11 @@ class LightClientTest {
 
   @TempDir private Path directory;
   private final Cli cli = new Cli();
-  private FakeNode server;
+  private StubServer server;
 
   @BeforeEach
   void startsTheServer() throws IOException {
-    server = new FakeNode();
+    server = new StubServer();
   }
 
   @AfterEach

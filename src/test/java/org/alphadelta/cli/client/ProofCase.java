@@ -23,7 +23,7 @@ import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
-import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
@@ -120,7 +120,7 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
       return responses;
     }
 
-    public NodeHttpClient serve(FakeNode server) {
+    public NodeHttpClient serve(StubServer server) {
       responses().forEach((path, body) -> server.on("GET " + path, 200, body));
       return NodeHttpClient.at(URI.create(server.url()));
     }

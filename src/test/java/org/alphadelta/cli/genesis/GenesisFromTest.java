@@ -14,8 +14,8 @@ import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.FakeNode;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -45,7 +45,7 @@ class GenesisFromTest {
           Optional.empty());
 
   @TempDir private Path out;
-  private FakeNode node;
+  private StubServer node;
 
   private static GenesisParameters parameters(ChainKind kind, ChainParameters chain) {
     return GenesisParameters.of(
@@ -54,7 +54,7 @@ class GenesisFromTest {
 
   @BeforeEach
   void startsANode() throws IOException {
-    node = new FakeNode().on("GET /network/genesis", GenesisPairJson.of(SOURCE));
+    node = new StubServer().on("GET /network/genesis", GenesisPairJson.of(SOURCE));
     membersAre(SOURCE.committee());
   }
 

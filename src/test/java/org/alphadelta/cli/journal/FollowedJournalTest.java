@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.FakeNode;
 import org.alphadelta.cli.JournalHome;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.inspect.Histories;
@@ -34,9 +34,10 @@ class FollowedJournalTest {
   @TempDir private Path directory;
 
   /** Starts a fake node in this home that serves the given records of the ratifier stream. */
-  private FakeNode node(HomeLayout home, List<JournalRecord> ratifier) throws IOException {
-    FakeNode node =
-        new FakeNode().otherwise(200, Json.write(new RecordsJson("ratifier", 1, List.of())).utf8());
+  private StubServer node(HomeLayout home, List<JournalRecord> ratifier) throws IOException {
+    StubServer node =
+        new StubServer()
+            .otherwise(200, Json.write(new RecordsJson("ratifier", 1, List.of())).utf8());
     node.on("GET /v1/admin/journal/streams", 200, "{\"streams\":[\"ratifier\"]}");
     for (JournalRecord record : ratifier) {
       RecordsJson page =
@@ -60,12 +61,12 @@ class FollowedJournalTest {
             () -> new Cli().root(cli.shell().out(), cli.shell().err()).execute(follow));
     await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 1);
     try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(home)).lock()) {
-      try (FakeNode first = node(home, ratifier.subList(0, 2))) {
+      try (StubServer first = node(home, ratifier.subList(0, 2))) {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 2);
         Files.delete(home.admin());
         await().atMost(PATIENCE).until(() -> cli.err().contains("adn start"));
       }
-      try (FakeNode second = node(home, ratifier)) {
+      try (StubServer second = node(home, ratifier)) {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 3);
       }
       await().atMost(PATIENCE).until(() -> cli.err().lines().count() == 2);

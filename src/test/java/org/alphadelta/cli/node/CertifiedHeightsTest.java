@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.cli.FakeNode;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.cli.client.ProofCase;
 import org.alphadelta.cli.client.ProofCase.Node;
 import org.alphadelta.config.PinFile;
@@ -33,8 +33,8 @@ class CertifiedHeightsTest {
     StringWriter notes = new StringWriter();
     PrintWriter out = new PrintWriter(notes, true);
     Shell shell = new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom());
-    try (FakeNode liar = new FakeNode();
-        FakeNode honest = new FakeNode()) {
+    try (StubServer liar = new StubServer();
+        StubServer honest = new StubServer()) {
       var heights =
           new CertifiedHeights(
               List.of(

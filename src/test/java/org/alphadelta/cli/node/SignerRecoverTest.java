@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.FakeNode;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.cli.client.ProofCase;
 import org.alphadelta.cli.client.ProofCase.Node;
 import org.alphadelta.config.PinFile;
@@ -57,7 +57,7 @@ class SignerRecoverTest {
 
   private Cli.Outcome recover(String options) throws IOException {
     Path pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pins.of(PAIR)));
-    try (FakeNode node = new FakeNode()) {
+    try (StubServer node = new StubServer()) {
       Node.at(25, ProofCase::real).serve(node);
       return cli.type(
           "signer recover --home %s --pins %s --node %s --wait 0 " + options,

@@ -28,7 +28,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
 import org.alphadelta.api.json.StateApi.SupplyJson;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -78,11 +78,11 @@ class ProposalVerifyTest {
   private final ProposalTerms terms =
       Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false);
   private Optional<SplitProof> split = Optional.empty();
-  private FakeNode node;
+  private StubServer node;
 
   @BeforeEach
   void startsANodeWithTheParametersOfTheTarget() throws IOException {
-    node = new FakeNode();
+    node = new StubServer();
     for (ChainKind kind : ChainKind.values()) {
       Files.write(
           parameters.resolve(kind + ".params"), TARGET.of(kind).parameters().canonical().toArray());

@@ -23,7 +23,7 @@ import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -55,13 +55,13 @@ class AccountShowTest {
 
   private final Cli cli = new Cli();
   private final TestChains chains = Pairs.chains(PAIR);
-  private FakeNode node;
+  private StubServer node;
   private Path pins;
 
   @BeforeEach
   void servesAnAccountWithSevenCreditsOnAlpha(@TempDir Path directory) throws IOException {
     pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pairs.pins(PAIR)));
-    node = new FakeNode();
+    node = new StubServer();
     node.on("GET /network/genesis", GenesisPairJson.of(PAIR))
         .on("GET /network/genesis/hash", PairJson.of(PAIR.id()))
         .on(

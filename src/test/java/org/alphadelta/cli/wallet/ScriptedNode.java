@@ -26,7 +26,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.AdminServer;
 import org.alphadelta.api.RestServer;
 import org.alphadelta.api.RestSettings;
@@ -253,7 +253,8 @@ final class ScriptedNode implements AutoCloseable {
       throws ReflectiveOperationException {
     return switch (method.getName()) {
       case "read" ->
-          CompletableFuture.completedFuture(view((PairName) arguments[0], (ChainKind) arguments[1]))
+          CompletableFuture.completedFuture(
+                  view((PairSelector) arguments[0], (ChainKind) arguments[1]))
               .thenApply(view -> view.map((Function<LedgerView, ?>) arguments[2]));
       case "genesis" ->
           CompletableFuture.completedFuture(
@@ -294,7 +295,7 @@ final class ScriptedNode implements AutoCloseable {
     return new CommandResult.Accepted(signed.id());
   }
 
-  private Optional<LedgerView> view(PairName name, ChainKind kind) {
+  private Optional<LedgerView> view(PairSelector name, ChainKind kind) {
     int wanted = name.generation().orElse(stored.getLast().pair().id().generation());
     return stored.stream()
         .filter(one -> one.pair().id().generation() == wanted)

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.DriverStage;
 import org.alphadelta.consensus.message.KeeperTraces;
 import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Stage;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.consensus.round.ProposalKeeper;
@@ -35,7 +35,7 @@ class BoundsTest {
 
   @Test
   void aRoundHoldsTwoProposalsThatNoQuorumNames() {
-    Stage stage = Stage.ofFour();
+    DriverStage stage = DriverStage.ofFour();
     for (int i = 0; i < MANY; i++) {
       stage.proposal(0, value(i));
     }
@@ -44,7 +44,7 @@ class BoundsTest {
 
   @Test
   void aProposerFillsAFewLaterRounds() {
-    Stage stage = Stage.ofFour();
+    DriverStage stage = DriverStage.ofFour();
     for (int i = 1; i < MANY; i++) {
       stage.proposal(4 * i, value(i));
     }
@@ -55,7 +55,7 @@ class BoundsTest {
 
   @Test
   void aRoundHoldsTwoPolkas() {
-    Stage stage = Stage.ofFour();
+    DriverStage stage = DriverStage.ofFour();
     for (int i = 0; i < MANY; i++) {
       stage.polka(0, value(i), 0, 1, 2);
     }
@@ -123,7 +123,7 @@ class BoundsTest {
 
   @Test
   void aPeerShowsALimitedNumberOfCertificates() {
-    PeerLimits limits = new PeerLimits(Stage.committee(4));
+    PeerLimits limits = new PeerLimits(DriverStage.committee(4));
     long verified =
         IntStream.range(0, MANY).filter(i -> limits.firstShown(outsider(0), i, value(i))).count();
     assertThat(verified).isEqualTo(PeerLimits.MAX_SHOWN);
@@ -132,7 +132,7 @@ class BoundsTest {
 
   @Test
   void aPeerGetsAFewAnswersOfAKind() {
-    PeerLimits limits = new PeerLimits(Stage.committee(4));
+    PeerLimits limits = new PeerLimits(DriverStage.committee(4));
     long answers = IntStream.range(0, MANY).filter(i -> limits.servesHeight(outsider(0))).count();
     assertThat(answers).isEqualTo(PeerLimits.MAX_ANSWERS);
     assertThat(limits.served).hasSize(1);
@@ -140,7 +140,7 @@ class BoundsTest {
 
   @Test
   void onlyMembersCountForLaterRounds() {
-    Committee committee = Stage.committee(4);
+    Committee committee = DriverStage.committee(4);
     PeerLimits limits = new PeerLimits(committee);
     for (int i = 0; i < MANY; i++) {
       for (PublicKey author : committee.keys()) {
@@ -153,7 +153,7 @@ class BoundsTest {
 
   @Test
   void disconnectedPeersLeaveNoState() {
-    PeerLimits limits = new PeerLimits(Stage.committee(4));
+    PeerLimits limits = new PeerLimits(DriverStage.committee(4));
     for (int i = 0; i < MANY; i++) {
       limits.servesHeight(outsider(i));
       limits.firstShown(outsider(i), 0, value(0));
@@ -192,7 +192,7 @@ class BoundsTest {
 
   /** Creates the state of a height with four validators. */
   static HeightState height() {
-    Committee committee = Stage.committee(4);
+    Committee committee = DriverStage.committee(4);
     Driver.Setup setup = new Driver.Setup(1, committee, Proposers.ROTATING, Optional.empty());
     return new HeightState(1, committee, Driver.of(setup));
   }

@@ -1,21 +1,21 @@
 package org.alphadelta.consensus.round;
 
-import static org.alphadelta.consensus.message.Stage.A;
-import static org.alphadelta.consensus.message.Stage.B;
-import static org.alphadelta.consensus.message.Stage.NIL;
-import static org.alphadelta.consensus.message.Stage.VALUE_A;
-import static org.alphadelta.consensus.message.Stage.VALUE_B;
+import static org.alphadelta.consensus.message.DriverStage.A;
+import static org.alphadelta.consensus.message.DriverStage.B;
+import static org.alphadelta.consensus.message.DriverStage.NIL;
+import static org.alphadelta.consensus.message.DriverStage.VALUE_A;
+import static org.alphadelta.consensus.message.DriverStage.VALUE_B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.DriverStage;
 import org.alphadelta.consensus.message.KeeperTraces;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Stage;
 import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.message.VoteType;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 public class DriverStories {
   @Test
   void L14L18_aProposerWithoutValidValueAsksForOne() {
-    new Stage(4, 0)
+    new DriverStage(4, 0)
         .on(new DriverInput.Act(true))
         .says("get value round 0", "arm PROPOSE round 0")
         .is(0, Step.PROPOSE);
@@ -35,7 +35,7 @@ public class DriverStories {
 
   @Test
   void L16L19_aProposerProposesItsValidValueAgainAndCarriesThePolka() {
-    new Stage(4, 1)
+    new DriverStage(4, 1)
         .on(new DriverInput.Act(true))
         .proposed()
         .prevotes(0, VALUE_A, 0, 2, 3)
@@ -47,7 +47,7 @@ public class DriverStories {
 
   @Test
   void L19_theBuiltValueIsProposedOnce() {
-    new Stage(4, 0)
+    new DriverStage(4, 0)
         .on(new DriverInput.Act(true))
         .on(new DriverInput.Built(0, A))
         .says("propose A round 0")
@@ -57,17 +57,17 @@ public class DriverStories {
 
   @Test
   void L21_aNonProposerArmsTheProposeTimer() {
-    new Stage(4, 3).on(new DriverInput.Act(true)).says("arm PROPOSE round 0");
+    new DriverStage(4, 3).on(new DriverInput.Act(true)).says("arm PROPOSE round 0");
   }
 
   @Test
   void L22L24_aValidFreshProposalIsPrevoted() {
-    Stage.ofFour().proposed().says("prevote A round 0").is(0, Step.PREVOTE);
+    DriverStage.ofFour().proposed().says("prevote A round 0").is(0, Step.PREVOTE);
   }
 
   @Test
   void L22_aValueNotYetJudgedIsNotPrevoted() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .proposal(0, A)
         .says()
         .is(0, Step.PROPOSE)
@@ -77,7 +77,7 @@ public class DriverStories {
 
   @Test
   void L22_aProposalOfSomebodyElseIsIgnored() {
-    Stage stage = Stage.ofFour().judged(A, true);
+    DriverStage stage = DriverStage.ofFour().judged(A, true);
     BlockProposal foreign = new BlockProposal(1, 0, A, Optional.empty(), stage.key(2));
     stage
         .on(
@@ -89,22 +89,22 @@ public class DriverStories {
 
   @Test
   void L26_anInvalidFreshProposalGetsNil() {
-    Stage.ofFour().judged(A, false).proposal(0, A).says("prevote nil round 0");
+    DriverStage.ofFour().judged(A, false).proposal(0, A).says("prevote nil round 0");
   }
 
   @Test
   void L23L26_aLockRefusesAnotherFreshValue() {
-    Stage.ofFour().lockedOnA().proposal(1, B).says("prevote nil round 1").locked(0, A);
+    DriverStage.ofFour().lockedOnA().proposal(1, B).says("prevote nil round 1").locked(0, A);
   }
 
   @Test
   void L23_aLockAcceptsItsOwnValue() {
-    Stage.ofFour().lockedOnA().proposal(1, A).says("prevote A round 1");
+    DriverStage.ofFour().lockedOnA().proposal(1, A).says("prevote A round 1");
   }
 
   @Test
   void L28L30_aLaterPolkaUnlocks() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .lockedOnA()
         .proposal(1, B)
         .prevotes(1, VALUE_B, 0, 1, 2)
@@ -120,13 +120,13 @@ public class DriverStories {
 
   @Test
   void L29_aPolkaOfTheLockedRoundForTheLockedValueIsEnough() {
-    Stage.ofFour().lockedOnA().proposedAgain(1, A, 0).says("prevote A round 1");
+    DriverStage.ofFour().lockedOnA().proposedAgain(1, A, 0).says("prevote A round 1");
   }
 
   /** The validator is locked on B in round 1. A is proposed again with its polka from round 0. */
   @Test
   void L29L32_anEarlierPolkaDoesNotUnlock() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, true)
         .judged(B, true)
         .polka(0, A, 0, 1, 2)
@@ -142,12 +142,15 @@ public class DriverStories {
 
   @Test
   void L28_validRoundWithoutPolkaDoesNothing() {
-    Stage.ofFour().awaitsThePolkaOfA().elapses(TimeoutKind.PROPOSE, 1).says("prevote nil round 1");
+    DriverStage.ofFour()
+        .awaitsThePolkaOfA()
+        .elapses(TimeoutKind.PROPOSE, 1)
+        .says("prevote nil round 1");
   }
 
   @Test
   void L32_anInvalidValueProposedAgainGetsNil() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, false)
         .elapses(TimeoutKind.PROPOSE, 0)
         .polka(0, A, 0, 1, 2)
@@ -158,7 +161,7 @@ public class DriverStories {
 
   @Test
   void L34_aQuorumForAnythingArmsThePrevoteTimerOnce() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .elapses(TimeoutKind.PROPOSE, 0)
         .prevotes(0, VALUE_A, 0)
         .says()
@@ -170,7 +173,7 @@ public class DriverStories {
 
   @Test
   void L36_aPolkaLocksAndPrecommits() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .proposed()
         .prevotes(0, VALUE_A, 0, 1)
         .says()
@@ -183,7 +186,7 @@ public class DriverStories {
 
   @Test
   void L36_aPolkaBeforeTheProposalWaitsForIt() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .elapses(TimeoutKind.PROPOSE, 0)
         .prevotes(0, VALUE_A, 0, 1, 2)
         .says("arm PREVOTE round 0")
@@ -196,7 +199,7 @@ public class DriverStories {
 
   @Test
   void L37L42_afterPrecommitAPolkaOnlySetsTheValidValue() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .proposed()
         .prevotes(0, NIL, 0)
         .prevotes(0, VALUE_A, 1, 2)
@@ -210,7 +213,7 @@ public class DriverStories {
 
   @Test
   void L37_inStepProposeAPolkaDoesNotLock() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .prevotes(0, VALUE_A, 0, 1, 2)
         .says()
         .is(0, Step.PROPOSE)
@@ -221,7 +224,7 @@ public class DriverStories {
 
   @Test
   void L44_aNilPolkaPrecommitsNilAndKeepsTheLock() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .lockedOnA()
         .elapses(TimeoutKind.PROPOSE, 1)
         .prevotes(1, NIL, 0, 1, 2)
@@ -231,7 +234,7 @@ public class DriverStories {
 
   @Test
   void L47_nilAndValuesCountTogetherInAnyStepOnce() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .precommits(0, NIL, 0)
         .precommits(0, VALUE_A, 1)
         .says()
@@ -244,7 +247,7 @@ public class DriverStories {
 
   @Test
   void L49_decidesThisRound() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .proposed()
         .precommits(0, VALUE_A, 0, 1)
         .neverSays("decide A round 0")
@@ -255,12 +258,12 @@ public class DriverStories {
 
   @Test
   void L49_decidesAPastRound() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .lockedOnA()
         .elapses(TimeoutKind.PROPOSE, 1)
         .is(1, Step.PREVOTE)
-        .on(new DriverInput.VoteSeen(Stage.ofFour().vote(VoteType.PRECOMMIT, 0, VALUE_A, 3)));
-    Stage late = Stage.ofFour().proposed().precommits(0, VALUE_A, 0, 1);
+        .on(new DriverInput.VoteSeen(DriverStage.ofFour().vote(VoteType.PRECOMMIT, 0, VALUE_A, 3)));
+    DriverStage late = DriverStage.ofFour().proposed().precommits(0, VALUE_A, 0, 1);
     late.elapses(TimeoutKind.PROPOSE, 0)
         .prevotes(1, NIL, 0, 1)
         .is(1, Step.PROPOSE)
@@ -270,7 +273,7 @@ public class DriverStories {
 
   @Test
   void L49_decidesAFutureRound() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, true)
         .proposal(5, A)
         .precommits(5, VALUE_A, 0)
@@ -281,7 +284,7 @@ public class DriverStories {
 
   @Test
   void L49_needsTheProposalOfThatRound() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, true)
         .precommits(0, VALUE_A, 0, 1, 2)
         .says("arm PRECOMMIT round 0")
@@ -291,7 +294,7 @@ public class DriverStories {
 
   @Test
   void L49_anInvalidValueIsNeverDecidedButReported() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, false)
         .proposal(0, A)
         .precommits(0, VALUE_A, 0, 1, 2)
@@ -301,17 +304,17 @@ public class DriverStories {
 
   @Test
   void L55_moreThanAThirdInALaterRoundSkips() {
-    Stage.ofFour().prevotes(6, NIL, 0).says().precommits(6, VALUE_A, 1).enters(6);
+    DriverStage.ofFour().prevotes(6, NIL, 0).says().precommits(6, VALUE_A, 1).enters(6);
   }
 
   @Test
   void L55_oneValidatorWithTwoVotesDoesNotSkip() {
-    Stage.ofFour().prevotes(7, NIL, 0).precommits(7, NIL, 0).says().is(0, Step.PROPOSE);
+    DriverStage.ofFour().prevotes(7, NIL, 0).precommits(7, NIL, 0).says().is(0, Step.PROPOSE);
   }
 
   @Test
   void L55_exactlyAThirdDoesNotSkip() {
-    new Stage(6, 5)
+    new DriverStage(6, 5)
         .on(new DriverInput.Act(true))
         .prevotes(3, NIL, 0, 1)
         .is(0, Step.PROPOSE)
@@ -321,12 +324,15 @@ public class DriverStories {
 
   @Test
   void L57_theProposeTimerPrevotesNil() {
-    Stage.ofFour().elapses(TimeoutKind.PROPOSE, 0).says("prevote nil round 0").is(0, Step.PREVOTE);
+    DriverStage.ofFour()
+        .elapses(TimeoutKind.PROPOSE, 0)
+        .says("prevote nil round 0")
+        .is(0, Step.PREVOTE);
   }
 
   @Test
   void L61_thePrevoteTimerPrecommitsNil() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .elapses(TimeoutKind.PROPOSE, 0)
         .prevotes(0, VALUE_A, 0, 1)
         .prevotes(0, NIL, 2)
@@ -337,12 +343,12 @@ public class DriverStories {
 
   @Test
   void L65_thePrecommitTimerEntersTheNextRound() {
-    Stage.ofFour().elapses(TimeoutKind.PRECOMMIT, 0).enters(1);
+    DriverStage.ofFour().elapses(TimeoutKind.PRECOMMIT, 0).enters(1);
   }
 
   @Test
   void rule1_exactlyTwoThirdsIsNoQuorum() {
-    new Stage(6, 5)
+    new DriverStage(6, 5)
         .on(new DriverInput.Act(true))
         .proposed()
         .prevotes(0, VALUE_A, 0, 1, 2, 3)
@@ -354,7 +360,7 @@ public class DriverStories {
 
   @Test
   void rule2_theSecondVoteIsEvidenceAndNoWeight() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .proposed()
         .prevotes(0, NIL, 0)
         .prevotes(0, VALUE_A, 0)
@@ -366,11 +372,11 @@ public class DriverStories {
 
   @Test
   void rule4_aCommitQuorumGoesBeforeASkip() {
-    VoteKeeper keeper = VoteKeeper.of(Stage.committee(1));
-    SignedVote vote = new Stage(1, 0).vote(VoteType.PRECOMMIT, 4, VALUE_A, 0);
+    VoteKeeper keeper = VoteKeeper.of(DriverStage.committee(1));
+    SignedVote vote = new DriverStage(1, 0).vote(VoteType.PRECOMMIT, 4, VALUE_A, 0);
     assertThat(keeper.add(vote, Optional.of(0)).threshold())
         .contains(new Threshold.PrecommitValue(4, A));
-    SignedVote prevote = new Stage(1, 0).vote(VoteType.PREVOTE, 4, VALUE_A, 0);
+    SignedVote prevote = new DriverStage(1, 0).vote(VoteType.PREVOTE, 4, VALUE_A, 0);
     assertThat(keeper.add(prevote, Optional.of(0)).threshold()).contains(new Threshold.Skip(4));
     assertThat(keeper.add(prevote, Optional.of(4)).threshold())
         .contains(new Threshold.PolkaValue(4, A));
@@ -378,7 +384,7 @@ public class DriverStories {
 
   @Test
   void rule9_twoProposalsOfOneRoundAndTheSecondIsDecided() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, true)
         .judged(B, true)
         .proposal(0, A)
@@ -393,7 +399,7 @@ public class DriverStories {
 
   @Test
   void rule10_votesThatCameBeforeTheRoundCount() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, true)
         .proposal(1, A)
         .prevotes(1, VALUE_A, 0)
@@ -406,7 +412,7 @@ public class DriverStories {
 
   @Test
   void rule11_staleTimersAreIgnored() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .elapses(TimeoutKind.PRECOMMIT, 0)
         .is(1, Step.PROPOSE)
         .elapses(TimeoutKind.PROPOSE, 0)
@@ -420,7 +426,7 @@ public class DriverStories {
 
   @Test
   void rule12_nothingHappensAfterTheDecision() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, true)
         .judged(B, true)
         .proposal(0, A)
@@ -436,7 +442,7 @@ public class DriverStories {
 
   @Test
   void rule13_oneValidatorFillsOnlyAFewFutureRounds() {
-    Stage stage = Stage.ofFour();
+    DriverStage stage = DriverStage.ofFour();
     for (int i = 0; i < 50; i++) {
       stage.prevotes(1_000_000_000 + i, NIL, 0);
     }
@@ -446,7 +452,7 @@ public class DriverStories {
 
   @Test
   void rule24_anOwnPrecommitRestoresItsLock() {
-    Stage stage = Stage.ofFour();
+    DriverStage stage = DriverStage.ofFour();
     SignedVote own = stage.vote(VoteType.PRECOMMIT, 2, VALUE_A, 3);
     stage
         .on(new DriverInput.OwnSigned(new OwnMessage.OfVote(own)))
@@ -461,7 +467,7 @@ public class DriverStories {
 
   @Test
   void additionA_aCertificateLetsTheReceiverPrevote() {
-    Stage stage = Stage.ofFour().judged(A, true).elapses(TimeoutKind.PRECOMMIT, 0);
+    DriverStage stage = DriverStage.ofFour().judged(A, true).elapses(TimeoutKind.PRECOMMIT, 0);
     List<SignedVote> votes =
         List.of(
             stage.vote(VoteType.PREVOTE, 0, VALUE_A, 0),
@@ -478,7 +484,7 @@ public class DriverStories {
 
   @Test
   void additionB_aPrecommitFromRoundOneOnShowsItsPolka() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(A, true)
         .elapses(TimeoutKind.PRECOMMIT, 0)
         .proposal(1, A)
@@ -488,7 +494,7 @@ public class DriverStories {
 
   @Test
   void additionB_leavingARoundShowsThePolkaOfTheValidValue() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .proposed()
         .prevotes(0, VALUE_A, 0, 1, 2)
         .neverSays("show polka A round 0")
@@ -498,7 +504,7 @@ public class DriverStories {
 
   @Test
   void additionB_aLatePolkaIsWorthProposing() {
-    new Stage(4, 2)
+    new DriverStage(4, 2)
         .on(new DriverInput.Act(true))
         .elapses(TimeoutKind.PRECOMMIT, 0)
         .polka(0, A, 0, 1, 3)
@@ -515,7 +521,7 @@ public class DriverStories {
    */
   @Test
   void additionB_aHiddenLockIsDissolved() {
-    new Stage(4, 2)
+    new DriverStage(4, 2)
         .on(new DriverInput.Act(true))
         .proposed()
         .says("prevote A round 0")

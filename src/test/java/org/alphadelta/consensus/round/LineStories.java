@@ -1,16 +1,16 @@
 package org.alphadelta.consensus.round;
 
-import static org.alphadelta.consensus.message.Stage.A;
-import static org.alphadelta.consensus.message.Stage.B;
-import static org.alphadelta.consensus.message.Stage.NIL;
-import static org.alphadelta.consensus.message.Stage.VALUE_A;
-import static org.alphadelta.consensus.message.Stage.VALUE_B;
+import static org.alphadelta.consensus.message.DriverStage.A;
+import static org.alphadelta.consensus.message.DriverStage.B;
+import static org.alphadelta.consensus.message.DriverStage.NIL;
+import static org.alphadelta.consensus.message.DriverStage.VALUE_A;
+import static org.alphadelta.consensus.message.DriverStage.VALUE_B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.alphadelta.consensus.message.Stage;
+import org.alphadelta.consensus.message.DriverStage;
 import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.PublicKey;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 public class LineStories {
   @Test
   void L1L9_aHeightBeginsInNoRoundWithNothingLockedOrValid() {
-    RoundState first = new Stage(4, 3).driver().round();
+    RoundState first = new DriverStage(4, 3).driver().round();
     assertThat(first).isEqualTo(RoundState.initial(1));
     assertThat(first.round()).isEmpty();
     assertThat(first.locked()).isEmpty();
@@ -33,7 +33,7 @@ public class LineStories {
 
   @Test
   void L10L13_theFirstRoundIsZeroAndNothingIsSentBefore() {
-    new Stage(4, 3)
+    new DriverStage(4, 3)
         .proposed()
         .says()
         .isUnstarted()
@@ -44,7 +44,7 @@ public class LineStories {
 
   @Test
   void L27L33_aSecondProposalFindsTheStepLeft() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .judged(B, true)
         .proposed()
         .says("prevote A round 0")
@@ -55,7 +55,7 @@ public class LineStories {
 
   @Test
   void L38L43_aLaterPolkaMovesLockAndValidValue() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .lockedOnA()
         .proposal(1, B)
         .says("prevote nil round 1")
@@ -67,7 +67,7 @@ public class LineStories {
 
   @Test
   void L46L64_doesNotPrecommitAgainAfterPrecommittingNil() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .proposed()
         .prevotes(0, NIL, 0, 1)
         .prevotes(0, VALUE_A, 2)
@@ -83,7 +83,7 @@ public class LineStories {
 
   @Test
   void L56_aSkipKeepsLockAndValidValue() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .lockedOnA()
         .prevotes(5, NIL, 0, 1)
         .saysAmongOthers("arm PROPOSE round 5")
@@ -94,12 +94,12 @@ public class LineStories {
 
   @Test
   void L58_theProposeTimerIsIgnoredAfterPrevoting() {
-    Stage.ofFour().proposed().elapses(TimeoutKind.PROPOSE, 0).says().is(0, Step.PREVOTE);
+    DriverStage.ofFour().proposed().elapses(TimeoutKind.PROPOSE, 0).says().is(0, Step.PREVOTE);
   }
 
   @Test
   void L62_thePrevoteTimerIsIgnoredAfterPrecommitting() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .proposed()
         .prevotes(0, VALUE_A, 0, 1, 2)
         .is(0, Step.PRECOMMIT)
@@ -111,12 +111,12 @@ public class LineStories {
 
   @Test
   void L66_thePrecommitTimerWorksInEveryStep() {
-    Stage.ofFour().proposed().is(0, Step.PREVOTE).elapses(TimeoutKind.PRECOMMIT, 0).enters(1);
+    DriverStage.ofFour().proposed().is(0, Step.PREVOTE).elapses(TimeoutKind.PRECOMMIT, 0).enters(1);
   }
 
   @Test
   void rule3_prevotesAndPrecommitsOfTwoArePooled() {
-    new Stage(7, 6)
+    new DriverStage(7, 6)
         .on(new DriverInput.Act(true))
         .prevotes(2, NIL, 0)
         .precommits(2, NIL, 0, 1)
@@ -127,8 +127,8 @@ public class LineStories {
 
   @Test
   void rule4_eachThresholdFiresOnceARound() {
-    Stage stage = new Stage(5, 0);
-    VoteKeeper keeper = VoteKeeper.of(Stage.committee(5));
+    DriverStage stage = new DriverStage(5, 0);
+    VoteKeeper keeper = VoteKeeper.of(DriverStage.committee(5));
     for (int i = 0; i < 3; i++) {
       VoteKeeper.Added added =
           keeper.add(stage.vote(VoteType.PREVOTE, 0, VALUE_A, i), Optional.of(0));
@@ -146,7 +146,7 @@ public class LineStories {
 
   @Test
   void rule5_aValidRoundWithoutItsPolkaWaitsAndThePolkaWakesIt() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .awaitsThePolkaOfA()
         .polka(0, A, 0, 1, 2)
         .saysAmongOthers("prevote A round 1")
@@ -155,7 +155,7 @@ public class LineStories {
 
   @Test
   void rule6_aPolkaOfExactlyTheLockedRoundUnlocks() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .lockedOnA()
         .polka(0, B, 0, 1, 2)
         .proposedAgain(1, B, 0)
@@ -164,7 +164,7 @@ public class LineStories {
 
   @Test
   void rule7_noQuorumForNilUnlocks() {
-    Stage stage = Stage.ofFour().lockedOnA();
+    DriverStage stage = DriverStage.ofFour().lockedOnA();
     for (int round = 1; round < 4; round++) {
       stage
           .elapses(TimeoutKind.PROPOSE, round)
@@ -180,7 +180,7 @@ public class LineStories {
 
   @Test
   void rule8_everyRoundArmsItsOwnTimers() {
-    Stage.ofFour()
+    DriverStage.ofFour()
         .precommits(0, NIL, 0, 1, 2)
         .says("arm PRECOMMIT round 0")
         .elapses(TimeoutKind.PRECOMMIT, 0)
@@ -204,7 +204,7 @@ public class LineStories {
   @Test
   void rule14_theLastRoundOfAllIsHeldAndNotLeft() {
     int last = Integer.MAX_VALUE;
-    Stage.ofFour()
+    DriverStage.ofFour()
         .precommits(last, NIL, 0, 1)
         .is(last, Step.PROPOSE)
         .precommits(last, NIL, 2)
@@ -215,7 +215,7 @@ public class LineStories {
 
   @Test
   void rule26_theProposerFollowsFromHeightRoundAndCommittee() {
-    Committee committee = Stage.committee(4);
+    Committee committee = DriverStage.committee(4);
     for (long height : new long[] {1, 2, 1_000, Long.MAX_VALUE}) {
       TreeSet<PublicKey> turns = new TreeSet<>();
       for (int round = 0; round < 4; round++) {
@@ -226,6 +226,6 @@ public class LineStories {
           .contains(Proposers.ROTATING.proposer(height, Integer.MAX_VALUE, committee));
     }
     assertThat(Proposers.ROTATING.proposer(2, 0, committee))
-        .isEqualTo(Proposers.ROTATING.proposer(1, 1, Stage.committee(4)));
+        .isEqualTo(Proposers.ROTATING.proposer(1, 1, DriverStage.committee(4)));
   }
 }

@@ -1,10 +1,10 @@
 package org.alphadelta.consensus.signing;
 
-import static org.alphadelta.consensus.message.Stage.A;
-import static org.alphadelta.consensus.message.Stage.B;
-import static org.alphadelta.consensus.message.Stage.NIL;
-import static org.alphadelta.consensus.message.Stage.VALUE_A;
-import static org.alphadelta.consensus.message.Stage.VALUE_B;
+import static org.alphadelta.consensus.message.DriverStage.A;
+import static org.alphadelta.consensus.message.DriverStage.B;
+import static org.alphadelta.consensus.message.DriverStage.NIL;
+import static org.alphadelta.consensus.message.DriverStage.VALUE_A;
+import static org.alphadelta.consensus.message.DriverStage.VALUE_B;
 import static org.alphadelta.consensus.message.VoteType.PRECOMMIT;
 import static org.alphadelta.consensus.message.VoteType.PREVOTE;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -23,7 +23,7 @@ final class Agreement extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.BlockStored(String node, ChainName chain, CertifiedBlock block)) {
       Height at = new Height(chain, block.block().height());
       compare(at, new Claim(node, block.block().hash()), run, findings);
@@ -37,7 +37,7 @@ final class Agreement extends NamedProperty.GapTolerant {
     }
   }
 
-  private void compare(Height at, Claim claim, RunFacts run, Findings findings) {
+  private void compare(Height at, Claim claim, RunFacts run, PropertyFindings findings) {
     if (!run.isHonest(claim.node())) {
       return;
     }
@@ -55,13 +55,13 @@ final class Agreement extends NamedProperty.GapTolerant {
             .toList();
     String sentence =
         "The chain forked at "
-            + Words.at(at.chain(), at.height())
+            + FindingPhrases.at(at.chain(), at.height())
             + ": "
             + (earlier.node() + " has block " + earlier.block().brief())
             + (" and " + claim.node() + " has block " + claim.block().brief())
             + (culprits.isEmpty()
                 ? "."
-                : ", after " + Words.list(culprits) + " signed conflicting messages.");
+                : ", after " + FindingPhrases.list(culprits) + " signed conflicting messages.");
     findings.violation(
         at.chain(), at.height(), sentence, List.of(earlier.node(), claim.node()), culprits);
   }

@@ -13,7 +13,7 @@ import org.alphadelta.chaos.scenario.Stage;
  * that were final when the calm period began. A node with a damaged disk may refuse to continue.
  */
 final class AllCaughtUp extends NamedProperty {
-  private record Debt(String node, ChainFacts chain, long height) {
+  private record Debt(String node, ObservedChain chain, long height) {
     boolean isPaid() {
       return chain.stored(node) >= height;
     }
@@ -26,13 +26,13 @@ final class AllCaughtUp extends NamedProperty {
     super(
         "all-caught-up",
         "All honest nodes catch up within "
-            + Words.seconds(limit.toMillis())
+            + FindingPhrases.seconds(limit.toMillis())
             + " after the calm period begins.");
     this.limitMillis = limit.toMillis();
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.CalmStarted) {
       run.chains()
           .forEach(
@@ -43,7 +43,7 @@ final class AllCaughtUp extends NamedProperty {
     }
 
     if (run.workingMillisSince(run.calmSinceMillis().orElseThrow()) > limitMillis) {
-      String when = " " + Words.seconds(limitMillis) + " after the calm period began.";
+      String when = " " + FindingPhrases.seconds(limitMillis) + " after the calm period began.";
       for (Debt debt : debts) {
         long next = debt.chain().stored(debt.node()) + 1;
         findings.violation(debt.chain().name(), next, behind(debt) + when, debt.node());
@@ -53,7 +53,7 @@ final class AllCaughtUp extends NamedProperty {
     debts.removeIf(debt -> debt.isPaid() || run.isDamaged(debt.node()));
   }
 
-  private void note(String node, ChainFacts chain, RunFacts run, Findings findings) {
+  private void note(String node, ObservedChain chain, RunFacts run, PropertyFindings findings) {
     boolean source = chain.name().pair() == PairName.SOURCE;
     boolean member =
         run.node(node).isIn(chain.lastBeforeSplit())
@@ -71,11 +71,11 @@ final class AllCaughtUp extends NamedProperty {
   }
 
   private static String behind(Debt debt) {
-    return debt.node() + " still lacked " + Words.at(debt.chain().name(), debt.height());
+    return debt.node() + " still lacked " + FindingPhrases.at(debt.chain().name(), debt.height());
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     if (run.calmSinceMillis().isEmpty()) {
       findings.unknown("The calm period never began; start it below the last height.");
     } else if (!run.isFinished()) {

@@ -22,7 +22,7 @@ final class AnnouncedAgreement extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (!(event instanceof Event.MessageSent(long id, Transmission sent)
         && sent.message() instanceof PeerMessage.ChainStatus status
         && run.isHonest(sent.from()))) {
@@ -41,7 +41,7 @@ final class AnnouncedAgreement extends NamedProperty.GapTolerant {
           chain,
           status.height(),
           "%s and %s announce different blocks at height %s of %s."
-              .formatted(other, sent.from(), status.height(), Words.of(chain)),
+              .formatted(other, sent.from(), status.height(), FindingPhrases.of(chain)),
           other,
           sent.from());
     }

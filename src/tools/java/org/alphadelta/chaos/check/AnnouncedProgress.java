@@ -21,7 +21,7 @@ final class AnnouncedProgress extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.ChainOpened opened && opened.chain() == ChainName.ALPHA) {
       joined = true;
       height = opened.height();
@@ -38,9 +38,10 @@ final class AnnouncedProgress extends NamedProperty {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     if (stop.isPresent()) {
-      findings.unknown("The node stopped during the run: " + Words.clause(stop.get()) + ".");
+      findings.unknown(
+          "The node stopped during the run: " + FindingPhrases.clause(stop.get()) + ".");
     } else if (!joined) {
       findings.unknown("The node never got to vote; check that its network is running.");
     } else if (!run.isFinished()) {

@@ -20,14 +20,14 @@ final class ChainsGoOn extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.CalmStarted && run.scenario().isLife()) {
       run.chains().forEach(chain -> heightsAtCalm.put(chain.name(), chain.height()));
     }
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     Stage stage = run.scenario().stageAfter(run.scenario().life().size());
     if (!heightsAtCalm.isEmpty() && !stage.hasQuorum()) {
       findings.unknown(
@@ -35,7 +35,7 @@ final class ChainsGoOn extends NamedProperty {
     }
     heightsAtCalm.forEach(
         (name, height) -> {
-          ChainFacts chain = run.chain(name);
+          ObservedChain chain = run.chain(name);
           if (run.life()
               .canDecide(
                   chain.committee(height + 1).keys().stream().map(run::nameOf).toList(), stage)) {
@@ -49,7 +49,7 @@ final class ChainsGoOn extends NamedProperty {
 
   /** The first block after {@code height} does not count, because it may have been under way. */
   private static void check(
-      String node, ChainFacts chain, long height, RunFacts run, Findings findings) {
+      String node, ObservedChain chain, long height, RunFacts run, PropertyFindings findings) {
     long calmMillis = run.millis() - run.calmSinceMillis().orElseThrow();
     boolean follows = chain.stored(node) > height + 1;
     boolean member = run.node(node).isIn(chain.committee(chain.height() + 1));
@@ -61,9 +61,9 @@ final class ChainsGoOn extends NamedProperty {
           run.life().deception(node).or(run.life()::hindrance),
           node
               + (follows ? " signed nothing up to " : " stayed at ")
-              + Words.at(chain.name(), chain.stored(node))
+              + FindingPhrases.at(chain.name(), chain.stored(node))
               + " in a calm period of "
-              + Words.seconds(calmMillis),
+              + FindingPhrases.seconds(calmMillis),
           node);
     }
   }

@@ -23,10 +23,10 @@ public final class Checker implements Consumer<Entry> {
   /** A property with its findings. */
   private static final class Watch {
     private final Property property;
-    private final Findings findings;
+    private final PropertyFindings findings;
     private boolean active = true;
 
-    Watch(Property property, Findings findings) {
+    Watch(Property property, PropertyFindings findings) {
       this.property = property;
       this.findings = findings;
     }
@@ -62,10 +62,10 @@ public final class Checker implements Consumer<Entry> {
 
   private Checker(RunFacts run, List<List<? extends Property>> properties) {
     this.run = run;
-    watches.add(new Watch(intact, new Findings(run)));
+    watches.add(new Watch(intact, new PropertyFindings(run)));
     properties.stream()
         .flatMap(List::stream)
-        .forEach(property -> watches.add(new Watch(property, new Findings(run))));
+        .forEach(property -> watches.add(new Watch(property, new PropertyFindings(run))));
     watches.forEach(watch -> watch.active = run.hasMessages() || !watch.property.needsMessages());
   }
 
@@ -100,7 +100,7 @@ public final class Checker implements Consumer<Entry> {
         new RightGenesis(),
         new OneDecisionPerProposal(),
         new GovernanceRules(),
-        new EachPair(pair -> new CommitteeRules()),
+        new EachPair(pair -> new CommitteeModel()),
         new DepartedKeysSilent(),
         new DeltaGated(),
         new EachPair(SplitRules::new),
@@ -207,7 +207,7 @@ public final class Checker implements Consumer<Entry> {
         Collections.max(properties.stream().map(Result.PropertyResult::verdict).toList());
     return new Result(
         verdict,
-        Summary.of(verdict, properties, run),
+        VerdictSentence.of(verdict, properties, run),
         properties,
         run.scenario().rules().stream()
             .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.fired(rule)))
@@ -216,7 +216,7 @@ public final class Checker implements Consumer<Entry> {
   }
 
   private Result.PropertyResult result(Watch watch) {
-    Findings findings = watch.findings.copy();
+    PropertyFindings findings = watch.findings.copy();
     if (watch.active) {
       try {
         watch.property.atEnd(run, findings);

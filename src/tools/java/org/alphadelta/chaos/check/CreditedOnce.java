@@ -24,7 +24,7 @@ final class CreditedOnce extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.DepositCredited credit
         && credited.put(credit.transaction(), credit) != null) {
       findings.violation(
@@ -36,7 +36,7 @@ final class CreditedOnce extends NamedProperty {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     if (!run.isFinished()) {
       return;
     }
@@ -65,7 +65,8 @@ final class CreditedOnce extends NamedProperty {
                     missed.height(),
                     "The exchange has not credited deposit %s at %s."
                         .formatted(
-                            missed.id().brief(), Words.at(missed.chain(), missed.height()))));
+                            missed.id().brief(),
+                            FindingPhrases.at(missed.chain(), missed.height()))));
   }
 
   private boolean isDeposit(Transfer transfer) {

@@ -51,7 +51,7 @@ final class CreditsConserved extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.BalanceServed answer && run.isHonest(answer.node())) {
       served.add(answer);
     } else if (event instanceof Event.LedgerReconciled e) {
@@ -61,7 +61,7 @@ final class CreditsConserved extends NamedProperty {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     if (block.change().isEmpty()) {
       return;
     }
@@ -102,7 +102,7 @@ final class CreditsConserved extends NamedProperty {
       PublicKey sender,
       Payload.TransferPublic transfer,
       RunFacts run,
-      Findings findings) {
+      PropertyFindings findings) {
     boolean late = transfer.lastValidHeight() > 0 && transfer.lastValidHeight() < block.height();
     boolean again =
         transfer.idempotent() && !paid.put(block.chain(), new Payment(sender, transfer.nonce()));
@@ -113,7 +113,7 @@ final class CreditsConserved extends NamedProperty {
           "A transfer of %s was executed at %s, although %s."
               .formatted(
                   run.nameOf(sender),
-                  Words.at(block.chain(), block.height()),
+                  FindingPhrases.at(block.chain(), block.height()),
                   late ? "it had expired" : "its idempotency key had already paid"),
           block.node());
     }
@@ -125,7 +125,7 @@ final class CreditsConserved extends NamedProperty {
         .put(height, credits);
   }
 
-  private void compare(Event.BalanceServed claim, RunFacts run, Findings findings) {
+  private void compare(Event.BalanceServed claim, RunFacts run, PropertyFindings findings) {
     NavigableMap<Long, Long> known = past.get(claim.chain(), claim.owner());
     long expected = known == null ? 0 : known.floorEntry(claim.height()).getValue();
     if (claim.credits() != expected || expected < 0) {
@@ -137,7 +137,7 @@ final class CreditsConserved extends NamedProperty {
                   claim.node(),
                   run.nameOf(claim.owner()),
                   claim.credits(),
-                  Words.at(claim.chain(), claim.height()),
+                  FindingPhrases.at(claim.chain(), claim.height()),
                   expected),
           claim.node());
     }
@@ -166,9 +166,9 @@ final class CreditsConserved extends NamedProperty {
    * names.
    */
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     for (Event.BalanceServed answer : served) {
-      ChainFacts chain = run.chain(answer.chain());
+      ObservedChain chain = run.chain(answer.chain());
       if (chain.state().isPresent() && Math.max(1, answer.height()) <= chain.height()) {
         findings.checked();
         compare(answer, run, findings);
@@ -176,7 +176,7 @@ final class CreditsConserved extends NamedProperty {
     }
     balances.forEach(
         (name, books) -> {
-          ChainFacts chain = run.chain(name);
+          ObservedChain chain = run.chain(name);
           long expected = books.values().stream().mapToLong(Long::longValue).sum();
           long found = chain.state().map(CreditsConserved::total).orElse(expected);
           if (found != expected) {
@@ -184,7 +184,7 @@ final class CreditsConserved extends NamedProperty {
                 name,
                 chain.height(),
                 "The accounts hold %s credits at %s, but the genesis less all fees leaves %s."
-                    .formatted(found, Words.at(name, chain.height()), expected));
+                    .formatted(found, FindingPhrases.at(name, chain.height()), expected));
           }
         });
   }

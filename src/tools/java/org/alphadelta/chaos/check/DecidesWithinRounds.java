@@ -39,7 +39,9 @@ final class DecidesWithinRounds extends NamedProperty {
   DecidesWithinRounds(int rounds) {
     super(
         "decides-within-rounds",
-        "In the calm period, every height is decided within " + Words.count(rounds, "round") + ".");
+        "In the calm period, every height is decided within "
+            + FindingPhrases.count(rounds, "round")
+            + ".");
     this.rounds = rounds;
   }
 
@@ -49,7 +51,7 @@ final class DecidesWithinRounds extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.ChainOpened opened) {
       open.add(new Copy(opened.node(), opened.chain()));
       newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
@@ -63,7 +65,7 @@ final class DecidesWithinRounds extends NamedProperty {
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (sighting.shownBy().isEmpty()) {
       return;
     }
@@ -79,7 +81,7 @@ final class DecidesWithinRounds extends NamedProperty {
     excused.merge(new Height(chain, height), round, Math::max);
   }
 
-  private boolean isHindered(ChainFacts chain, long height, RunFacts run) {
+  private boolean isHindered(ObservedChain chain, long height, RunFacts run) {
     Committee committee = chain.committee(height);
     for (String node : run.honestNodes().keySet()) {
       if (run.node(node).isIn(committee)
@@ -95,7 +97,7 @@ final class DecidesWithinRounds extends NamedProperty {
     return false;
   }
 
-  private static boolean lags(String node, ChainFacts chain, RunFacts run) {
+  private static boolean lags(String node, ObservedChain chain, RunFacts run) {
     return chain
         .firstStoredMillis(chain.stored(node) + 1)
         .filter(since -> run.millis() - since > TOLERATED_LAG_MILLIS)
@@ -103,7 +105,7 @@ final class DecidesWithinRounds extends NamedProperty {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     int taken =
         block.certified().certificate().round()
             - excused.getOrDefault(new Height(block.chain(), block.height()), -1);
@@ -118,13 +120,15 @@ final class DecidesWithinRounds extends NamedProperty {
           block.height(),
           "In the calm period, %s took %s instead of at most %s."
               .formatted(
-                  Words.at(block.chain(), block.height()), Words.count(taken, "round"), rounds),
+                  FindingPhrases.at(block.chain(), block.height()),
+                  FindingPhrases.count(taken, "round"),
+                  rounds),
           block.node());
     }
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     if (!anyChecked) {
       findings.unknown(
           "No committee with fewer than a third faulty validators decided a height in the calm period; start that period earlier or raise end.height.");

@@ -12,13 +12,14 @@ final class DefencesHold extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.DefenceTested(String rule, String node, boolean held, String detail)
         && run.isHonest(node)) {
       findings.checked();
       if (!held && !mayBeExcused(node, run)) {
         findings.violation(
-            node + " did not withstand " + rule + ": it " + Words.clause(detail) + ".", node);
+            node + " did not withstand " + rule + ": it " + FindingPhrases.clause(detail) + ".",
+            node);
       }
     }
   }

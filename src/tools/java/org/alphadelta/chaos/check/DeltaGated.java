@@ -16,14 +16,14 @@ final class DeltaGated extends NamedProperty {
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (sighting.chain().kind() != ChainKind.DELTA
         || sighting.height() > 1
         || sighting.shownBy().isEmpty()) {
       return;
     }
     String node = sighting.shownBy().get();
-    ChainFacts alpha = run.alphaOf(sighting.chain());
+    ObservedChain alpha = run.alphaOf(sighting.chain());
     // A real node's blocks are reported late, but the votes that decide them are not.
     long reached = run.isSimulated() ? alpha.stored(node) : alpha.frontier();
     boolean visible = run.isSimulated() || (run.hasMessages() && alpha.founders().size() > 1);
@@ -31,13 +31,16 @@ final class DeltaGated extends NamedProperty {
     findings.checked();
     if (visible && reached < gate && !run.isDamaged(node)) {
       String signed =
-          "signed on " + Words.of(sighting.chain()) + " at " + Words.at(alpha.name(), reached);
+          "signed on "
+              + FindingPhrases.of(sighting.chain())
+              + " at "
+              + FindingPhrases.at(alpha.name(), reached);
       findings.blame(node, sighting.chain(), 1, signed + ", before the gate at height " + gate);
     }
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     if (block.chain().kind() != ChainKind.DELTA) {
       return;
     }

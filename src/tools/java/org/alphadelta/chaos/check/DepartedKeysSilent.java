@@ -23,7 +23,7 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.ChainLeft left && run.isHonest(left.node())) {
       for (PublicKey key : run.node(left.node()).keys()) {
         depart(new Seat(left.chain(), key), left.lastHeight(), run, findings);
@@ -32,7 +32,7 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     Committee next = run.chain(block.chain()).committee(block.height() + 1);
     if (!next.equals(block.committee())) {
       block.committee().keys().stream()
@@ -41,20 +41,20 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
     }
   }
 
-  private void depart(Seat seat, long lastHeight, RunFacts run, Findings findings) {
+  private void depart(Seat seat, long lastHeight, RunFacts run, PropertyFindings findings) {
     lastHeights.merge(seat, lastHeight, Math::min);
     check(seat, run.chain(seat.chain()).votes().newest(seat.key()).height(), run, findings);
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (!lastHeights.isEmpty() && sighting.valid()) {
       Seat seat = new Seat(sighting.chain(), sighting.message().author());
       check(seat, sighting.height(), run, findings);
     }
   }
 
-  private void check(Seat seat, long signedAt, RunFacts run, Findings findings) {
+  private void check(Seat seat, long signedAt, RunFacts run, PropertyFindings findings) {
     Long last = lastHeights.get(seat);
     if (last == null) {
       return;
@@ -63,7 +63,7 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
     if (signedAt > last) {
       String clause =
           "signed at "
-              + Words.at(seat.chain(), signedAt)
+              + FindingPhrases.at(seat.chain(), signedAt)
               + ", although it left after height "
               + last;
       findings.blame(run.nameOf(seat.key()), seat.chain(), signedAt, clause);

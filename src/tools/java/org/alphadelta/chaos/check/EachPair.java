@@ -25,22 +25,22 @@ final class EachPair extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     instances.forEach(one -> one.onEvent(event, run, findings));
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     of(sighting.chain()).onSignature(sighting, run, findings);
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     of(block.chain()).onBlock(block, run, findings);
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     instances.forEach(one -> one.atEnd(run, findings));
   }
 }

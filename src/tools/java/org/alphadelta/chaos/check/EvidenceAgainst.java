@@ -15,12 +15,12 @@ final class EvidenceAgainst extends NamedProperty {
   EvidenceAgainst(List<String> validators) {
     super(
         "evidence-against",
-        "An honest node records evidence against " + Words.list(validators) + ".");
+        "An honest node records evidence against " + FindingPhrases.list(validators) + ".");
     this.validators = validators;
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.EvidenceRecorded recorded && run.isHonest(recorded.node())) {
       findings.checked();
       accused.add(run.identity(recorded.evidence().offender()));
@@ -28,7 +28,7 @@ final class EvidenceAgainst extends NamedProperty {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     for (String name : validators) {
       PublicKey key = run.roster().find(name).orElseThrow().key();
       if (accused.contains(key)) {

@@ -32,14 +32,14 @@ final class FaultTolerance extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     findings.checked();
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     List<Offence> offences = new ArrayList<>();
-    for (ChainFacts chain : run.chains()) {
+    for (ObservedChain chain : run.chains()) {
       chain.votes().equivocations().forEach(one -> offences.add(new Offence(chain.name(), one)));
     }
     offences.sort(Comparator.comparingLong(Offence::entry));
@@ -71,10 +71,10 @@ final class FaultTolerance extends NamedProperty.GapTolerant {
     String most =
         tolerated == 0
             ? "no faulty validator"
-            : "only " + Words.count(tolerated, "faulty validator");
+            : "only " + FindingPhrases.count(tolerated, "faulty validator");
     return new Result.Finding(
         "%s signed conflicting messages, but a committee of %s tolerates %s."
-            .formatted(Words.list(culprits), committee.size(), most),
+            .formatted(FindingPhrases.list(culprits), committee.size(), most),
         culprits,
         culprits,
         Optional.of(oneTooMany.chain()),

@@ -38,7 +38,7 @@ final class FinalIsKept extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.BlockStored e && run.isHonest(e.node())) {
       stored(e, run, findings);
     } else if (event instanceof Event.NodeRebuilt e) {
@@ -67,20 +67,21 @@ final class FinalIsKept extends NamedProperty {
     }
   }
 
-  private void stored(Event.BlockStored stored, RunFacts run, Findings findings) {
+  private void stored(Event.BlockStored stored, RunFacts run, PropertyFindings findings) {
     Copy copy = new Copy(stored.node(), stored.chain());
     long height = stored.block().block().height();
     long before = heights.getOrDefault(copy, 0L);
     heights.put(copy, height);
     if (run.isSimulated() && height != before + 1) {
-      String clause = "stored " + Words.at(copy.chain(), height) + " after height " + before;
+      String clause =
+          "stored " + FindingPhrases.at(copy.chain(), height) + " after height " + before;
       findings.blame(copy.node(), copy.chain(), height, clause);
     }
   }
 
   private void stopped(String node, RunFacts run) {
     List<PublicKey> keys = run.node(node).keys();
-    for (ChainFacts chain : run.chains()) {
+    for (ObservedChain chain : run.chains()) {
       heightsAtStop.put(new Copy(node, chain.name()), chain.stored(node));
       signedAtStop.put(
           new Copy(node, chain.name()),
@@ -88,7 +89,7 @@ final class FinalIsKept extends NamedProperty {
     }
   }
 
-  private void opened(Event.ChainOpened opened, RunFacts run, Findings findings) {
+  private void opened(Event.ChainOpened opened, RunFacts run, PropertyFindings findings) {
     String node = opened.node();
     Copy copy = new Copy(node, opened.chain());
     long had = (run.isSimulated() ? heights : heightsAtStop).getOrDefault(copy, 0L);
@@ -98,7 +99,7 @@ final class FinalIsKept extends NamedProperty {
     }
     findings.checked();
     if (opened.height() < had) {
-      String lost = "had stored " + Words.at(opened.chain(), had);
+      String lost = "had stored " + FindingPhrases.at(opened.chain(), had);
       findings.blame(
           node, copy.chain(), had, lost + ", but restarted at height " + opened.height());
     }
@@ -109,19 +110,20 @@ final class FinalIsKept extends NamedProperty {
         && opened.lastSigned().filter(last -> last.position().compareTo(signed) < 0).isPresent()) {
       String clause =
           "had signed %s on %s, but restarted with a signing state of %s"
-              .formatted(signed, Words.of(opened.chain()), opened.lastSigned().get().position());
+              .formatted(
+                  signed, FindingPhrases.of(opened.chain()), opened.lastSigned().get().position());
       findings.blame(node, opened.chain(), signed.height(), clause);
     }
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     promises.removeIf(promise -> check(promise, run, findings));
   }
 
   /** Checks an answer, or returns false if its block is not known yet. */
-  private static boolean check(Promise promise, RunFacts run, Findings findings) {
-    ChainFacts chain = run.chain(promise.request().chain());
+  private static boolean check(Promise promise, RunFacts run, PropertyFindings findings) {
+    ObservedChain chain = run.chain(promise.request().chain());
     if (promise.height() > chain.height()) {
       return false;
     }
@@ -137,16 +139,16 @@ final class FinalIsKept extends NamedProperty {
 
   /** A real run may end between a client's answer and the report of its block. */
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     if (run.isSimulated() && run.ranItsCourse()) {
       promises.forEach(
           promise -> broken(promise, "no honest node has stored that block", findings));
     }
   }
 
-  private static void broken(Promise promise, String why, Findings findings) {
+  private static void broken(Promise promise, String why, PropertyFindings findings) {
     Event.ClientRequested request = promise.request();
-    String where = Words.at(request.chain(), promise.height());
+    String where = FindingPhrases.at(request.chain(), promise.height());
     String clause =
         "told a client that transaction %s was final at %s, but %s"
             .formatted(request.transaction().id().brief(), where, why);

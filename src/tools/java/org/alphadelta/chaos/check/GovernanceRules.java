@@ -53,7 +53,7 @@ final class GovernanceRules extends NamedProperty {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     if (block.chain().kind() != ChainKind.ALPHA) {
       return;
     }

@@ -29,7 +29,7 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     findings.checked();
     if (event instanceof Event.LineAltered altered) {
       gap();
@@ -37,7 +37,11 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
     } else if (event instanceof Event.LineUnreadable(long line, String reason)) {
       gap();
       findings.unknown(
-          "Line " + line + " of the history cannot be read: " + Words.clause(reason) + ".");
+          "Line "
+              + line
+              + " of the history cannot be read: "
+              + FindingPhrases.clause(reason)
+              + ".");
     } else if (run.entry() != expected) {
       gap();
       findings.unknown(
@@ -54,7 +58,7 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
     firstGap = firstGap.or(() -> Optional.of(expected));
   }
 
-  private static void report(Event.LineAltered altered, RunFacts run, Findings findings) {
+  private static void report(Event.LineAltered altered, RunFacts run, PropertyFindings findings) {
     String line = "Line " + altered.line() + " of the history was altered: ";
     Event claim = altered.claim().orElse(altered);
     Optional<Transmission> sent =
@@ -73,12 +77,16 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
         chain,
         message.position().height(),
         "%sit shows %s by %s, which does not match the line's digest%s"
-            .formatted(line, Words.of(chain, message), signer, forged ? " or the signature." : "."),
+            .formatted(
+                line,
+                FindingPhrases.of(chain, message),
+                signer,
+                forged ? " or the signature." : "."),
         signer);
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     if (expected == 0) {
       findings.unknown("The history is empty.");
     } else if (run.end().isEmpty()) {

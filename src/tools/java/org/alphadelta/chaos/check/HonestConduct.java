@@ -46,7 +46,7 @@ final class HonestConduct extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.MessageSent e) {
       sent(e.transmission(), run, findings);
     } else if (event instanceof Event.MessageDelivered e) {
@@ -70,7 +70,7 @@ final class HonestConduct extends NamedProperty {
     }
   }
 
-  private void sent(Transmission sent, RunFacts run, Findings findings) {
+  private void sent(Transmission sent, RunFacts run, PropertyFindings findings) {
     if (!(sent.message() instanceof PeerMessage.ConsensusFrame frame)
         || !run.isHonest(sent.from())) {
       return;
@@ -80,7 +80,7 @@ final class HonestConduct extends NamedProperty {
     long height = frame.message().height();
     of(chain, run)
         .sent(key, frame.message())
-        .map(what -> "sent " + what + " at " + Words.at(chain, height))
+        .map(what -> "sent " + what + " at " + FindingPhrases.at(chain, height))
         .ifPresent(clause -> findings.blame(sent.from(), chain, height, clause));
   }
 
@@ -101,7 +101,7 @@ final class HonestConduct extends NamedProperty {
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (sighting.shownBy().isEmpty()) {
       return;
     }
@@ -114,7 +114,7 @@ final class HonestConduct extends NamedProperty {
       return;
     }
     findings.checked();
-    ChainFacts chain = run.chain(sighting.chain());
+    ObservedChain chain = run.chain(sighting.chain());
     Committee committee = chain.committee(sighting.height());
     List<String> complaints = of(sighting.chain(), run).signed(sighting.message(), committee);
     if (sighting.height() <= chain.height() + 1) {
@@ -137,7 +137,7 @@ final class HonestConduct extends NamedProperty {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     for (Iterator<Provisional> all = provisional.iterator(); all.hasNext(); ) {
       Provisional one = all.next();
       Sighting sighting = one.sighting();
@@ -150,8 +150,8 @@ final class HonestConduct extends NamedProperty {
     }
   }
 
-  private static void report(Sighting sighting, String why, Findings findings) {
-    String signed = "signed " + Words.of(sighting.chain(), sighting.message());
+  private static void report(Sighting sighting, String why, PropertyFindings findings) {
+    String signed = "signed " + FindingPhrases.of(sighting.chain(), sighting.message());
     findings.blame(sighting.shownBy().orElseThrow(), sighting, signed + ", but " + why);
   }
 }

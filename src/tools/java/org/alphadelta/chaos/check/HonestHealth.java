@@ -38,7 +38,7 @@ final class HonestHealth extends NamedProperty {
 
   /** A report of good health, with the node's heights and the chains' heights at that time. */
   private record Report(
-      long millis, PairName place, Map<ChainFacts, Long> own, Map<ChainFacts, Long> heads) {}
+      long millis, PairName place, Map<ObservedChain, Long> own, Map<ObservedChain, Long> heads) {}
 
   private final Map<String, Deque<Report>> series = new HashMap<>();
 
@@ -52,7 +52,7 @@ final class HonestHealth extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.NodeStopped stopped) {
       series.remove(stopped.node());
     } else if (event instanceof Event.HealthReported(String node, List<String> conditions)
@@ -73,14 +73,14 @@ final class HonestHealth extends NamedProperty {
         .isPresent();
   }
 
-  private void judge(String node, RunFacts run, Findings findings) {
+  private void judge(String node, RunFacts run, PropertyFindings findings) {
     Deque<Report> reports = series.computeIfAbsent(node, first -> new ArrayDeque<>());
     reports.add(
         new Report(
             run.millis(),
             run.life().place(node),
             Maps.toMap(run.chains(), chain -> chain.stored(node)),
-            Maps.toMap(run.chains(), ChainFacts::height)));
+            Maps.toMap(run.chains(), ObservedChain::height)));
     long millis = run.millis() - reports.getFirst().millis();
     if (reports.size() >= MIN_REPORTS
         && millis >= PATIENCE_MILLIS + 3 * run.scenario().network().blockInterval().toMillis()) {
@@ -88,7 +88,7 @@ final class HonestHealth extends NamedProperty {
       if (stuck.isPresent()) {
         findings.violation(
             "%s reported good health for %s, but it %s."
-                .formatted(node, Words.seconds(millis), stuck.get()),
+                .formatted(node, FindingPhrases.seconds(millis), stuck.get()),
             node);
         reports.clear();
       }
@@ -103,7 +103,7 @@ final class HonestHealth extends NamedProperty {
             .max(Comparator.naturalOrder());
     if (newest.isEmpty() || newest.get().compareTo(first.place()) < 0) {
       return Optional.of(
-          "did not move to " + Words.of(ChainName.of(first.place(), ChainKind.ALPHA)));
+          "did not move to " + FindingPhrases.of(ChainName.of(first.place(), ChainKind.ALPHA)));
     }
     return first.own().keySet().stream()
         .filter(chain -> chain.name().pair() == newest.get() && isDue(node, chain, first, run))
@@ -112,7 +112,7 @@ final class HonestHealth extends NamedProperty {
   }
 
   /** Returns whether a chain had begun at the first report, and has not ended for this node. */
-  private static boolean isDue(String node, ChainFacts chain, Report first, RunFacts run) {
+  private static boolean isDue(String node, ObservedChain chain, Report first, RunFacts run) {
     long alpha = first.heads().getOrDefault(run.alphaOf(chain.name()), 0L);
     boolean begun =
         chain.name().kind() == ChainKind.DELTA
@@ -122,13 +122,13 @@ final class HonestHealth extends NamedProperty {
     return begun && !(last && chain.stored(node) >= chain.split().orElseThrow());
   }
 
-  private Optional<String> whyStuckOn(ChainFacts chain, Roster.Node node, Report first) {
+  private Optional<String> whyStuckOn(ObservedChain chain, Roster.Node node, Report first) {
     long stored = chain.stored(node.name());
     long head = first.heads().getOrDefault(chain, 0L);
     if (stored == first.own().getOrDefault(chain, 0L) || stored < head) {
       return Optional.of(
           (stored < head ? "stayed behind at " : "was stalled at ")
-              + Words.at(chain.name(), stored));
+              + FindingPhrases.at(chain.name(), stored));
     }
     long since = head - UNSIGNED_BLOCKS;
     boolean silent =
@@ -136,7 +136,7 @@ final class HonestHealth extends NamedProperty {
             && node.isIn(chain.committee(since))
             && node.isIn(chain.committee(stored))
             && troubledMillis.getOrDefault(node.key(), -1L) < first.millis();
-    return Optional.of("signed nothing from " + Words.at(chain.name(), since))
+    return Optional.of("signed nothing from " + FindingPhrases.at(chain.name(), since))
         .filter(any -> silent);
   }
 }

@@ -92,7 +92,7 @@ final class LifeFacts {
         && scenario.rules().stream().anyMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS))
         && run.chains().stream()
             .filter(chain -> pins.equals("first") || chain.name().pair() == latest)
-            .anyMatch(ChainFacts::hasRetiredQuorum);
+            .anyMatch(ObservedChain::hasRetiredQuorum);
   }
 
   boolean isFaulty(String node) {

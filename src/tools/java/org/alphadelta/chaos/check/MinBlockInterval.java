@@ -32,8 +32,8 @@ final class MinBlockInterval extends NamedProperty {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
-    ChainFacts chain = run.chain(block.chain());
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
+    ObservedChain chain = run.chain(block.chain());
     if (run.isSimulated()
         && least(chain) > 0
         && block.height() > 1
@@ -49,8 +49,8 @@ final class MinBlockInterval extends NamedProperty {
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
-    ChainFacts chain = run.chain(sighting.chain());
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
+    ObservedChain chain = run.chain(sighting.chain());
     if (run.isSimulated()
         || least(chain) == 0
         || sighting.message().position().step() != SigningStep.PRECOMMIT) {
@@ -74,7 +74,7 @@ final class MinBlockInterval extends NamedProperty {
    * A single validator decides without messages, and an upgrade may leave only one. A clock jump
    * may disturb a node's timers.
    */
-  private static boolean isUndisturbed(ChainFacts chain, long height, RunFacts run) {
+  private static boolean isUndisturbed(ObservedChain chain, long height, RunFacts run) {
     return height <= run.activation(chain.name().pair())
         && chain.founders().size() > 1
         && chain.committee(height - 1).size() > 1
@@ -82,19 +82,19 @@ final class MinBlockInterval extends NamedProperty {
         && run.scenario().faults().stream().noneMatch(fault -> fault.does().equals("clock-jump"));
   }
 
-  private static long least(ChainFacts chain) {
+  private static long least(ObservedChain chain) {
     return chain.name().kind() == ChainKind.ALPHA
         ? chain.genesis().parameters().chain().minBlockIntervalMillis()
         : 0;
   }
 
   private static void report(
-      ChainFacts chain, long height, long apartMillis, String node, Findings findings) {
+      ObservedChain chain, long height, long apartMillis, String node, PropertyFindings findings) {
     findings.violation(
         chain.name(),
         height,
         "The block at %s came %s ms after its parent, but the minimum interval is %s ms."
-            .formatted(Words.at(chain.name(), height), apartMillis, least(chain)),
+            .formatted(FindingPhrases.at(chain.name(), height), apartMillis, least(chain)),
         node);
   }
 }

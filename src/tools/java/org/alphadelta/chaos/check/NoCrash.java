@@ -10,14 +10,14 @@ final class NoCrash extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.NodeStarted(String node) && run.isHonest(node)) {
       findings.checked();
     } else if (event instanceof Event.NodeStopped(String node, Event.StopCause cause, String detail)
         && cause == Event.StopCause.CRASHED
         && run.isHonest(node)
         && !run.isDamaged(node)) {
-      findings.violation(node + " crashed: " + Words.clause(detail) + ".", node);
+      findings.violation(node + " crashed: " + FindingPhrases.clause(detail) + ".", node);
     }
   }
 }

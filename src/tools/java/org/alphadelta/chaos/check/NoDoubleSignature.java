@@ -22,7 +22,7 @@ final class NoDoubleSignature extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     OwnMessage message = sighting.message();
     if (!run.isHonest(message.author())) {
       return;
@@ -31,23 +31,23 @@ final class NoDoubleSignature extends NamedProperty.GapTolerant {
     checkKey(sighting, run, findings);
     if (sighting.conflictsWith().isPresent()) {
       String node = run.nameOf(message.author());
-      String other = Words.value(sighting.conflictsWith().get());
+      String other = FindingPhrases.value(sighting.conflictsWith().get());
       String sentence =
           "%s signed %s, and another one for %s."
-              .formatted(node, Words.of(sighting.chain(), message), other);
+              .formatted(node, FindingPhrases.of(sighting.chain(), message), other);
       findings.violation(
           sighting.chain(), sighting.height(), sentence, List.of(node), List.of(node));
     }
   }
 
-  private void checkKey(Sighting sighting, RunFacts run, Findings findings) {
+  private void checkKey(Sighting sighting, RunFacts run, PropertyFindings findings) {
     PublicKey key = sighting.message().author();
     Roster.Node node = run.roster().find(key).orElseThrow();
     if (node.keys().size() > 1
         && !keys.computeIfAbsent(
                 new Height(sighting.chain(), sighting.height(), node.name()), first -> key)
             .equals(key)) {
-      String where = Words.at(sighting.chain(), sighting.height());
+      String where = FindingPhrases.at(sighting.chain(), sighting.height());
       findings.blame(node.name(), sighting, "signed " + where + " with two keys");
     }
   }

@@ -12,7 +12,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.EvidenceRecorded recorded && run.isHonest(recorded.node())) {
       findings.checked();
       check(recorded, run, findings);
@@ -23,14 +23,20 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
       if (run.isHonest(peer)
           && run.scenario().faults().stream().noneMatch(f -> f.does().equals("corrupt"))) {
         findings.violation(
-            node + " disconnected the honest node " + peer + ": " + Words.clause(reason) + ".",
+            node
+                + " disconnected the honest node "
+                + peer
+                + ": "
+                + FindingPhrases.clause(reason)
+                + ".",
             node,
             peer);
       }
     }
   }
 
-  private static void check(Event.EvidenceRecorded recorded, RunFacts run, Findings findings) {
+  private static void check(
+      Event.EvidenceRecorded recorded, RunFacts run, PropertyFindings findings) {
     Evidence evidence = recorded.evidence();
     boolean honest =
         run.isHonest(evidence.offender())
@@ -38,7 +44,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
     if (honest || !evidence.proves(run.chain(recorded.chain()).id(), run.verifier())) {
       String accused = run.nameOf(evidence.offender());
       String what = honest ? "evidence against the honest validator" : "invalid evidence against";
-      String where = Words.at(recorded.chain(), evidence.height());
+      String where = FindingPhrases.at(recorded.chain(), evidence.height());
       String sentence = "%s recorded %s %s at %s.".formatted(recorded.node(), what, accused, where);
       findings.violation(recorded.chain(), evidence.height(), sentence, recorded.node(), accused);
     }

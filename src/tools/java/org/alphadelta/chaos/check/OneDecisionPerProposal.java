@@ -18,7 +18,7 @@ final class OneDecisionPerProposal extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.ProposalDecided decided && run.isHonest(decided.node())) {
       findings.checked();
       Event.ProposalDecided earlier = first.putIfAbsent(decided.proposal(), decided);
@@ -32,7 +32,7 @@ final class OneDecisionPerProposal extends NamedProperty.GapTolerant {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     for (Event.ProposalDecided decided : first.values()) {
       run.chains().stream()
           .flatMap(chain -> chain.state().stream())

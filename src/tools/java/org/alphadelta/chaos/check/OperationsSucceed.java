@@ -33,14 +33,21 @@ final class OperationsSucceed extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.Inspected(String node, String check, boolean ok, String detail)
         && !joins
         && !run.isDamaged(node)) {
       findings.checked();
       if (!ok) {
         findings.violation(
-            "The check " + check + " failed on " + node + ": " + Words.clause(detail) + ".", node);
+            "The check "
+                + check
+                + " failed on "
+                + node
+                + ": "
+                + FindingPhrases.clause(detail)
+                + ".",
+            node);
       }
     } else if (event instanceof Event.OperationEnded(int number, Optional<String> failure)) {
       Operation operation = run.scenario().life().get(number - 1);
@@ -51,7 +58,7 @@ final class OperationsSucceed extends NamedProperty {
                 findings.violationUnless(
                     excuse(operation, number, why, run),
                     "Operation %s (%s) failed: %s"
-                        .formatted(number, operation.describe(), Words.clause(why))));
+                        .formatted(number, operation.describe(), FindingPhrases.clause(why))));
       }
     }
   }

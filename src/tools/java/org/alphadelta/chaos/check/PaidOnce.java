@@ -31,7 +31,7 @@ final class PaidOnce extends NamedProperty {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     findSurplus(run.payments(), findings);
     // A run that was cut short may lack the last blocks.
     if (run.isFinished()) {
@@ -39,7 +39,7 @@ final class PaidOnce extends NamedProperty {
     }
   }
 
-  private static void findSurplus(PaymentFacts facts, Findings findings) {
+  private static void findSurplus(PaymentFacts facts, PropertyFindings findings) {
     Set<PublicKey> payers =
         facts.commands().map(one -> one.terms().sender()).collect(Collectors.toSet());
     List<Terms> allowed =
@@ -63,7 +63,7 @@ final class PaidOnce extends NamedProperty {
             "Transfer %s at %s pays %s credits, although %s."
                 .formatted(
                     transfer.id().brief(),
-                    Words.at(transfer.chain(), transfer.height()),
+                    FindingPhrases.at(transfer.chain(), transfer.height()),
                     terms.credits(),
                     again
                         ? "its idempotency key had already paid"
@@ -72,7 +72,7 @@ final class PaidOnce extends NamedProperty {
     }
   }
 
-  private static void findLost(PaymentFacts facts, Findings findings) {
+  private static void findLost(PaymentFacts facts, PropertyFindings findings) {
     Set<Transfer> claimed = new HashSet<>();
     for (Command command : facts.commands().toList()) {
       findings.checked();

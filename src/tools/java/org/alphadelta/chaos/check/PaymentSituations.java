@@ -81,7 +81,7 @@ final class PaymentSituations {
       String name, String description, Function<PaymentFacts, Stream<?>> cases) {
     return new Situation(name, description) {
       @Override
-      public void onEvent(Event event, RunFacts run, Findings findings) {
+      public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
         if (event instanceof Event.RunEnded) {
           cases.apply(run.payments()).forEach(any -> reachedIf(true, findings));
         }

@@ -31,9 +31,9 @@ final class Progress extends NamedProperty {
   private static final int PATIENCE_BLOCK_INTERVALS = 5;
 
   /** A height that a node must still reach. */
-  private record Duty(String node, ChainFacts chain, long height) {
+  private record Duty(String node, ObservedChain chain, long height) {
     String standing() {
-      return node + " at " + Words.at(chain.name(), chain.stored(node));
+      return node + " at " + FindingPhrases.at(chain.name(), chain.stored(node));
     }
   }
 
@@ -51,7 +51,7 @@ final class Progress extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.BlockStored e) {
       lastBlockMillis.put(e.node(), e.chain(), run.millis());
     } else if (event instanceof Event.NodeStarted e) {
@@ -77,14 +77,14 @@ final class Progress extends NamedProperty {
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (sighting.shownBy().isPresent()) {
       newest.merge(sighting.chain(), sighting.message().position(), Comparators::max);
     }
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     if (run.end().isEmpty()) {
       return;
     }
@@ -92,13 +92,14 @@ final class Progress extends NamedProperty {
     switch (run.end().get()) {
       case FINISHED -> {}
       case INTERRUPTED ->
-          findings.unknown("The run was interrupted after " + Words.seconds(run.millis()) + ".");
+          findings.unknown(
+              "The run was interrupted after " + FindingPhrases.seconds(run.millis()) + ".");
       case VIOLATION -> findings.unknown("The run was stopped early because of a violation.");
       case TIME_LIMIT -> judge(run, findings);
     }
   }
 
-  private void judge(RunFacts run, Findings findings) {
+  private void judge(RunFacts run, PropertyFindings findings) {
     if (run.scenario().isLife()) {
       boolean outOfTime =
           run.millis() >= run.scenario().end().atMost().toMillis()
@@ -107,7 +108,7 @@ final class Progress extends NamedProperty {
           (outOfTime
                   ? "The life reached its time limit after %s; raise end.at-most."
                   : "The operators gave up after %s, so the life is incomplete.")
-              .formatted(Words.seconds(run.millis())));
+              .formatted(FindingPhrases.seconds(run.millis())));
       return;
     }
     List<Duty> open =
@@ -121,12 +122,13 @@ final class Progress extends NamedProperty {
           first.chain().name(),
           first.chain().stored(first.node()) + 1,
           "The run stalled with %s, although no fault had acted for %s."
-              .formatted(standings(stalled), Words.seconds(run.millis() - quietSinceMillis)),
+              .formatted(
+                  standings(stalled), FindingPhrases.seconds(run.millis() - quietSinceMillis)),
           nodes(stalled));
     } else {
       findings.unknown(
           "The run reached its time limit after "
-              + Words.seconds(run.millis())
+              + FindingPhrases.seconds(run.millis())
               + (open.isEmpty() ? "" : " with " + standings(open))
               + "; "
               + hint(open, run)
@@ -140,7 +142,7 @@ final class Progress extends NamedProperty {
     List<Duty> duties = new ArrayList<>();
 
     Scenario.End end = run.scenario().end();
-    ChainFacts alpha = run.chain(ChainName.ALPHA);
+    ObservedChain alpha = run.chain(ChainName.ALPHA);
     for (String node : run.honestNodes().keySet()) {
       if (!run.isRunning(node) || run.isDamaged(node)) {
         continue;
@@ -150,7 +152,7 @@ final class Progress extends NamedProperty {
               && (run.hasDeparted(node, alpha)
                   ? run.node(node).isIn(run.chain(ChainName.NEW_ALPHA).founders())
                   : run.chain(ChainName.NEW_ALPHA).isFollowedBy(node));
-      ChainFacts delta = run.chain(ChainName.DELTA);
+      ObservedChain delta = run.chain(ChainName.DELTA);
       if (run.hasDeparted(node, alpha)) {
         duties.add(new Duty(node, alpha, alpha.split().orElseThrow()));
         if (delta.genesis().header().deltaMinAlphaBlocks() <= alpha.split().orElseThrow()) {
@@ -224,19 +226,19 @@ final class Progress extends NamedProperty {
       List<String> absent = absent(duty, run);
       if (!canDecide(duty, run) && !absent.isEmpty()) {
         return "with %s faulty or down, the committee of %s need not decide, so add validators or attack fewer of them"
-            .formatted(Words.list(absent), Words.of(duty.chain().name()));
+            .formatted(FindingPhrases.list(absent), FindingPhrases.of(duty.chain().name()));
       }
     }
     return activeRules.isEmpty()
         ? "raise end.at-most or lower the last height"
-        : Words.list(List.copyOf(activeRules))
+        : FindingPhrases.list(List.copyOf(activeRules))
             + (activeRules.size() == 1 ? " was" : " were")
             + " still on, so add a calm period or raise end.at-most";
   }
 
   private static String standings(List<Duty> duties) {
     Set<String> named = new HashSet<>();
-    return Words.list(
+    return FindingPhrases.list(
         duties.stream().filter(duty -> named.add(duty.node())).map(Duty::standing).toList());
   }
 

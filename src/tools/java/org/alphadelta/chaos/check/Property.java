@@ -30,20 +30,20 @@ public interface Property {
     return false;
   }
 
-  default void onEvent(Event event, RunFacts run, Findings findings) {}
+  default void onEvent(Event event, RunFacts run, PropertyFindings findings) {}
 
   /** Is called for each new valid signature, and whenever an honest node shows one of its own. */
-  default void onSignature(Sighting sighting, RunFacts run, Findings findings) {}
+  default void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {}
 
   /**
    * Is called once for each block that an honest node has stored, in the order of the heights. A
    * Delta block comes after the Alpha block that it refers to.
    */
-  default void onBlock(FinalBlock block, RunFacts run, Findings findings) {}
+  default void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {}
 
   /**
    * Is called whenever a result is requested, so it must not change this property's state. A
    * violation that is found here does not stop the run.
    */
-  default void atEnd(RunFacts run, Findings findings) {}
+  default void atEnd(RunFacts run, PropertyFindings findings) {}
 }

@@ -221,7 +221,7 @@ public final class Readings {
   /** Returns the accounts after the newest block that the checker has executed. */
   public Optional<Books> books(ChainName chain) {
     Set<PublicKey> owners = new TreeSet<>();
-    for (ChainFacts any : run.chains()) {
+    for (ObservedChain any : run.chains()) {
       any.genesis().parameters().accounts().forEach(account -> owners.add(account.owner()));
       transactions(any.name(), 0, any.height())
           .forEach(

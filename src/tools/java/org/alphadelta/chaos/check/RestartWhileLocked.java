@@ -21,7 +21,7 @@ final class RestartWhileLocked extends Situation {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.RuleStarted(String id) && !run.isSimulated()) {
       run.scenario().faults().stream()
           .filter(fault -> fault.id().equals(id) && fault.does().equals("kill"))
@@ -41,7 +41,7 @@ final class RestartWhileLocked extends Situation {
     PublicKey key = run.honestNodes().get(node);
     return key != null
         && run.chains().stream()
-            .map(ChainFacts::votes)
+            .map(ObservedChain::votes)
             .anyMatch(
                 votes ->
                     votes

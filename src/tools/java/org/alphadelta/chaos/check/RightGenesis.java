@@ -21,7 +21,7 @@ final class RightGenesis extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (!(event instanceof Event.GenesisAccepted(String node, GenesisPairId accepted))
         || !run.isHonest(node)) {
       return;
@@ -46,7 +46,7 @@ final class RightGenesis extends NamedProperty {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     newest.forEach(
         (node, pair) -> {
           if (run.lacksApproval(pair)) {

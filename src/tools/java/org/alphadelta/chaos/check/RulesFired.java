@@ -21,7 +21,7 @@ final class RulesFired extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.CalmStarted && run.has(ChainName.ALPHA)) {
       heightAtCalm = run.chain(ChainName.ALPHA).height() + 1;
     } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) {
@@ -45,7 +45,7 @@ final class RulesFired extends NamedProperty {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     checkChanges(run, findings);
     run.scenario().rules().forEach(rule -> findings.checked());
     List<Rule> idle = run.scenario().rules().stream().filter(rule -> run.fired(rule) == 0).toList();
@@ -62,17 +62,17 @@ final class RulesFired extends NamedProperty {
       findings.unknown(
           "%s never fired, because the calm period began after %s, when the chain had only reached %s; raise calm.at-latest, or give a 'for' to a rule that stalls the chain."
               .formatted(
-                  Words.list(idle.stream().map(Rule::id).toList()),
-                  Words.seconds(run.calmSinceMillis().orElseThrow()),
-                  Words.at(ChainName.ALPHA, heightAtCalm)));
+                  FindingPhrases.list(idle.stream().map(Rule::id).toList()),
+                  FindingPhrases.seconds(run.calmSinceMillis().orElseThrow()),
+                  FindingPhrases.at(ChainName.ALPHA, heightAtCalm)));
     } else if (!idle.isEmpty() && !run.ranItsCourse()) {
       findings.unknown(
-          Words.list(idle.stream().map(Rule::id).toList())
+          FindingPhrases.list(idle.stream().map(Rule::id).toList())
               + " never fired before the run was stopped.");
     } else if (!idle.isEmpty()) {
       findings.unknown(
           (idle.size() == 1 ? "The rule " : "The rules ")
-              + Words.list(idle.stream().map(Rule::id).toList())
+              + FindingPhrases.list(idle.stream().map(Rule::id).toList())
               + " never fired; check that the run reaches "
               + (idle.size() == 1 ? "its" : "their")
               + " heights, rounds and triggers before the calm period and the end.",
@@ -80,7 +80,7 @@ final class RulesFired extends NamedProperty {
     }
   }
 
-  private void checkChanges(RunFacts run, Findings findings) {
+  private void checkChanges(RunFacts run, PropertyFindings findings) {
     List<Change> changes = run.scenario().changes();
     for (int i = 0; i < changes.size(); i++) {
       findings.checked();

@@ -42,7 +42,7 @@ public final class RunFacts {
   private final SignatureVerifier verifier;
   private final LifeFacts life;
   private final PaymentFacts payments = new PaymentFacts();
-  private final Map<ChainName, ChainFacts> chains = new EnumMap<>(ChainName.class);
+  private final Map<ChainName, ObservedChain> chains = new EnumMap<>(ChainName.class);
   private final Map<String, PublicKey> honest = new LinkedHashMap<>();
   private final Set<PublicKey> honestKeys = new HashSet<>();
   private final Set<PublicKey> laterKeys = new HashSet<>();
@@ -108,7 +108,7 @@ public final class RunFacts {
     if (target.previous().isEmpty()) {
       return false;
     }
-    ChainFacts alpha = chain(ChainName.of(target.previous().get(), ChainKind.ALPHA));
+    ObservedChain alpha = chain(ChainName.of(target.previous().get(), ChainKind.ALPHA));
     long activation = activation(alpha.name().pair());
     return alpha
         .block(activation)
@@ -154,20 +154,21 @@ public final class RunFacts {
    *
    * @throws IllegalStateException if the history has not shown its genesis
    */
-  public ChainFacts chain(ChainName name) {
-    ChainFacts chain = chains.get(name);
+  public ObservedChain chain(ChainName name) {
+    ObservedChain chain = chains.get(name);
     if (chain == null) {
-      throw new IllegalStateException("the history lacks the genesis of " + Words.of(name));
+      throw new IllegalStateException(
+          "the history lacks the genesis of " + FindingPhrases.of(name));
     }
     return chain;
   }
 
-  public Collection<ChainFacts> chains() {
+  public Collection<ObservedChain> chains() {
     return Collections.unmodifiableCollection(chains.values());
   }
 
   /** Returns the Alpha chain of the same pair. */
-  public ChainFacts alphaOf(ChainName chain) {
+  public ObservedChain alphaOf(ChainName chain) {
     return chain(ChainName.of(chain.pair(), ChainKind.ALPHA));
   }
 
@@ -199,7 +200,7 @@ public final class RunFacts {
   }
 
   /** Returns whether an upgrade has taken a node off a source chain. */
-  boolean hasDeparted(String node, ChainFacts chain) {
+  boolean hasDeparted(String node, ObservedChain chain) {
     return node(node).keys().stream().anyMatch(chain::hasDeparted);
   }
 
@@ -344,7 +345,7 @@ public final class RunFacts {
     for (ChainKind kind : ChainKind.values()) {
       chains.computeIfAbsent(
           ChainName.of(created.pair(), kind),
-          name -> new ChainFacts(name, created.genesis().of(kind), verifier, laterKeys));
+          name -> new ObservedChain(name, created.genesis().of(kind), verifier, laterKeys));
     }
   }
 
@@ -391,7 +392,7 @@ public final class RunFacts {
 
   private void opened(Event.ChainOpened opened, News news) {
     lastSent = null;
-    ChainFacts chain = chain(opened.chain());
+    ObservedChain chain = chain(opened.chain());
     // A real node's later blocks may be reported before the height at which it started.
     boolean exact = isSimulated() || isDamaged(opened.node());
     chain.nodeIsAt(
@@ -401,12 +402,12 @@ public final class RunFacts {
   }
 
   private void stored(Event.BlockStored stored, News news) {
-    ChainFacts chain = chain(stored.chain());
+    ObservedChain chain = chain(stored.chain());
     chain.nodeIsAt(stored.node(), stored.block().block().height());
     see(stored.chain(), Signatures.in(stored.block().certificate()), Optional.empty(), news);
     if (isHonest(stored.node())) {
       chain.honestNodeStored(stored, millis);
-      for (ChainFacts one : chains.values()) {
+      for (ObservedChain one : chains.values()) {
         one.name()
             .previous()
             .map(chains::get)
@@ -439,7 +440,7 @@ public final class RunFacts {
   }
 
   private void see(ChainName name, List<OwnMessage> signatures, Optional<String> node, News news) {
-    ChainFacts chain = chain(name);
+    ObservedChain chain = chain(name);
     for (OwnMessage signature : signatures) {
       Optional<String> author =
           node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()));

@@ -10,7 +10,7 @@ class Situation extends NamedProperty {
     super(name, description);
   }
 
-  final void reachedIf(boolean now, Findings findings) {
+  final void reachedIf(boolean now, PropertyFindings findings) {
     if (now) {
       reached = true;
       findings.checked();
@@ -18,7 +18,7 @@ class Situation extends NamedProperty {
   }
 
   @Override
-  public final void atEnd(RunFacts run, Findings findings) {
+  public final void atEnd(RunFacts run, PropertyFindings findings) {
     if (!reached) {
       String what =
           description().substring(0, 1).toLowerCase(Locale.ROOT) + description().substring(1);

@@ -137,7 +137,7 @@ final class Situations {
   private static Situation event(String name, String description, Sign<Event> sign) {
     return new Situation(name, description) {
       @Override
-      public void onEvent(Event event, RunFacts run, Findings findings) {
+      public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
         reachedIf(sign.isIn(event, run), findings);
       }
     };
@@ -146,7 +146,7 @@ final class Situations {
   private static Situation signature(String name, String description, Sign<Sighting> sign) {
     return new Situation(name, description) {
       @Override
-      public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+      public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
         reachedIf(sign.isIn(sighting, run), findings);
       }
     };
@@ -165,7 +165,7 @@ final class Situations {
 
   private static boolean isNilPolka(Sighting seen, RunFacts run) {
     Position at = seen.message().position();
-    ChainFacts chain = run.chain(seen.chain());
+    ObservedChain chain = run.chain(seen.chain());
     return at.step() == SigningStep.PREVOTE
         && seen.value().isEmpty()
         && Thresholds.moreThanTwoThirds(

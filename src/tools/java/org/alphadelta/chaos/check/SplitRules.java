@@ -61,7 +61,7 @@ final class SplitRules extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (run.activation(pair) == Long.MAX_VALUE) {
       return;
     }
@@ -92,7 +92,7 @@ final class SplitRules extends NamedProperty {
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (sighting.chain() == delta
         && sighting.shownBy().isPresent()
         && sighting.value().filter(passing::contains).isPresent()) {
@@ -102,7 +102,7 @@ final class SplitRules extends NamedProperty {
   }
 
   /** Judges a suspicion, or returns false if the blocks that decide it are not known yet. */
-  private boolean settle(Suspicion suspicion, RunFacts run, Findings findings) {
+  private boolean settle(Suspicion suspicion, RunFacts run, PropertyFindings findings) {
     long height = suspicion.message().position().height();
     if (alphaSeen < run.activation(pair) || deltaSeen < height - 1) {
       return false;
@@ -110,14 +110,14 @@ final class SplitRules extends NamedProperty {
     if (mayPrecedeClosing(height, run)) {
       String clause =
           "signed %s, although that block skips the activation height %s"
-              .formatted(Words.of(delta, suspicion.message()), run.activation(pair));
+              .formatted(FindingPhrases.of(delta, suspicion.message()), run.activation(pair));
       findings.blame(suspicion.node(), delta, height, clause);
     }
     return true;
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
 
     findings.checked();
     Consumer<String> wrong = findings.about(block);
@@ -134,7 +134,7 @@ final class SplitRules extends NamedProperty {
             .sorted()
             .toList();
     if (!departed.isEmpty()) {
-      wrong.accept("is signed by " + Words.list(departed) + ", who had left");
+      wrong.accept("is signed by " + FindingPhrases.list(departed) + ", who had left");
     }
     if (block.chain().kind() == ChainKind.ALPHA) {
       onAlpha(block, run.activation(pair), wrong);
@@ -163,7 +163,7 @@ final class SplitRules extends NamedProperty {
     if (stayers.isPresent() && !block.header().nextCommittee().equals(stayers.get().hash())) {
       wrong.accept(
           "names the wrong next committee; it should have "
-              + Words.count(stayers.get().size(), "member"));
+              + FindingPhrases.count(stayers.get().size(), "member"));
     }
   }
 
@@ -185,7 +185,7 @@ final class SplitRules extends NamedProperty {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
     if (!run.isFinished() || pair != PairName.SOURCE || run.scenario().upgrade().isEmpty()) {
       return;
     }
@@ -201,13 +201,13 @@ final class SplitRules extends NamedProperty {
   }
 
   /** Checks that the honest validators that left have stored no later block. */
-  private void checkLeavers(ChainName name, long last, RunFacts run, Findings findings) {
-    ChainFacts chain = run.chain(name);
+  private void checkLeavers(ChainName name, long last, RunFacts run, PropertyFindings findings) {
+    ObservedChain chain = run.chain(name);
     for (String node : run.honestNodes().keySet()) {
       if (run.node(node).isIn(voters)
           && !run.node(node).isIn(stayers.orElseThrow())
           && chain.stored(node) > last) {
-        String went = "went on to " + Words.at(name, chain.stored(node));
+        String went = "went on to " + FindingPhrases.at(name, chain.stored(node));
         findings.blame(
             node, name, chain.stored(node), went + ", although it left after height " + last);
       }

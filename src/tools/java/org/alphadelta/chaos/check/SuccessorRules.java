@@ -9,7 +9,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 
 /**
- * Checks how the target chains of each upgrade begin. {@link CommitteeRules} checks their blocks.
+ * Checks how the target chains of each upgrade begin. {@link CommitteeModel} checks their blocks.
  */
 final class SuccessorRules extends NamedProperty {
   private record Seat(String node, PairName pair) {}
@@ -25,7 +25,7 @@ final class SuccessorRules extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.ChainLeft(String node, ChainName chain, long lastHeight)) {
       if (chain == ChainName.ALPHA) {
         leftAlphaAfter.put(node, lastHeight);
@@ -36,7 +36,7 @@ final class SuccessorRules extends NamedProperty {
   }
 
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (sighting.chain().pair() == PairName.SOURCE
         || sighting.shownBy().isEmpty()
         || !begun.add(new Seat(sighting.shownBy().get(), sighting.chain().pair()))) {
@@ -44,8 +44,8 @@ final class SuccessorRules extends NamedProperty {
     }
     findings.checked();
     String node = sighting.shownBy().get();
-    String signed = "signed on " + Words.of(sighting.chain());
-    ChainFacts chain = run.chain(sighting.chain());
+    String signed = "signed on " + FindingPhrases.of(sighting.chain());
+    ObservedChain chain = run.chain(sighting.chain());
     boolean known = !run.scenario().isLife() || sighting.height() <= chain.height() + 1;
     if (known && !chain.committee(sighting.height()).contains(sighting.message().author())) {
       findings.blame(node, sighting, signed + ", but is not in its committee");
@@ -68,8 +68,8 @@ final class SuccessorRules extends NamedProperty {
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
-    for (ChainFacts chain : run.chains()) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
+    for (ObservedChain chain : run.chains()) {
       if (chain.name().pair() != PairName.SOURCE && chain.firstStoredMillis(1).isPresent()) {
         findings.checked();
         if (run.lacksApproval(chain.name().pair())) {
@@ -77,7 +77,7 @@ final class SuccessorRules extends NamedProperty {
               chain.name(),
               1,
               "An honest node stored a block of "
-                  + Words.of(chain.name())
+                  + FindingPhrases.of(chain.name())
                   + " without an approved upgrade.");
         }
       }

@@ -22,7 +22,7 @@ final class ValidBlocks extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.BlockStored stored && run.isHonest(stored.node())) {
       waiting.add(stored);
       waiting.removeIf(copy -> check(copy, run.chain(copy.chain()), findings));
@@ -30,7 +30,8 @@ final class ValidBlocks extends NamedProperty {
   }
 
   /** Checks one node's copy of a block, or returns false if that is not possible yet. */
-  private static boolean check(Event.BlockStored stored, ChainFacts chain, Findings findings) {
+  private static boolean check(
+      Event.BlockStored stored, ObservedChain chain, PropertyFindings findings) {
     Block block = stored.block().block();
     if (block.height() > chain.height() + 1) {
       return false;
@@ -41,7 +42,7 @@ final class ValidBlocks extends NamedProperty {
     return true;
   }
 
-  private static Optional<String> defect(CertifiedBlock copy, ChainFacts chain) {
+  private static Optional<String> defect(CertifiedBlock copy, ObservedChain chain) {
     Block block = copy.block();
     CommitCertificate certificate = copy.certificate();
     boolean executed = chain.block(block.height()).filter(b -> b.block().equals(block)).isPresent();
@@ -57,25 +58,25 @@ final class ValidBlocks extends NamedProperty {
   }
 
   @Override
-  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     block
         .defect()
         .ifPresent(why -> report(block.node(), block.chain(), block.height(), why, findings));
   }
 
   private static void report(
-      String node, ChainName chain, long height, String why, Findings findings) {
-    String stored = "stored an invalid block at " + Words.at(chain, height);
-    findings.blame(node, chain, height, stored + ": " + Words.clause(why));
+      String node, ChainName chain, long height, String why, PropertyFindings findings) {
+    String stored = "stored an invalid block at " + FindingPhrases.at(chain, height);
+    findings.blame(node, chain, height, stored + ": " + FindingPhrases.clause(why));
   }
 
   @Override
-  public void atEnd(RunFacts run, Findings findings) {
-    for (ChainFacts chain : run.chains()) {
+  public void atEnd(RunFacts run, PropertyFindings findings) {
+    for (ObservedChain chain : run.chains()) {
       if (chain.height() > 0 && chain.genesis().parameters().stored().isPresent()) {
         findings.unknown(
             "The blocks of "
-                + Words.of(chain.name())
+                + FindingPhrases.of(chain.name())
                 + " were not executed, because its genesis does not list its accounts.");
       }
       chain
@@ -88,8 +89,9 @@ final class ValidBlocks extends NamedProperty {
   /**
    * Judges a block whose parent or anchor never came. A real run may end before an anchor's report.
    */
-  private static void stranded(Block block, ChainFacts chain, RunFacts run, Findings findings) {
-    String subject = "The block at " + Words.at(chain.name(), block.height());
+  private static void stranded(
+      Block block, ObservedChain chain, RunFacts run, PropertyFindings findings) {
+    String subject = "The block at " + FindingPhrases.at(chain.name(), block.height());
     if (chain.replay().awaitsAccounts()) {
       findings.unknown(
           subject

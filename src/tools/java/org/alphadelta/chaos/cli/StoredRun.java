@@ -97,7 +97,7 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
 
   /** Returns whether {@code adn chaos join} has made this run. */
   boolean hasJoined() {
-    return result.has(JoinCommand.HOME);
+    return result.has(ChaosJoinCommand.HOME);
   }
 
   /** Returns whether the run had jars of the user, and this command has none. */

@@ -18,9 +18,9 @@ import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.ClusterFault;
-import org.alphadelta.chaos.scenario.Limits;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.HomesOption;
@@ -85,10 +85,10 @@ public final class ClusterFaultsCommand extends HelpOptions implements Callable<
 
   @Override
   public Integer call() throws IOException {
-    if (rounds < 1 || rounds > Limits.OPERATIONS || pauseSeconds < 1 || blockInterval < 1) {
+    if (rounds < 1 || rounds > ScenarioLimits.OPERATIONS || pauseSeconds < 1 || blockInterval < 1) {
       throw OperatorError.usage(
           "--rounds must be from 1 to "
-              + Limits.OPERATIONS
+              + ScenarioLimits.OPERATIONS
               + ", and --pause-seconds and --block-interval-ms at least 1.");
     }
     List<ClusterFault> possible = possible();

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
@@ -53,14 +53,14 @@ public final class ChangePlan {
   }
 
   private final Roster roster;
-  private final History history;
+  private final RunHistory history;
   private final List<Task> tasks = new ArrayList<>();
   private final Map<PublicKey, KeyPair> keys = new HashMap<>();
   private ChainHead head;
   private List<Step> steps = List.of();
 
   /** Creates the plan for an Alpha chain that has only its genesis. */
-  public ChangePlan(Scenario scenario, Roster roster, ChainOrigin alpha, History history) {
+  public ChangePlan(Scenario scenario, Roster roster, ChainOrigin alpha, RunHistory history) {
     this.roster = roster;
     this.history = history;
     this.head = ChainHead.genesis(alpha);

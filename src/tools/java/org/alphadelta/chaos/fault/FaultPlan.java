@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -42,7 +42,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
 
   private final Scenario scenario;
   private final Scheduler scheduler;
-  private final History history;
+  private final RunHistory history;
   private final Machines machines;
   private final RuleSchedule schedule;
   private final List<MessageFault> messageFaults = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   private Roster roster = new Roster(List.of());
 
   /** Creates the plan and subscribes it to the history, which must still be empty. */
-  public FaultPlan(Scenario scenario, Scheduler scheduler, History history, Machines machines) {
+  public FaultPlan(Scenario scenario, Scheduler scheduler, RunHistory history, Machines machines) {
     this.scenario = scenario;
     this.scheduler = scheduler;
     this.history = history;

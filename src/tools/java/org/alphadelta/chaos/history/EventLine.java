@@ -17,7 +17,7 @@ public final class EventLine {
    *     message, which needs the line of its sending
    */
   public static Event read(String text) {
-    return new EventReader()
+    return new HistoryLineReader()
         .read(Line.parse(text).orElseThrow(() -> new IllegalArgumentException("not JSON")));
   }
 }

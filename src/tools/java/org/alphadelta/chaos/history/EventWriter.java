@@ -7,8 +7,8 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.Block;
 
 /**
- * Turns the events of one history into the fields of their lines. {@link EventReader} undoes it. A
- * line names its event like the event's class, in lower case with hyphens.
+ * Turns the events of one history into the fields of their lines. {@link HistoryLineReader} undoes
+ * it. A line names its event like the event's class, in lower case with hyphens.
  */
 final class EventWriter {
   private final EarlierLines earlier = new EarlierLines();

@@ -75,7 +75,7 @@ public final class HistoryFile {
     // Unlike Files.newBufferedReader, this reader does not fail on bytes that are not UTF-8.
     try (BufferedReader in =
         new BufferedReader(new InputStreamReader(Files.newInputStream(file), UTF_8))) {
-      EventReader events = new EventReader();
+      HistoryLineReader events = new HistoryLineReader();
       long nextIndex = 0;
       long millis = 0;
       long number = 0;
@@ -95,7 +95,7 @@ public final class HistoryFile {
 
   /** Reads one line. If it is damaged, the entry has the given index and time. */
   private static Entry entry(
-      EventReader events, String text, long number, long index, long millis) {
+      HistoryLineReader events, String text, long number, long index, long millis) {
     Optional<Line> parsed = Line.parse(text);
     if (parsed.isEmpty()) {
       return new Entry(index, millis, new Event.LineUnreadable(number, "it is not a JSON object"));

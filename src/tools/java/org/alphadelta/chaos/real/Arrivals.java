@@ -29,14 +29,14 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
   void update() {
     run.scenario().faults().forEach(this::aim);
     for (Scenario.Joiner joiner : run.scenario().joiners()) {
-      NodeProcess node = nodes.get(joiner.name());
+      SupervisedNode node = nodes.get(joiner.name());
       if (node.isHeldDownBy(Nodes.UNBORN)
           && schedule.height(joiner.chain()) >= Math.max(1, joiner.height())) {
         run.say(joiner.name() + " joins");
         node.release(Nodes.UNBORN);
       }
     }
-    for (NodeProcess node : nodes.all()) {
+    for (SupervisedNode node : nodes.all()) {
       for (ChainName chain : ChainName.values()) {
         String reason = node.home().name() + " on " + chain;
         lastHeight(node, chain)
@@ -64,7 +64,7 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
     brake.hold(rule.id(), new Brake.BeforeVote(rule.node().get(), chain, step.get(), signed));
   }
 
-  private OptionalLong lastHeight(NodeProcess node, ChainName chain) {
+  private OptionalLong lastHeight(SupervisedNode node, ChainName chain) {
     if (!isArriving(node) || !nodes.faultsOf(node).isEmpty()) {
       return OptionalLong.empty();
     }
@@ -91,7 +91,7 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
         .min();
   }
 
-  private static boolean isArriving(NodeProcess node) {
+  private static boolean isArriving(SupervisedNode node) {
     if (node.isStarting()) {
       return node.isAwaited();
     }

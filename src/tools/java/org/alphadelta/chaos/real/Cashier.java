@@ -32,7 +32,7 @@ final class Cashier {
   static final String KEY = "--idempotency-key %s";
 
   /** More credits than any account has. */
-  static final long TOO_MUCH = 2 * GenesisFiles.CREDITS;
+  static final long TOO_MUCH = 2 * ScenarioGenesisFiles.CREDITS;
 
   /** A payment to make, with its idempotency key. */
   record Bill(ChainKind chain, Trader from, Trader to, long credits, Optional<String> key) {}

@@ -83,7 +83,7 @@ final class ChangeOperators {
   void begin() {
     accepted.retainAll(plan.steps());
     for (ChangePlan.Step step : plan.steps()) {
-      NodeProcess node = nodes.get(step.node());
+      SupervisedNode node = nodes.get(step.node());
       boolean byOperator = !(step.payload() instanceof Payload.ConfirmSync);
       if (byOperator
           && node.isUp()

@@ -21,7 +21,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.harness.ChainReader;
+import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -90,7 +90,7 @@ final class Clients implements AutoCloseable {
   private boolean isSpared(long id) {
     return run.scenario().isLife()
         && id % DELTA_EVERY != 1
-        && nodes.all().stream().anyMatch(NodeProcess::isAwaited);
+        && nodes.all().stream().anyMatch(SupervisedNode::isAwaited);
   }
 
   void begin() {
@@ -103,7 +103,7 @@ final class Clients implements AutoCloseable {
     }
     long due = extraTurns + run.loop().nowMillis() * run.scenario().transfersPerSecond() / 1_000;
     turns = Math.max(turns, due - MAX_IN_FLIGHT);
-    List<NodeProcess> servers =
+    List<SupervisedNode> servers =
         nodes.all().stream()
             .filter(node -> node.isUp() && !node.isFrozen())
             .filter(
@@ -119,7 +119,7 @@ final class Clients implements AutoCloseable {
     run.loop().after(TICK_MILLIS, this::begin);
   }
 
-  private void send(long id, NodeProcess node) {
+  private void send(long id, SupervisedNode node) {
     List<KeyPair> clients = run.homes().clients();
     KeyPair sender = clients.get((int) (id % clients.size()));
     PublicKey recipient = clients.get((int) ((id + 1) % clients.size())).publicKey();
@@ -155,10 +155,10 @@ final class Clients implements AutoCloseable {
   }
 
   /** Asks a node for the sequence number that an account may have inherited, and then sends. */
-  private void lookUp(Account account, long id, NodeProcess node) {
+  private void lookUp(Account account, long id, SupervisedNode node) {
     try {
       long next =
-          new ChainReader(node.home().member().node(), run.homes().id(account.chain()))
+          new ChainProbe(node.home().member().node(), run.homes().id(account.chain()))
               .account(account.key())
               .value()
               .map(AccountJson::nextSequence)
@@ -179,7 +179,7 @@ final class Clients implements AutoCloseable {
   }
 
   /** Starts a thread that records a few balances, as a node serves them on each of its chains. */
-  Thread readBalances(NodeProcess node) {
+  Thread readBalances(SupervisedNode node) {
     Set<ChainName> chains = node.record().heights().keySet();
     return run.loop()
         .inBackground(
@@ -188,7 +188,7 @@ final class Clients implements AutoCloseable {
   }
 
   private void readBalances(NodeHome node, ChainName chain) {
-    ChainReader reader = new ChainReader(node.member().node(), run.homes().id(chain));
+    ChainProbe reader = new ChainProbe(node.member().node(), run.homes().id(chain));
     try {
       for (PublicKey owner :
           Stream.concat(Stream.of(node.node().key()), keys.stream().limit(3)).toList()) {

@@ -223,7 +223,7 @@ final class Crew {
   }
 
   /** Acts on a machine's process, on the loop's thread. */
-  void tell(NodeHome machine, Consumer<NodeProcess> action) {
+  void tell(NodeHome machine, Consumer<SupervisedNode> action) {
     onLoop(() -> action.accept(nodes.get(machine.name())));
   }
 
@@ -232,16 +232,16 @@ final class Crew {
   }
 
   void stop(NodeHome machine) {
-    end(machine, NodeProcess::stop);
+    end(machine, SupervisedNode::stop);
   }
 
   void kill(NodeHome machine) {
-    end(machine, NodeProcess::kill);
+    end(machine, SupervisedNode::kill);
   }
 
   /** Brings about the exit of a machine, which stays down until {@link #start}. */
-  void end(NodeHome machine, Consumer<NodeProcess> signal) {
-    NodeProcess process = nodes.get(machine.name());
+  void end(NodeHome machine, Consumer<SupervisedNode> signal) {
+    SupervisedNode process = nodes.get(machine.name());
     onLoop(
         () -> {
           process.holdDown(OPERATOR);

@@ -91,12 +91,12 @@ final class FinishLine {
   }
 
   boolean isReached() {
-    List<NodeProcess> awaited = nodes.all().stream().filter(this::isAwaited).toList();
+    List<SupervisedNode> awaited = nodes.all().stream().filter(this::isAwaited).toList();
     return !awaited.isEmpty() && awaited.stream().allMatch(this::hasFinished);
   }
 
   /** A node is not awaited while it has a fault whose end the scenario leaves open. */
-  private boolean isAwaited(NodeProcess node) {
+  private boolean isAwaited(SupervisedNode node) {
     return !node.home().node().byzantine()
         && !nodes.isGone(node)
         && nodes.faultsOf(node).stream().noneMatch(rule -> rule.isOpenEnded() && !actsAtCalm(rule));
@@ -108,7 +108,7 @@ final class FinishLine {
         && run.scenario().calm().isPresent();
   }
 
-  private boolean hasFinished(NodeProcess node) {
+  private boolean hasFinished(SupervisedNode node) {
     Scenario.End end = run.scenario().end();
     Map<ChainName, Long> heights = node.record().heights();
     if (!node.isUp() || nodes.faultsOf(node).stream().anyMatch(this::actsAtCalm)) {

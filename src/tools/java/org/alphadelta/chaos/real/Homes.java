@@ -63,7 +63,7 @@ final class Homes {
   private final List<Integer> ports;
   private final Map<String, NodeHome> nodes = new ConcurrentHashMap<>();
   private final Map<PairName, GenesisPair> pairs = new ConcurrentSkipListMap<>();
-  private final GenesisFiles genesis;
+  private final ScenarioGenesisFiles genesis;
   private final List<KeyPair> clients;
   private volatile Roster roster;
 
@@ -81,7 +81,7 @@ final class Homes {
         .filter(name -> !own.contains(name))
         .forEach(name -> describe(name, node(scenario.nodeOf(name)).node().key()));
     this.roster = new Roster(nodes().stream().map(NodeHome::node).toList());
-    this.genesis = new GenesisFiles(scenario, directory, nodes(), terminal);
+    this.genesis = new ScenarioGenesisFiles(scenario, directory, nodes(), terminal);
     this.clients = genesis.clients();
     pairs.putAll(genesis.create(scenario.deployment().startsAs()));
     own.parallelStream()
@@ -356,7 +356,7 @@ final class Homes {
     return terminal;
   }
 
-  GenesisFiles genesis() {
+  ScenarioGenesisFiles genesis() {
     return genesis;
   }
 

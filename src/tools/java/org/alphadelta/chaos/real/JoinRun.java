@@ -15,11 +15,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.behavior.ProcessHost.Contact;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.real.node.ChaosNodeSetup;
 import org.alphadelta.chaos.real.node.NodeAgent;
-import org.alphadelta.chaos.real.node.NodeSetup;
 import org.alphadelta.chaos.real.node.Watermarks;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
@@ -80,7 +80,7 @@ public final class JoinRun {
   private final Scenario scenario;
   private final Roster roster;
   private final String name;
-  private final History history;
+  private final RunHistory history;
   private final Options options;
   private final EventLoop loop = new EventLoop();
   private final Watermarks watermarks;
@@ -91,7 +91,7 @@ public final class JoinRun {
   private long announced;
   private boolean over;
 
-  public JoinRun(OwnValidator validator, Scenario scenario, History history, Options options) {
+  public JoinRun(OwnValidator validator, Scenario scenario, RunHistory history, Options options) {
     this.validator = validator;
     this.scenario = scenario;
     this.roster = validator.roster(scenario);
@@ -111,8 +111,8 @@ public final class JoinRun {
   public List<SignRecord> run() throws IOException, InterruptedException {
     Path log = Files.createDirectories(options.directory().resolve("logs")).resolve(name + ".log");
     List<Contact> contacts = options.probesPeers() ? contacts() : List.of();
-    NodeSetup setup =
-        new NodeSetup(name, validator.layout().home(), scenario, contacts, options.jars());
+    ChaosNodeSetup setup =
+        new ChaosNodeSetup(name, validator.layout().home(), scenario, contacts, options.jars());
     List<SignRecord> raised = List.of();
     try (NodeAgent agent = NodeAgent.openGuest(setup, e -> loop.execute(() -> reported(e)))) {
       history.timeBy(loop);

@@ -33,7 +33,7 @@ final class Life {
 
   private final RunContext run;
   private final Crew crew;
-  private final Governance governance;
+  private final GovernanceOperations governance;
   private final Narrator narrator;
   private final Scene scene;
   private final Clients clients;
@@ -42,7 +42,7 @@ final class Life {
   Life(RunContext run, Crew crew, Clients clients, Narrator narrator) {
     this.run = run;
     this.crew = crew;
-    this.governance = new Governance(run, crew, clients, narrator);
+    this.governance = new GovernanceOperations(run, crew, clients, narrator);
     this.scene = new Scene(run, crew, clients);
     this.clients = clients;
     this.trading = new Trading(run, crew);

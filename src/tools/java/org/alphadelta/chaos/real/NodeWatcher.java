@@ -59,7 +59,7 @@ final class NodeWatcher implements AutoCloseable {
   }
 
   /** Starts to follow the node. {@code onDisk} are the chains that it has at its start. */
-  void start(List<StoredChain> onDisk) {
+  void start(List<StoppedChain> onDisk) {
     onDisk.forEach(stored -> fetched.put(stored.chain(), stored.height()));
     threads.add(run.loop().inBackground("blocks of " + node.name(), this::followBlocks));
     threads.add(run.loop().inBackground("journal of " + node.name(), this::followJournal));

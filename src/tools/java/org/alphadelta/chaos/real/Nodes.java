@@ -47,9 +47,9 @@ final class Nodes implements Machines {
       Set.of(HostFault.FULL_DISK, HostFault.IO_ERROR, HostFault.FAILED_FSYNC, HostFault.TORN_WRITE);
 
   private final RunContext run;
-  private final Launcher launcher;
+  private final NodeLauncher launcher;
   private final Services services;
-  private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
+  private final Map<String, SupervisedNode> nodes = new LinkedHashMap<>();
   private final Map<Rule, HostFault> active = new LinkedHashMap<>();
   private final Map<Rule, CompletableFuture<Path>> images = new HashMap<>();
   private final Map<String, Integer> crashes = new HashMap<>();
@@ -62,34 +62,34 @@ final class Nodes implements Machines {
 
   private boolean over;
 
-  Nodes(RunContext run, Launcher launcher, Services services) {
+  Nodes(RunContext run, NodeLauncher launcher, Services services) {
     this.services = services;
     this.run = run;
     this.launcher = launcher;
     for (NodeHome home : run.homes().nodes()) {
-      NodeProcess node = new NodeProcess(run, home, launcher, this::explain);
+      SupervisedNode node = new SupervisedNode(run, home, launcher, this::explain);
       node.holdDown(UNBORN);
       nodes.put(home.name(), node);
     }
     run.subscribe(this::follow);
   }
 
-  NodeProcess get(String name) {
+  SupervisedNode get(String name) {
     return Optional.ofNullable(nodes.get(name)).orElseThrow();
   }
 
-  List<NodeProcess> all() {
+  List<SupervisedNode> all() {
     return List.copyOf(nodes.values());
   }
 
   /** Returns the host faults that are on for a node. */
-  List<Rule> faultsOf(NodeProcess node) {
+  List<Rule> faultsOf(SupervisedNode node) {
     return active.keySet().stream()
         .filter(rule -> rule.node().equals(Optional.of(node.home().name())))
         .toList();
   }
 
-  boolean isGone(NodeProcess node) {
+  boolean isGone(SupervisedNode node) {
     return node.isHeldDownBy(GONE);
   }
 
@@ -116,7 +116,7 @@ final class Nodes implements Machines {
     if (over) {
       return;
     }
-    NodeProcess node = get(rule.node().orElseThrow());
+    SupervisedNode node = get(rule.node().orElseThrow());
     active.put(rule, fault);
     switch (fault) {
       case POWER_LOSS,
@@ -159,7 +159,7 @@ final class Nodes implements Machines {
     if (over) {
       return;
     }
-    NodeProcess node = get(rule.node().orElseThrow());
+    SupervisedNode node = get(rule.node().orElseThrow());
     active.remove(rule);
     if (NodeAgent.FAULTS.contains(fault)) {
       launcher.agent(node.home().name()).orElseThrow().lift(fault, rule);
@@ -177,7 +177,7 @@ final class Nodes implements Machines {
     run.record(new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
   }
 
-  private void storm(Rule rule, NodeProcess node) {
+  private void storm(Rule rule, SupervisedNode node) {
     if (active.containsKey(rule) && !isGone(node)) {
       if (node.isRunning()) {
         node.kill();
@@ -188,7 +188,7 @@ final class Nodes implements Machines {
     }
   }
 
-  private void flipBit(Rule rule, NodeProcess node, Draws draws) {
+  private void flipBit(Rule rule, SupervisedNode node, Draws draws) {
     ChainName chain = ChainName.of(node.record().newestPair(), ChainKind.ALPHA);
     node.holdDown(rule.id());
     node.kill();
@@ -200,7 +200,7 @@ final class Nodes implements Machines {
         });
   }
 
-  private void copyDisk(Rule rule, NodeProcess node) {
+  private void copyDisk(Rule rule, SupervisedNode node) {
     String copying = "copying for " + rule.id();
     Path folder = run.homes().scratch("image " + run.loop().nowMillis() + " " + images.size());
     CompletableFuture<Path> image = new CompletableFuture<>();
@@ -216,7 +216,7 @@ final class Nodes implements Machines {
             });
   }
 
-  private void restoreDisk(Rule rule, NodeProcess node) {
+  private void restoreDisk(Rule rule, SupervisedNode node) {
     CompletableFuture<Path> image = Optional.ofNullable(images.remove(rule)).orElseThrow();
     node.kill();
     node.whenDown(
@@ -233,7 +233,7 @@ final class Nodes implements Machines {
     run.record(new Event.DiskDamaged(name));
   }
 
-  private StopCause explain(NodeProcess node, int exitCode) {
+  private StopCause explain(SupervisedNode node, int exitCode) {
     if (exitCode == ExitCode.OTHER_BUILD
         && run.scenario().isLife()
         && node.home().build() == NetworkId.MAINNET) {
@@ -260,12 +260,12 @@ final class Nodes implements Machines {
   }
 
   /** Follows the runbook after a safety stop. The node stays down if the runbook cannot help. */
-  private void repair(NodeProcess node) {
+  private void repair(SupervisedNode node) {
     String name = node.home().name();
     List<NodeHome> others =
         all().stream()
             .filter(other -> other.isUp() && !other.home().node().byzantine())
-            .map(NodeProcess::home)
+            .map(SupervisedNode::home)
             .toList();
     damaged.remove(name);
     node.holdDown(REPAIR);
@@ -285,7 +285,7 @@ final class Nodes implements Machines {
         });
   }
 
-  private DiskDamage disk(NodeProcess node) {
+  private DiskDamage disk(SupervisedNode node) {
     return new DiskDamage(run.homes(), node.home());
   }
 }

@@ -93,7 +93,7 @@ final class Operators {
     }
     Step first = Step.DONE;
     for (Step step : List.of(Step.GET_READY, Step.VOTE, Step.PROPOSE)) {
-      List<NodeProcess> due = due(step);
+      List<SupervisedNode> due = due(step);
       due.forEach(node -> attempt(step, node));
       first = due.isEmpty() || hasWaitedEnough(step, height) ? first : step;
     }
@@ -102,7 +102,7 @@ final class Operators {
   }
 
   /** Returns the running nodes whose operators have not completed a step. */
-  private List<NodeProcess> due(Step step) {
+  private List<SupervisedNode> due(Step step) {
     List<String> names =
         switch (step) {
           case PROPOSE -> proposal.isEmpty() ? upgrade.yes().subList(0, 1) : List.<String>of();
@@ -126,8 +126,11 @@ final class Operators {
     return switch (step) {
       case PROPOSE -> gate() + 1;
       case VOTE ->
-          proposal.map(Submitted::height).orElse(gate() + 1 + GenesisFiles.INCLUSION_BLOCKS);
-      case GET_READY -> upgrade.activationHeight() - GenesisFiles.notice(run.scenario()) - 1;
+          proposal
+              .map(Submitted::height)
+              .orElse(gate() + 1 + ScenarioGenesisFiles.INCLUSION_BLOCKS);
+      case GET_READY ->
+          upgrade.activationHeight() - ScenarioGenesisFiles.notice(run.scenario()) - 1;
       case DONE -> Long.MAX_VALUE;
     };
   }
@@ -143,7 +146,7 @@ final class Operators {
         && now - heldSinceMillis.computeIfAbsent(step, first -> now) > PATIENCE_MILLIS;
   }
 
-  private void attempt(Step step, NodeProcess node) {
+  private void attempt(Step step, SupervisedNode node) {
     String name = node.home().name();
     boolean possible =
         node.isUp()

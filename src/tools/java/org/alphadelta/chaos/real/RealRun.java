@@ -15,7 +15,7 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
-import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
@@ -68,7 +68,7 @@ public final class RealRun {
     List<String> refusals = new ArrayList<>();
     refusals.addAll(ofDeployment(scenario));
     Sentries.refusal(scenario).ifPresent(refusals::add);
-    GenesisFiles.refusal(scenario).ifPresent(refusals::add);
+    ScenarioGenesisFiles.refusal(scenario).ifPresent(refusals::add);
     if (scenario.changes().stream().anyMatch(change -> change.kind() == Change.Kind.ROTATE)) {
       refusals.add(
           "A change that rotates a key runs only in the simulator. Use 'replace', or rotate it in a 'life'.");
@@ -178,7 +178,7 @@ public final class RealRun {
    *
    * @throws OperatorError if the scenario has {@link #refusals}, or a node does not start
    */
-  public static void run(Scenario scenario, History history, Options options) {
+  public static void run(Scenario scenario, RunHistory history, Options options) {
     List<String> reasons =
         Stream.concat(refusals(scenario).stream(), lacks(scenario).stream()).toList();
     if (!reasons.isEmpty()) {
@@ -196,7 +196,7 @@ public final class RealRun {
     }
   }
 
-  private static void supervise(Scenario scenario, History history, Options options)
+  private static void supervise(Scenario scenario, RunHistory history, Options options)
       throws IOException, InterruptedException {
     Path directory = options.directory().toAbsolutePath();
     EventLoop loop = new EventLoop();
@@ -222,7 +222,7 @@ public final class RealRun {
       new Sentries(run).configure();
       try (Services services = new Services(run)) {
         services.deploy();
-        try (Launcher launcher = new Launcher(run, options.jars());
+        try (NodeLauncher launcher = new NodeLauncher(run, options.jars());
             Supervisor supervisor = new Supervisor(run, launcher, services, options.narrator())) {
           relays.serve(
               relayed.parallelStream().map(name -> homes.node(name).backend()).toList(),

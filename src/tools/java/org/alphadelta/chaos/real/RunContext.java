@@ -3,7 +3,7 @@ package org.alphadelta.chaos.real;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Terminal;
@@ -17,7 +17,7 @@ record RunContext(
     Scenario scenario,
     Homes homes,
     EventLoop loop,
-    History history,
+    RunHistory history,
     Consumer<String> progress,
     Processes processes) {
 

@@ -51,7 +51,7 @@ final class Supervisor implements AutoCloseable {
   private long tickedMillis;
   private Optional<EndCause> end = Optional.empty();
 
-  Supervisor(RunContext run, Launcher launcher, Services services, Narrator narrator) {
+  Supervisor(RunContext run, NodeLauncher launcher, Services services, Narrator narrator) {
     this.run = run;
     this.loop = run.loop();
     this.nodes = new Nodes(run, launcher, services);
@@ -160,17 +160,17 @@ final class Supervisor implements AutoCloseable {
   }
 
   private void startNodes(BooleanSupplier cancelled) throws InterruptedException {
-    List<NodeProcess> first =
+    List<SupervisedNode> first =
         nodes.all().stream().filter(node -> run.homes().isFirst(node.home().name())).toList();
 
     first.forEach(node -> node.release(Nodes.UNBORN));
     loop.runUntil(
-        NodeProcess.START_PATIENCE,
+        SupervisedNode.START_PATIENCE,
         () ->
             cancelled.getAsBoolean()
                 || first.stream().anyMatch(nodes::isGone)
                 || first.stream().allMatch(Supervisor::isReady));
-    for (NodeProcess node : first) {
+    for (SupervisedNode node : first) {
       if (!isReady(node)
           && !cancelled.getAsBoolean()
           && (nodes.isGone(node) || first.stream().noneMatch(nodes::isGone))) {
@@ -180,7 +180,7 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
-  private static boolean isReady(NodeProcess node) {
+  private static boolean isReady(SupervisedNode node) {
     return node.isUp() && node.record().heights().containsKey(ChainName.ALPHA);
   }
 
@@ -212,10 +212,10 @@ final class Supervisor implements AutoCloseable {
   }
 
   private void stopNodes() throws InterruptedException {
-    BooleanSupplier allDown = () -> nodes.all().stream().allMatch(NodeProcess::isDown);
-    nodes.all().forEach(NodeProcess::stop);
+    BooleanSupplier allDown = () -> nodes.all().stream().allMatch(SupervisedNode::isDown);
+    nodes.all().forEach(SupervisedNode::stop);
     if (!loop.runUntil(STOP_PATIENCE, allDown)) {
-      nodes.all().forEach(NodeProcess::kill);
+      nodes.all().forEach(SupervisedNode::kill);
       loop.runUntil(STOP_PATIENCE, allDown);
     }
   }
@@ -226,7 +226,7 @@ final class Supervisor implements AutoCloseable {
         .filter(node -> node.isDown() && !node.home().node().byzantine())
         .filter(
             node -> Files.exists(node.home().layout().config())) // else an operation was cut short
-        .forEach(NodeProcess::audit);
+        .forEach(SupervisedNode::audit);
     AtomicBoolean recorded = new AtomicBoolean();
     loop.execute(() -> recorded.set(true));
     loop.runUntil(recorded::get);
@@ -235,6 +235,6 @@ final class Supervisor implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.all().forEach(NodeProcess::abandon);
+    nodes.all().forEach(SupervisedNode::abandon);
   }
 }

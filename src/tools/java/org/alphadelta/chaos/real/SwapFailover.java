@@ -16,7 +16,7 @@ import org.alphadelta.core.chain.ChainKind;
  * the activation height, and the next one while it switches to the new chains. The first returns
  * with an empty disk.
  */
-record SwapFailover(Crew crew, Governance governance, Clients clients, String node) {
+record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients, String node) {
   /** Alpha slows down this many blocks early, so that the swap lasts for seconds. */
   private static final long SLOW_BLOCKS = 5;
 

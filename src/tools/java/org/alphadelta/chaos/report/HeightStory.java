@@ -52,10 +52,10 @@ final class HeightStory {
   record Remark(long millis, String node, String text) implements Row {}
 
   private final Set<String> behaviours;
-  private final Timeline timeline;
+  private final RunTimeline timeline;
   private final MessageLog messages;
 
-  HeightStory(Scenario scenario, Timeline timeline, MessageLog messages) {
+  HeightStory(Scenario scenario, RunTimeline timeline, MessageLog messages) {
     this.behaviours =
         scenario.rules().stream()
             .filter(rule -> rule.actor().isPresent())

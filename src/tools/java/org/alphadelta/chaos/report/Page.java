@@ -38,11 +38,11 @@ final class Page {
   private final Report.Subject subject;
   private final Scenario scenario;
   private final Result result;
-  private final Timeline timeline;
+  private final RunTimeline timeline;
   private final MessageLog messages;
   private final Element main = new Element("main");
 
-  Page(Report.Subject subject, Timeline timeline, MessageLog messages) {
+  Page(Report.Subject subject, RunTimeline timeline, MessageLog messages) {
     this.subject = subject;
     this.scenario = subject.scenario();
     this.result = subject.result();
@@ -98,7 +98,8 @@ final class Page {
     String traffic = Words.number(messages.sent()) + ", " + Words.number(messages.lost()) + " lost";
     fact(facts, "Messages", scenario.deployment().relays() ? traffic : "not recorded");
     if (!timeline.transfers.isEmpty()) {
-      long done = timeline.transfers.values().stream().filter(Timeline.Transfer::isFinal).count();
+      long done =
+          timeline.transfers.values().stream().filter(RunTimeline.Transfer::isFinal).count();
       String sent = Words.number(timeline.transfers.size());
       fact(facts, "Transfers", sent + ", " + Words.number(done) + " final");
     }
@@ -286,7 +287,7 @@ final class Page {
           .add("summary")
           .text("Stops, starts, evidence and disconnects (" + timeline.notes.size() + ")");
       Element list = events.add("ul");
-      for (Timeline.Note note : Iterables.limit(timeline.notes, MAX_NOTES)) {
+      for (RunTimeline.Note note : Iterables.limit(timeline.notes, MAX_NOTES)) {
         list.add("li").text(Words.seconds(note.millis()) + ": " + note.node() + " " + note.text());
       }
     }

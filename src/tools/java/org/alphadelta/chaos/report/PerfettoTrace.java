@@ -31,7 +31,7 @@ final class PerfettoTrace {
     this.json = json;
   }
 
-  static void write(Path file, Timeline timeline, MessageLog messages) throws IOException {
+  static void write(Path file, RunTimeline timeline, MessageLog messages) throws IOException {
     try (JsonGenerator json = new JsonFactory().createGenerator(file.toFile(), JsonEncoding.UTF8)) {
       json.writeStartObject();
       json.writeArrayFieldStart("traceEvents");
@@ -46,29 +46,29 @@ final class PerfettoTrace {
     }
   }
 
-  private void periods(Timeline timeline) throws IOException {
-    for (Timeline.Period on : timeline.rules) {
+  private void periods(RunTimeline timeline) throws IOException {
+    for (RunTimeline.Period on : timeline.rules) {
       slice(new Track("rules", on.of()), on.of(), on.fromMillis(), length(on, timeline));
     }
-    for (Timeline.Period down : timeline.outages) {
+    for (RunTimeline.Period down : timeline.outages) {
       slice(new Track(down.of(), "down"), down.label(), down.fromMillis(), length(down, timeline));
     }
-    for (Timeline.Note note : timeline.notes) {
+    for (RunTimeline.Note note : timeline.notes) {
       slice(new Track(note.node(), "events"), note.text(), note.millis(), MESSAGE_MICROS);
     }
-    for (Timeline.Step step : timeline.steps) {
+    for (RunTimeline.Step step : timeline.steps) {
       String name = "upgrade " + step.step().label();
       slice(new Track(step.node(), "events"), name, step.millis(), MESSAGE_MICROS);
     }
   }
 
-  private static long length(Timeline.Period period, Timeline timeline) {
+  private static long length(RunTimeline.Period period, RunTimeline timeline) {
     return micros(Math.min(period.untilMillis(), timeline.endMillis) - period.fromMillis());
   }
 
-  private void heights(Timeline timeline) throws IOException {
+  private void heights(RunTimeline timeline) throws IOException {
     Map<Track, Long> previous = new HashMap<>();
-    for (Timeline.Stored block : timeline.blocks) {
+    for (RunTimeline.Stored block : timeline.blocks) {
       Track track = new Track(block.node(), Words.chain(block.chain()));
       long from = previous.getOrDefault(track, block.millis());
       String name = "height " + block.height() + ", round " + block.round();

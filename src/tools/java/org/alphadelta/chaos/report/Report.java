@@ -25,7 +25,7 @@ public final class Report {
 
   /** Reads a history file, and writes the page and the trace into an existing directory. */
   public static void write(Path directory, Subject subject, Path history) throws IOException {
-    Timeline timeline = new Timeline();
+    RunTimeline timeline = new RunTimeline();
     MessageLog messages = new MessageLog();
     HistoryFile.read(history, timeline.andThen(messages));
     Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages).html());

@@ -23,14 +23,14 @@ final class TimelineChart {
   private static final int LABEL_LENGTH = 28;
 
   private final Scenario scenario;
-  private final Timeline timeline;
+  private final RunTimeline timeline;
   private final MessageLog messages;
   private final TimeAxis axis;
   private final Element svg;
   private final Element behind;
   private double y;
 
-  TimelineChart(Element parent, Scenario scenario, Timeline timeline, MessageLog messages) {
+  TimelineChart(Element parent, Scenario scenario, RunTimeline timeline, MessageLog messages) {
     this.scenario = scenario;
     this.timeline = timeline;
     this.messages = messages;
@@ -86,7 +86,7 @@ final class TimelineChart {
   }
 
   private void operation(int index) {
-    Timeline.Period on = timeline.operations.get(index);
+    RunTimeline.Period on = timeline.operations.get(index);
     lane("c0", (index + 1) + ". " + scenario.life().get(index).describe());
     svg.box("c0", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4);
     y += LANE;
@@ -96,7 +96,7 @@ final class TimelineChart {
     String style = rule.actor().isPresent() ? "attack" : "fault";
     String host = rule.actor().isEmpty() ? rule.node().map(node -> node + "/").orElse("") : "";
     lane(style, host + rule.id());
-    for (Timeline.Period on : timeline.rules) {
+    for (RunTimeline.Period on : timeline.rules) {
       if (on.of().equals(rule.id())) {
         svg.box(style + " on", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4)
             .tip(rule.id() + " from " + Words.seconds(on.fromMillis()));
@@ -151,10 +151,10 @@ final class TimelineChart {
     // Honest nodes are drawn last, so that their lines lie on top.
     for (String node :
         nodes.stream().sorted(Comparator.comparing(timeline.roster::isHonest)).toList()) {
-      List<Timeline.Stored> blocks = timeline.blocks(node, chain);
+      List<RunTimeline.Stored> blocks = timeline.blocks(node, chain);
       StringBuilder path = new StringBuilder("M" + Math.round(axis.x(blocks.getFirst().millis())));
       path.append(' ').append(Math.round(position.apply(0)));
-      for (Timeline.Stored block : blocks) {
+      for (RunTimeline.Stored block : blocks) {
         path.append('H').append(Math.round(axis.x(block.millis())));
         path.append('V').append(Math.round(position.apply(block.height())));
       }
@@ -182,7 +182,7 @@ final class TimelineChart {
     lane(colour(node) + " strong", honest ? node : node + " (Byzantine)");
     bands(LANE);
     behind.line("grid", TimeAxis.LEFT, y + LANE / 2.0, TimeAxis.RIGHT, y + LANE / 2.0);
-    for (Timeline.Period down : timeline.outages) {
+    for (RunTimeline.Period down : timeline.outages) {
       if (down.of().equals(node)) {
         svg.box("down", axis.x(down.fromMillis()), axis.x(down.untilMillis()), y + 2, LANE - 4)
             .tip(node + " " + down.label() + " at " + Words.seconds(down.fromMillis()));
@@ -222,11 +222,11 @@ final class TimelineChart {
     heading(
         "Transfer latency",
         "from sending to final; on the base line, red is a refused transfer and grey one without an answer");
-    List<Timeline.Transfer> all = List.copyOf(timeline.transfers.values());
+    List<RunTimeline.Transfer> all = List.copyOf(timeline.transfers.values());
     LongFunction<Double> position =
         plot(all.stream().mapToLong(TimelineChart::latencyMillis).max().orElse(0), " ms");
     for (int i = 0; i < all.size(); i += Math.ceilDiv(all.size(), MAX_TRANSFERS)) {
-      Timeline.Transfer transfer = all.get(i);
+      RunTimeline.Transfer transfer = all.get(i);
       svg.dot(
           colour(transfer) + " transfer",
           axis.x(transfer.sentMillis()),
@@ -236,14 +236,14 @@ final class TimelineChart {
     y += PLOT;
   }
 
-  private static String colour(Timeline.Transfer transfer) {
+  private static String colour(RunTimeline.Transfer transfer) {
     if (transfer.isFinal()) {
       return "c0";
     }
     return transfer.answeredMillis().isPresent() ? "violation" : "down";
   }
 
-  private static long latencyMillis(Timeline.Transfer transfer) {
+  private static long latencyMillis(RunTimeline.Transfer transfer) {
     return transfer.isFinal() ? transfer.answeredMillis().orElseThrow() - transfer.sentMillis() : 0;
   }
 }

@@ -21,7 +21,7 @@ final class UpgradeChart {
 
   private UpgradeChart() {}
 
-  static void draw(Element parent, Timeline timeline) {
+  static void draw(Element parent, RunTimeline timeline) {
     TimeAxis axis = new TimeAxis(0, timeline.endMillis);
     Element svg =
         parent
@@ -44,11 +44,11 @@ final class UpgradeChart {
     svg.with("viewBox", "0 0 " + TimeAxis.WIDTH + " " + Math.round(bottom + TimeAxis.HEIGHT));
   }
 
-  private static void lane(Element svg, TimeAxis axis, double y, List<Timeline.Step> steps) {
+  private static void lane(Element svg, TimeAxis axis, double y, List<RunTimeline.Step> steps) {
     if (steps.isEmpty()) {
       svg.label("faint", TimeAxis.LEFT + 4, y + LANE / 2.0, "takes no step of the swap");
     }
-    for (Timeline.Step step : steps) {
+    for (RunTimeline.Step step : steps) {
       Stage stage =
           STAGES.reversed().stream()
               .filter(s -> s.from().compareTo(step.step()) <= 0)

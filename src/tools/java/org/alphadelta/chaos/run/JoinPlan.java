@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.check.Checker;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.real.JoinRun;
 import org.alphadelta.chaos.real.OwnValidator;
 import org.alphadelta.chaos.scenario.CatalogEntry;
@@ -125,7 +125,7 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
     Checker checker = catalog.checkerOfOneNode(scenario);
     List<SignRecord> raised;
     try (HistoryFile.Writer out = HistoryFile.writer(directory.history())) {
-      History history = new History();
+      RunHistory history = new RunHistory();
       history.subscribe(out.andThen(checker));
       JoinRun.Options options =
           new JoinRun.Options(directory.path(), catalog.jars(), opensSockets(), stop, say);

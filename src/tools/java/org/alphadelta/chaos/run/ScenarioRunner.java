@@ -12,9 +12,9 @@ import java.util.function.Function;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.real.Narrator;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.report.Report;
@@ -114,7 +114,7 @@ public record ScenarioRunner(
     Narrator narrator = narrators.apply(checker);
     BooleanSupplier stop =
         () -> (checker.violated() && !narrator.persists()) || interrupted.getAsBoolean();
-    History history = new History();
+    RunHistory history = new RunHistory();
     history.subscribe(reader.andThen(checker));
     RealRun.run(
         scenario,

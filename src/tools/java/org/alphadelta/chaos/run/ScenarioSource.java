@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.alphadelta.chaos.scenario.Limits;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.OperatorError;
 
@@ -107,7 +107,7 @@ public record ScenarioSource(String name, String text) {
           file + " is a directory. Give a scenario file, or use 'adn chaos replay' for a run.");
     }
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MAX_BYTES_PER_CHARACTER * (Limits.CHARACTERS + 1));
+      byte[] bytes = in.readNBytes(MAX_BYTES_PER_CHARACTER * (ScenarioLimits.CHARACTERS + 1));
       return new ScenarioSource(file.toString(), new String(bytes, StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw OperatorError.usage("Cannot read " + file + ". Check its permissions.");

@@ -13,12 +13,12 @@ import java.util.Optional;
 record ArgumentReader(List<String> known) {
 
   /** Reads a block, which may also have the {@code otherKeys}. */
-  Arguments read(Field rule, CatalogEntry entry, List<String> otherKeys) {
+  Arguments read(ScenarioKey rule, CatalogEntry entry, List<String> otherKeys) {
     List<String> keys = new ArrayList<>();
     Arguments arguments = Arguments.NONE;
     for (Parameter parameter : entry.parameters()) {
       keys.add(parameter.name());
-      Field field = rule.get(parameter.name());
+      ScenarioKey field = rule.get(parameter.name());
       if (field.isGiven()) {
         Optional<Arguments.Value> value = value(field, parameter);
         arguments = value.isEmpty() ? arguments : arguments.with(parameter.name(), value.get());
@@ -32,8 +32,8 @@ record ArgumentReader(List<String> known) {
     return arguments;
   }
 
-  private Optional<Arguments.Value> value(Field field, Parameter parameter) {
-    Duration most = Limits.RULE_DURATION;
+  private Optional<Arguments.Value> value(ScenarioKey field, Parameter parameter) {
+    Duration most = ScenarioLimits.RULE_DURATION;
     return switch (parameter.type()) {
       case NODE -> field.oneOf("node", known).map(Arguments.Text::new);
       case NODES -> Optional.of(new Arguments.Words(nodes(field)));
@@ -43,37 +43,37 @@ record ArgumentReader(List<String> known) {
           Optional.of(
               new Arguments.Words(
                   filled(field).stream().flatMap(one -> word(one, parameter).stream()).toList()));
-      case NUMBER -> field.number(0, Limits.NUMBER).map(Arguments.Amount::new);
+      case NUMBER -> field.number(0, ScenarioLimits.NUMBER).map(Arguments.Amount::new);
       case SIZE -> field.bytes().map(Arguments.Amount::new);
       case DURATION -> field.duration(Duration.ZERO, most).map(Arguments.Time::new);
       case OFFSET ->
           field
-              .duration(Limits.RUN_DURATION.negated(), Limits.RUN_DURATION)
+              .duration(ScenarioLimits.RUN_DURATION.negated(), ScenarioLimits.RUN_DURATION)
               .map(Arguments.Time::new);
       case FLAG -> field.flag().map(Arguments.Flag::new);
     };
   }
 
-  private static Optional<String> word(Field field, Parameter parameter) {
+  private static Optional<String> word(ScenarioKey field, Parameter parameter) {
     return parameter.choices().isEmpty()
         ? field.text()
         : field.oneOf(parameter.name(), parameter.choices());
   }
 
-  private List<String> nodes(Field field) {
+  private List<String> nodes(ScenarioKey field) {
     return filled(field).stream().flatMap(one -> one.oneOf("node", known).stream()).toList();
   }
 
   /** Refuses an empty list, which the engines could not tell from an absent one. */
-  private static List<Field> filled(Field field) {
+  private static List<ScenarioKey> filled(ScenarioKey field) {
     if (field.elements().isEmpty()) {
       field.wrong("a list that is not empty");
     }
     return field.elements();
   }
 
-  private Optional<List<List<String>>> sides(Field field) {
-    if (!field.isList() || !field.elements().stream().allMatch(Field::isList)) {
+  private Optional<List<List<String>>> sides(ScenarioKey field) {
+    if (!field.isList() || !field.elements().stream().allMatch(ScenarioKey::isList)) {
       return field.wrong("a list of lists of nodes, such as [[v1], [v2, v3]]");
     }
     return Optional.of(filled(field).stream().map(this::nodes).toList());

@@ -26,7 +26,7 @@ record Cast(
   }
 
   /** Reads the name of a chain that exists in this scenario. */
-  Optional<ChainName> chain(Field field) {
+  Optional<ChainName> chain(ScenarioKey field) {
     Optional<ChainName> chain = field.label("chain", List.of(ChainName.values()));
     if (chain
         .filter(name -> List.of(PairName.values()).indexOf(name.pair()) > upgrades())
@@ -40,7 +40,7 @@ record Cast(
   }
 
   /** Reports at {@code where} why an entry cannot act on this node, or in one of these modes. */
-  void check(CatalogEntry entry, Optional<String> node, Set<Mode> modes, Field where) {
+  void check(CatalogEntry entry, Optional<String> node, Set<Mode> modes, ScenarioKey where) {
     String name = "'" + entry.name() + "' ";
     for (CatalogEntry.Need need : CatalogEntry.Need.values()) {
       if (entry.needs().contains(need)) {

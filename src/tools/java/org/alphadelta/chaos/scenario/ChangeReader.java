@@ -16,16 +16,16 @@ final class ChangeReader {
     this.founders = founders;
   }
 
-  List<Change> readAll(Field list) {
+  List<Change> readAll(ScenarioKey list) {
     if (!list.elements().isEmpty() && founders.deltaGate().isEmpty()) {
       list.refuse("A chain accepts changes only after Delta has started. Remove 'never'.");
     }
-    if (list.elements().size() > Limits.CHANGES) {
-      list.refuse("A scenario may have at most " + Limits.CHANGES + " changes.");
+    if (list.elements().size() > ScenarioLimits.CHANGES) {
+      list.refuse("A scenario may have at most " + ScenarioLimits.CHANGES + " changes.");
       return List.of();
     }
-    for (Field element : list.elements()) {
-      Field field = element.named("");
+    for (ScenarioKey element : list.elements()) {
+      ScenarioKey field = element.named("");
       if (field.get("does").isGiven() && field.get("node").isGiven()) {
         field
             .get("does")
@@ -39,7 +39,7 @@ final class ChangeReader {
     return List.copyOf(changes);
   }
 
-  private Optional<Change> read(Change.Kind kind, Field field) {
+  private Optional<Change> read(Change.Kind kind, ScenarioKey field) {
     field.block(keys(kind));
     Scenario.Network before = founders.after(changes);
     Optional<String> node =
@@ -72,15 +72,16 @@ final class ChangeReader {
     };
   }
 
-  private Optional<String> successor(Field field) {
+  private Optional<String> successor(ScenarioKey field) {
     if (!field.get("with").isGiven()) {
       field.refuse("'replace' needs the name of a new node, as in 'with = v5'.");
     }
     return nodes.newNode(field.get("with"));
   }
 
-  private long height(Field field) {
-    long height = field.number(1, Limits.HEIGHT).orElse(Defaults.changeHeight(founders, changes));
+  private long height(ScenarioKey field) {
+    long height =
+        field.number(1, ScenarioLimits.HEIGHT).orElse(Defaults.changeHeight(founders, changes));
     long earliest =
         changes.isEmpty() ? founders.deltaGate().orElse(0) + 1 : changes.getLast().height();
     if (height < earliest) {
@@ -95,7 +96,8 @@ final class ChangeReader {
     return height;
   }
 
-  private static Optional<String> problem(Change change, Field field, Scenario.Network before) {
+  private static Optional<String> problem(
+      Change change, ScenarioKey field, Scenario.Network before) {
     if (change.kind() == Change.Kind.ROLE
         && before.governors().contains(change.node()) == (change.role() == Role.GOVERNOR)) {
       return Optional.of(

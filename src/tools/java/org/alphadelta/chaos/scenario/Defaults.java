@@ -67,7 +67,9 @@ public record Defaults(
   /** Returns the end of a life, which has no last height. */
   public static Scenario.End endOf(List<Operation> life) {
     return new Scenario.End(
-        Limits.HEIGHT, Limits.HEIGHT, Duration.ofMinutes(3).multipliedBy(life.size() + 1L));
+        ScenarioLimits.HEIGHT,
+        ScenarioLimits.HEIGHT,
+        Duration.ofMinutes(3).multipliedBy(life.size() + 1L));
   }
 
   public static Defaults of(Scenario scenario) {

@@ -18,13 +18,13 @@ final class LifeReader {
     this.stage = first;
   }
 
-  List<Operation> readAll(Field root) {
-    Field list = root.get("life");
+  List<Operation> readAll(ScenarioKey root) {
+    ScenarioKey list = root.get("life");
     if (list.elements().isEmpty()) {
       return List.of();
     }
-    if (list.elements().size() > Limits.OPERATIONS) {
-      list.refuse("A life may have at most " + Limits.OPERATIONS + " operations.");
+    if (list.elements().size() > ScenarioLimits.OPERATIONS) {
+      list.refuse("A life may have at most " + ScenarioLimits.OPERATIONS + " operations.");
       return List.of();
     }
     if (stage.committee().deltaGate().isEmpty()) {
@@ -33,14 +33,14 @@ final class LifeReader {
     Stream.concat(
             Stream.of("changes", "upgrade", "joiners", "calm").map(root::get),
             Stream.of("height", "height-after-upgrade").map(root.get("end")::get))
-        .filter(Field::isGiven)
+        .filter(ScenarioKey::isGiven)
         .forEach(
             field ->
                 field.refuse(
                     "A life goes by operations, not by heights. Remove '%s', or say it in 'life'."
                         .formatted(field.key())));
-    for (Field element : list.elements()) {
-      Field field = element.named("");
+    for (ScenarioKey element : list.elements()) {
+      ScenarioKey field = element.named("");
       if (!field.get("does").isGiven()) {
         field.refuse("An operation needs 'does', as in { does = rotate, node = v1 }.");
       }
@@ -102,7 +102,7 @@ final class LifeReader {
         .filter(any -> least < 1 || (proposal.passes() && !met));
   }
 
-  private void read(Operation.Kind kind, Field field) {
+  private void read(Operation.Kind kind, ScenarioKey field) {
     Arguments arguments =
         new ArgumentReader(nodes.nodes()).read(field, kind.entry(), List.of("does"));
     if (kind.entry().parameters().stream()

@@ -51,19 +51,19 @@ final class NetworkReader {
     return List.copyOf(nodes);
   }
 
-  Scenario.Network network(Field network) {
+  Scenario.Network network(ScenarioKey network) {
     network.block(NETWORK_KEYS);
     List<String> governors = committee(network.get("governors"), 1, Defaults.GOVERNORS);
     List<String> validators = committee(network.get("validators"), 0, 0);
-    if (nodes.size() > Limits.VALIDATORS) {
-      network.refuse("A scenario may have at most " + Limits.VALIDATORS + " validators.");
+    if (nodes.size() > ScenarioLimits.VALIDATORS) {
+      network.refuse("A scenario may have at most " + ScenarioLimits.VALIDATORS + " validators.");
     }
     Duration interval =
         network
             .get("block-interval")
-            .duration(Duration.ofMillis(1), Limits.BLOCK_INTERVAL)
+            .duration(Duration.ofMillis(1), ScenarioLimits.BLOCK_INTERVAL)
             .orElse(Defaults.blockInterval(life));
-    Field gate = network.get("delta-starts-at");
+    ScenarioKey gate = network.get("delta-starts-at");
     return new Scenario.Network(
         governors,
         validators,
@@ -83,15 +83,15 @@ final class NetworkReader {
   }
 
   /** Reads the settings for real processes, and introduces the machines of the clusters. */
-  Deployment deployment(Field field, Scenario.Network network) {
+  Deployment deployment(ScenarioKey field, Scenario.Network network) {
     Deployment standard = Deployment.DEFAULT;
-    Field numbers = field.get("parameters").block(Deployment.PARAMETERS);
+    ScenarioKey numbers = field.get("parameters").block(Deployment.PARAMETERS);
     SortedMap<String, Long> parameters = new TreeMap<>();
     Deployment.PARAMETERS.forEach(
         key ->
             numbers
                 .get(key)
-                .number(1, key.equals("horizon") ? Long.MAX_VALUE : Limits.NUMBER)
+                .number(1, key.equals("horizon") ? Long.MAX_VALUE : ScenarioLimits.NUMBER)
                 .ifPresent(n -> parameters.put(key, n)));
     Deployment deployment =
         new Deployment(
@@ -102,8 +102,8 @@ final class NetworkReader {
             field.get("relays").flag().orElse(standard.relays()),
             field.get("tokens").someOf("validator", network.members()),
             texts(field.get("pruned")),
-            field.get("machines").count(2, Limits.MACHINES).orElse(standard.machines()),
-            field.get("archives").count(0, Limits.VALIDATORS).orElse(standard.archives()),
+            field.get("machines").count(2, ScenarioLimits.MACHINES).orElse(standard.machines()),
+            field.get("archives").count(0, ScenarioLimits.VALIDATORS).orElse(standard.archives()),
             texts(field.get("settings")),
             parameters,
             sentries(field.get("sentries"), network));
@@ -120,10 +120,10 @@ final class NetworkReader {
     return deployment;
   }
 
-  private SortedMap<String, List<String>> sentries(Field block, Scenario.Network network) {
+  private SortedMap<String, List<String>> sentries(ScenarioKey block, Scenario.Network network) {
     SortedMap<String, List<String>> sentries = new TreeMap<>();
     for (String validator : block.block(network.members()).keys()) {
-      Field list = block.get(validator);
+      ScenarioKey list = block.get(validator);
       if (list.elements().isEmpty() || list.elements().size() > Endpoint.MAX_SENTRIES) {
         list.refuse("Name 1 to " + Endpoint.MAX_SENTRIES + " sentries, as in [s1, s2].");
       }
@@ -133,12 +133,12 @@ final class NetworkReader {
     return sentries;
   }
 
-  private static List<String> texts(Field list) {
+  private static List<String> texts(ScenarioKey list) {
     return list.elements().stream().flatMap(one -> one.text().stream()).toList();
   }
 
   /** Reads the names for a network that is already running. The actors count as its governors. */
-  Scenario.Network running(Field network, List<String> actors, Duration blockInterval) {
+  Scenario.Network running(ScenarioKey network, List<String> actors, Duration blockInterval) {
     Scenario.Network named = network(network);
     List<String> governors = new ArrayList<>(named.governors());
     for (String actor : actors) {
@@ -149,24 +149,24 @@ final class NetworkReader {
     }
     Duration interval =
         Duration.ofMillis(
-            Math.clamp(blockInterval.toMillis(), 1, Limits.BLOCK_INTERVAL.toMillis()));
+            Math.clamp(blockInterval.toMillis(), 1, ScenarioLimits.BLOCK_INTERVAL.toMillis()));
     return new Scenario.Network(
         governors, named.validators(), List.of(), interval, interval, named.deltaGate());
   }
 
-  private static long gate(Field gate) {
-    return gate.number(1, Limits.HEIGHT).orElse(Defaults.DELTA_GATE);
+  private static long gate(ScenarioKey gate) {
+    return gate.number(1, ScenarioLimits.HEIGHT).orElse(Defaults.DELTA_GATE);
   }
 
   /** Reads a list of new names, or a count of validators that are named v1, v2 and so on. */
-  private List<String> committee(Field field, int least, int standard) {
+  private List<String> committee(ScenarioKey field, int least, int standard) {
     int before = nodes.size();
     if (field.isList() && field.elements().size() >= least) {
       field.elements().forEach(one -> one.text().ifPresent(name -> add(name, one)));
     } else {
       Optional<Long> count =
           field.isNumber()
-              ? field.number(least, Limits.VALIDATORS)
+              ? field.number(least, ScenarioLimits.VALIDATORS)
               : field.wrong("a count or a list of names, such as 4 or [v1, v2, v3, v4]");
       Defaults.names(before, count.map(Long::intValue).orElse(standard))
           .forEach(name -> add(name, field));
@@ -175,13 +175,13 @@ final class NetworkReader {
   }
 
   /** Reads the name of a node that no other key has introduced. */
-  Optional<String> newNode(Field name) {
+  Optional<String> newNode(ScenarioKey name) {
     Optional<String> text = name.text();
     text.ifPresent(given -> add(given, name));
     return text;
   }
 
-  void add(String name, Field where) {
+  void add(String name, ScenarioKey where) {
     if (!NAME.matcher(name).matches() || name.endsWith(TWIN)) {
       where.refuse(
           "'"
@@ -197,7 +197,7 @@ final class NetworkReader {
   }
 
   Optional<Scenario.Upgrade> upgrade(
-      Field upgrade, Scenario.Network network, List<Change> changes) {
+      ScenarioKey upgrade, Scenario.Network network, List<Change> changes) {
     if (!upgrade.isGiven()) {
       return Optional.empty();
     }
@@ -226,8 +226,10 @@ final class NetworkReader {
             gate(upgrade.get("delta-starts-at"))));
   }
 
-  private static long activation(Field field, Scenario.Network network, List<Change> changes) {
-    long height = field.number(1, Limits.HEIGHT).orElse(Defaults.activation(network, changes));
+  private static long activation(
+      ScenarioKey field, Scenario.Network network, List<Change> changes) {
+    long height =
+        field.number(1, ScenarioLimits.HEIGHT).orElse(Defaults.activation(network, changes));
     long earliest = Defaults.earliestActivation(network, changes);
     if (height < earliest) {
       field.refuse(
@@ -238,8 +240,8 @@ final class NetworkReader {
   }
 
   /** Reads one joiner: a name, or a block with a name and a start. */
-  Optional<Scenario.Joiner> joiner(Field joiner, Cast cast) {
-    Field name = joiner.isBlock() ? joiner.get("name") : joiner;
+  Optional<Scenario.Joiner> joiner(ScenarioKey joiner, Cast cast) {
+    ScenarioKey name = joiner.isBlock() ? joiner.get("name") : joiner;
     if (joiner.isBlock()) {
       joiner.block(List.of("name", "at", "chain")).get("at").block(List.of("height"));
     }
@@ -248,19 +250,23 @@ final class NetworkReader {
     }
     ChainName chain = cast.chain(joiner.get("chain")).orElse(ChainName.ALPHA);
     long height =
-        joiner.get("at").get("height").number(1, Limits.HEIGHT).orElse(Defaults.JOINER_HEIGHT);
+        joiner
+            .get("at")
+            .get("height")
+            .number(1, ScenarioLimits.HEIGHT)
+            .orElse(Defaults.JOINER_HEIGHT);
     return newNode(name).map(given -> new Scenario.Joiner(given, chain, height));
   }
 
   /** Adds the outsiders and twins that the {@code byzantine} block introduces. */
-  void attackers(Field byzantine, Scenario.Network network, Deployment deployment) {
+  void attackers(ScenarioKey byzantine, Scenario.Network network, Deployment deployment) {
     int outsiders = 0;
     for (String name : byzantine.keys()) {
-      Field rules = byzantine.get(name);
+      ScenarioKey rules = byzantine.get(name);
       if (!network.members().contains(name) && !deployment.allSentries().contains(name)) {
         add(name, rules);
-        if (++outsiders == Limits.OUTSIDERS + 1) {
-          rules.refuse("A scenario may have at most " + Limits.OUTSIDERS + " outsiders.");
+        if (++outsiders == ScenarioLimits.OUTSIDERS + 1) {
+          rules.refuse("A scenario may have at most " + ScenarioLimits.OUTSIDERS + " outsiders.");
         }
       }
       if (rules.elements().stream().anyMatch(rule -> rule.get("does").is("twin"))) {

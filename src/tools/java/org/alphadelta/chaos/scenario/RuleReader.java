@@ -38,7 +38,7 @@ final class RuleReader {
   private final Catalog catalog;
   private final Cast cast;
   private final Set<Mode> modes;
-  private final Map<Rule, Field> read = new LinkedHashMap<>();
+  private final Map<Rule, ScenarioKey> read = new LinkedHashMap<>();
   private final Set<String> ids = new HashSet<>();
 
   RuleReader(Catalog catalog, Cast cast, Set<Mode> modes) {
@@ -48,18 +48,18 @@ final class RuleReader {
   }
 
   /** Returns the rules that have been read, each with its place in the file. */
-  Map<Rule, Field> rules() {
+  Map<Rule, ScenarioKey> rules() {
     return read;
   }
 
   /** Reads the behaviours of a node, or the faults if {@code actor} is empty. */
-  void readAll(Field list, Optional<String> actor) {
-    for (Field element : list.elements()) {
-      if (read.size() == Limits.RULES) {
-        element.refuse("A scenario may have at most " + Limits.RULES + " rules.");
+  void readAll(ScenarioKey list, Optional<String> actor) {
+    for (ScenarioKey element : list.elements()) {
+      if (read.size() == ScenarioLimits.RULES) {
+        element.refuse("A scenario may have at most " + ScenarioLimits.RULES + " rules.");
         return;
       }
-      Field rule = element.named("");
+      ScenarioKey rule = element.named("");
       if (!element.isBlock()) {
         element.wrong("a rule such as { does = " + (actor.isPresent() ? "mute" : "drop") + " }");
       } else if (!rule.get("does").isGiven()) {
@@ -70,7 +70,7 @@ final class RuleReader {
     }
   }
 
-  private Optional<CatalogEntry> entry(Field does, Optional<String> actor) {
+  private Optional<CatalogEntry> entry(ScenarioKey does, Optional<String> actor) {
     List<String> behaviours = catalog.names(Category.BEHAVIOUR);
     List<String> faults = catalog.names(Category.NETWORK_FAULT, Category.HOST_FAULT);
     List<String> own = actor.isPresent() ? behaviours : faults;
@@ -87,7 +87,7 @@ final class RuleReader {
   }
 
   /** Reads a rule. The common keys are checked even if its kind is not known. */
-  private void read(Field field, Optional<CatalogEntry> kind, Optional<String> actor) {
+  private void read(ScenarioKey field, Optional<CatalogEntry> kind, Optional<String> actor) {
     Window window =
         new Window(
             cast.chain(field.get("chain")),
@@ -95,7 +95,7 @@ final class RuleReader {
             field.get("rounds").span().orElse(Span.ALL));
     Optional<Trigger> at = trigger(field.get("at"), window);
     Optional<Duration> duration =
-        field.get("for").duration(Duration.ofMillis(1), Limits.RULE_DURATION);
+        field.get("for").duration(Duration.ofMillis(1), ScenarioLimits.RULE_DURATION);
     double chance = field.get("chance").probability().orElse(1.0);
     if (kind.isEmpty()) {
       return;
@@ -108,12 +108,12 @@ final class RuleReader {
     read.put(rule, field);
   }
 
-  private String id(Field field, String does, Optional<String> actor) {
+  private String id(ScenarioKey field, String does, Optional<String> actor) {
     long before =
         read.keySet().stream()
             .filter(rule -> rule.does().equals(does) && rule.actor().equals(actor))
             .count();
-    Field name = field.get("name");
+    ScenarioKey name = field.get("name");
     Optional<String> given = name.text();
     if (given.filter(text -> !NAME.matcher(text).matches()).isPresent()) {
       name.wrong("at most 80 letters, digits, spaces and hyphens");
@@ -125,13 +125,13 @@ final class RuleReader {
     return id;
   }
 
-  private Optional<Trigger> trigger(Field at, Window window) {
+  private Optional<Trigger> trigger(ScenarioKey at, Window window) {
     if (!at.isBlock()) {
       return at.wrong("a position such as { height = 20 } or { signs = precommit }");
     }
     at.block(TRIGGER_KEYS);
-    Optional<Long> height = at.get("height").number(1, Limits.HEIGHT);
-    Optional<Long> round = at.get("round").number(0, Limits.NUMBER);
+    Optional<Long> height = at.get("height").number(1, ScenarioLimits.HEIGHT);
+    Optional<Long> round = at.get("round").number(0, ScenarioLimits.NUMBER);
     Optional<SigningStep> signs = at.get("signs").label("message", SIGNATURES);
     Optional<UpgradeStep> step = at.get("step").label("step", List.of(UpgradeStep.values()));
     Optional<String> by = at.get("by").oneOf("node", cast.nodes());
@@ -157,8 +157,8 @@ final class RuleReader {
             change(at, window)));
   }
 
-  private Optional<Trigger.AtChange> change(Field at, Window window) {
-    Field change = at.get("change");
+  private Optional<Trigger.AtChange> change(ScenarioKey at, Window window) {
+    ScenarioKey change = at.get("change");
     if (!change.isGiven()) {
       if (at.get("offset").isGiven()) {
         at.refuse("'at.offset' counts from a change. Add 'at.change = 1', or use 'at.height'.");
@@ -179,13 +179,14 @@ final class RuleReader {
       at.refuse("'at.change' gives an Alpha height. Remove 'at.height', 'at.step' or 'chain'.");
     }
     // The block that schedules a change is the first to show its height.
-    long offset = at.get("offset").number(1 - ChangeRules.DELAY_BLOCKS, Limits.HEIGHT).orElse(0L);
+    long offset =
+        at.get("offset").number(1 - ChangeRules.DELAY_BLOCKS, ScenarioLimits.HEIGHT).orElse(0L);
     return change
         .number(1, cast.changes().size())
         .map(number -> new Trigger.AtChange(number.intValue(), offset));
   }
 
-  private Arguments arguments(Field rule, CatalogEntry entry) {
+  private Arguments arguments(ScenarioKey rule, CatalogEntry entry) {
     Arguments arguments = new ArgumentReader(cast.nodes()).read(rule, entry, COMMON_KEYS);
     if (rule.get(Rule.THROUGH_CALM).flag().orElse(false)) {
       arguments = arguments.with(Rule.THROUGH_CALM, new Arguments.Flag(true));

@@ -309,14 +309,14 @@ public record Scenario(
   }
 
   public Scenario withSeed(long other) {
-    return Draft.of(this, d -> d.seed = other);
+    return ScenarioDraft.of(this, d -> d.seed = other);
   }
 
   public Scenario withName(String other) {
-    return Draft.of(this, d -> d.name = other);
+    return ScenarioDraft.of(this, d -> d.name = other);
   }
 
   public Scenario withRules(List<Rule> other) {
-    return Draft.of(this, d -> d.rules = other);
+    return ScenarioDraft.of(this, d -> d.rules = other);
   }
 }

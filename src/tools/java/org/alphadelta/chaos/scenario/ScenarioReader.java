@@ -36,12 +36,12 @@ public final class ScenarioReader {
   private static final List<String> END_KEYS = List.of("height", "height-after-upgrade", "at-most");
   private static final Duration MILLISECOND = Duration.ofMillis(1);
 
-  private final Field root;
+  private final ScenarioKey root;
   private final Catalog catalog;
   private final Set<Mode> modes;
-  private final Map<Rule, Field> rules = new LinkedHashMap<>();
+  private final Map<Rule, ScenarioKey> rules = new LinkedHashMap<>();
 
-  private ScenarioReader(Field root, Catalog catalog, Set<Mode> modes) {
+  private ScenarioReader(ScenarioKey root, Catalog catalog, Set<Mode> modes) {
     this.root = root;
     this.catalog = catalog;
     this.modes = modes;
@@ -104,13 +104,13 @@ public final class ScenarioReader {
       Duration blockInterval,
       Function<Scenario, List<String>> refusals) {
     Problems problems = new Problems(name);
-    Field root = ScenarioText.parse(text, problems);
+    ScenarioKey root = ScenarioText.parse(text, problems);
     List<String> actors = root.get("byzantine").keys();
     ScenarioReader reader = new ScenarioReader(root, catalog, Set.of());
     Scenario scenario =
         reader.scenario(name, (nodes, network) -> nodes.running(network, actors, blockInterval));
     for (String key : List.of("faults", "changes", "upgrade", "joiners", "life")) {
-      Field field = root.get(key);
+      ScenarioKey field = root.get(key);
       if (field.isGiven() && !(field.isList() && field.elements().isEmpty())) {
         field.refuse(
             "One validator cannot do this alone. Remove '" + key + "', or use 'adn chaos run'.");
@@ -137,8 +137,8 @@ public final class ScenarioReader {
   }
 
   /** Returns the rule that an engine's refusal names, or the block that it is about. */
-  private Field placeOf(String refusal) {
-    Field block =
+  private ScenarioKey placeOf(String refusal) {
+    ScenarioKey block =
         refusal.contains("cluster")
             ? root.get("network").get("clustered")
             : refusal.contains("rotates")
@@ -152,7 +152,7 @@ public final class ScenarioReader {
   }
 
   private Scenario scenario(
-      String file, BiFunction<NetworkReader, Field, Scenario.Network> networks) {
+      String file, BiFunction<NetworkReader, ScenarioKey, Scenario.Network> networks) {
     String name = file.substring(file.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
     checkTopLevel();
     NetworkReader nodes = new NetworkReader(!root.get("life").elements().isEmpty());
@@ -162,7 +162,7 @@ public final class ScenarioReader {
     List<Operation> life = new LifeReader(nodes, Stage.first(network, deployment)).readAll(root);
     Scenario.Network everyone = network.withNewcomers(changes).withNewcomersOf(life);
     Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network, changes);
-    Map<Scenario.Joiner, Field> joiners =
+    Map<Scenario.Joiner, ScenarioKey> joiners =
         joiners(nodes, new Cast(everyone, List.of(), changes, upgrade, true, deployment, life));
     nodes.attackers(root.get("byzantine"), everyone, deployment);
     root.get("network").get("pruned").someOf("node", nodes.nodes());
@@ -204,7 +204,7 @@ public final class ScenarioReader {
 
   private void checkTopLevel() {
     for (String key : root.keys()) {
-      Field field = root.get(key);
+      ScenarioKey field = root.get(key);
       if (NetworkReader.NETWORK_KEYS.contains(key)) {
         field.refuse("Unknown key '" + key + "'. Did you mean 'network." + key + "'?");
       } else if (!KEYS.contains(key)) {
@@ -213,44 +213,45 @@ public final class ScenarioReader {
     }
   }
 
-  private static int load(Field load) {
+  private static int load(ScenarioKey load) {
     return load.block(List.of("transfers-per-second"))
         .get("transfers-per-second")
-        .count(0, Limits.TRANSFERS_PER_SECOND)
+        .count(0, ScenarioLimits.TRANSFERS_PER_SECOND)
         .orElse(Defaults.TRANSFERS_PER_SECOND);
   }
 
-  private Map<Scenario.Joiner, Field> joiners(NetworkReader nodes, Cast cast) {
-    Map<Scenario.Joiner, Field> joiners = new LinkedHashMap<>();
-    for (Field field : root.get("joiners").elements()) {
+  private Map<Scenario.Joiner, ScenarioKey> joiners(NetworkReader nodes, Cast cast) {
+    Map<Scenario.Joiner, ScenarioKey> joiners = new LinkedHashMap<>();
+    for (ScenarioKey field : root.get("joiners").elements()) {
       nodes.joiner(field, cast).ifPresent(joiner -> joiners.put(joiner, field));
     }
-    if (joiners.size() > Limits.JOINERS) {
-      root.get("joiners").refuse("A scenario may have at most " + Limits.JOINERS + " joiners.");
+    if (joiners.size() > ScenarioLimits.JOINERS) {
+      root.get("joiners")
+          .refuse("A scenario may have at most " + ScenarioLimits.JOINERS + " joiners.");
     }
     return joiners;
   }
 
-  private Map<Rule, Field> rules(Cast cast) {
+  private Map<Rule, ScenarioKey> rules(Cast cast) {
     RuleReader reader = new RuleReader(catalog, cast, modes);
-    Field byzantine = root.get("byzantine");
+    ScenarioKey byzantine = root.get("byzantine");
     byzantine.keys().forEach(node -> reader.readAll(byzantine.get(node), Optional.of(node)));
     reader.readAll(root.get("faults"), Optional.empty());
     return reader.rules();
   }
 
   private Scenario.End end(Defaults defaults) {
-    Field end = root.get("end").block(END_KEYS);
+    ScenarioKey end = root.get("end").block(END_KEYS);
     boolean judgesCalm = root.get("expect").get("after-calm").isGiven();
     long calmHeight = calmHeight(root.get("calm")).orElse(judgesCalm ? defaults.earliestCalm() : 0);
     long height =
         end.get("height")
-            .number(1, Limits.HEIGHT)
+            .number(1, ScenarioLimits.HEIGHT)
             .orElse(Math.max(defaults.endHeight(), calmHeight + Defaults.CALM_HEIGHTS));
-    Field after = end.get("height-after-upgrade");
-    long heightAfter = after.number(0, Limits.HEIGHT).orElse(defaults.heightAfterUpgrade());
+    ScenarioKey after = end.get("height-after-upgrade");
+    long heightAfter = after.number(0, ScenarioLimits.HEIGHT).orElse(defaults.heightAfterUpgrade());
     long activation = defaults.upgrade().map(Scenario.Upgrade::activationHeight).orElse(0L);
-    Field last = end.get("height");
+    ScenarioKey last = end.get("height");
     if (activation > height && last.isGiven()) {
       last.refuse(
           "The run would end before the upgrade activates at height %s. Raise 'end.height' or leave it out."
@@ -259,7 +260,7 @@ public final class ScenarioReader {
     Duration standard = defaults.atMost(height, heightAfter);
     Duration atMost =
         end.get("at-most")
-            .duration(MILLISECOND, Limits.RUN_DURATION)
+            .duration(MILLISECOND, ScenarioLimits.RUN_DURATION)
             .or(
                 () ->
                     calmTime(root.get("calm"))
@@ -270,22 +271,22 @@ public final class ScenarioReader {
   }
 
   private Scenario.End end(Scenario.End ofLife) {
-    Field atMost = root.get("end").block(END_KEYS).get("at-most");
+    ScenarioKey atMost = root.get("end").block(END_KEYS).get("at-most");
     return new Scenario.End(
         ofLife.height(),
         ofLife.heightAfterUpgrade(),
-        atMost.duration(MILLISECOND, Limits.RUN_DURATION).orElse(ofLife.atMost()));
+        atMost.duration(MILLISECOND, ScenarioLimits.RUN_DURATION).orElse(ofLife.atMost()));
   }
 
-  private static Optional<Long> calmHeight(Field calm) {
-    return calm.get("height").number(1, Limits.NUMBER);
+  private static Optional<Long> calmHeight(ScenarioKey calm) {
+    return calm.get("height").number(1, ScenarioLimits.NUMBER);
   }
 
-  private static Optional<Duration> calmTime(Field calm) {
-    return calm.get("at-latest").duration(Duration.ZERO, Limits.RUN_DURATION);
+  private static Optional<Duration> calmTime(ScenarioKey calm) {
+    return calm.get("at-latest").duration(Duration.ZERO, ScenarioLimits.RUN_DURATION);
   }
 
-  private static Optional<Scenario.Calm> calm(Field calm, Scenario.Calm standard) {
+  private static Optional<Scenario.Calm> calm(ScenarioKey calm, Scenario.Calm standard) {
     if (calm.is("never")) {
       return Optional.empty();
     }
@@ -296,7 +297,8 @@ public final class ScenarioReader {
             calmTime(calm).orElse(standard.atLatest())));
   }
 
-  private static void checkStart(ChainName chain, long height, Field where, Scenario.End end) {
+  private static void checkStart(
+      ChainName chain, long height, ScenarioKey where, Scenario.End end) {
     boolean source = chain.pair() == PairName.SOURCE;
     long last = source ? end.height() : end.heightAfterUpgrade();
     if (height > last) {
@@ -306,15 +308,15 @@ public final class ScenarioReader {
     }
   }
 
-  private Scenario.Expectations expectations(Field expect, Cast cast) {
+  private Scenario.Expectations expectations(ScenarioKey expect, Cast cast) {
     expect.block(List.of("sometimes", "evidence-against", "after-calm"));
-    Field afterCalm =
+    ScenarioKey afterCalm =
         expect.get("after-calm").block(List.of("decides-within-rounds", "all-caught-up"));
     if (afterCalm.isGiven() && root.get("calm").is("never")) {
       afterCalm.refuse("'after-calm' needs a calm period. Remove 'calm = never'.");
     }
     List<String> situations = new ArrayList<>();
-    for (Field field : expect.get("sometimes").elements()) {
+    for (ScenarioKey field : expect.get("sometimes").elements()) {
       Optional<CatalogEntry> entry =
           field.oneOf("situation", catalog.names(Category.SOMETIMES)).flatMap(catalog::find);
       entry.ifPresent(known -> cast.check(known, Optional.empty(), modes, field));
@@ -325,9 +327,9 @@ public final class ScenarioReader {
         expect.get("evidence-against").someOf("validator", cast.network().members()),
         afterCalm
             .get("decides-within-rounds")
-            .number(1, Limits.NUMBER)
+            .number(1, ScenarioLimits.NUMBER)
             .map(rounds -> OptionalInt.of(rounds.intValue()))
             .orElse(OptionalInt.empty()),
-        afterCalm.get("all-caught-up").duration(MILLISECOND, Limits.RUN_DURATION));
+        afterCalm.get("all-caught-up").duration(MILLISECOND, ScenarioLimits.RUN_DURATION));
   }
 }

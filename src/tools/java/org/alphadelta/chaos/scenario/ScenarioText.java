@@ -31,9 +31,9 @@ final class ScenarioText {
   private ScenarioText() {}
 
   /** Returns the top level of the file, or throws the error of {@code problems}. */
-  static Field parse(String text, Problems problems) {
-    if (text.length() > Limits.CHARACTERS) {
-      problems.add(1, "A scenario may have at most " + Limits.CHARACTERS + " characters.");
+  static ScenarioKey parse(String text, Problems problems) {
+    if (text.length() > ScenarioLimits.CHARACTERS) {
+      problems.add(1, "A scenario may have at most " + ScenarioLimits.CHARACTERS + " characters.");
       throw problems.error();
     }
     List<String> lines = text.lines().toList();
@@ -43,7 +43,7 @@ final class ScenarioText {
               text, ConfigParseOptions.defaults().setIncluder(new NoIncludes()));
       if (config.isResolved()) {
         refuseRepeatedLists(lines, problems);
-        return new Field("", config.root(), 1, problems);
+        return new ScenarioKey("", config.root(), 1, problems);
       }
       problems.add(
           lineOf(SUBSTITUTION, lines), "A scenario cannot use ${...} or +=. Write the value out.");

@@ -62,11 +62,11 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
   /** Runs one seed, and passes its history to a reader. */
   public SeedRun run(long seed, Consumer<Entry> reader) {
     Scenario scenario = scenario(seed);
-    Tally tally = new Tally(scenario);
+    HistoryCounts tally = new HistoryCounts(scenario);
     Result result = runner(true).run(scenario, tally.andThen(reader), () -> false);
     Optional<String> uncachedHash = Optional.empty();
     if (seed % UNCACHED_EVERY == 0) {
-      Tally again = new Tally(scenario);
+      HistoryCounts again = new HistoryCounts(scenario);
       runner(false).run(scenario, again, () -> false);
       uncachedHash = Optional.of(again.counts().traceHash());
     }

@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Defaults;
-import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.chain.NetworkId;
@@ -43,7 +43,7 @@ final class Changes {
         }
       }
     }
-    return Draft.of(
+    return ScenarioDraft.of(
         quiet,
         d -> {
           d.network = founders;
@@ -94,7 +94,7 @@ final class Changes {
     Optional<NetworkId> target = Optional.of(NetworkId.TESTNET).filter(any -> dice.oneIn(2));
     return ScenarioGenerator.endingWith(
         new Scenario.Upgrade(target, activation, yes, no, dice.between(1, 3)),
-        Draft.of(scenario, d -> d.changes = changes));
+        ScenarioDraft.of(scenario, d -> d.changes = changes));
   }
 
   /** Kills honest validators, or cuts their power, within two heights of each change. */

@@ -20,13 +20,13 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Operation.Kind;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
@@ -70,10 +70,10 @@ public final class LifeGenerator {
 
   /** Returns the life of a seed. It has five to eight operations, and ends with a joiner. */
   public static Scenario draw(Catalog catalog, long seed) {
-    return Draft.of(BLANK.withSeed(seed), new LifeGenerator(catalog, seed)::fill);
+    return ScenarioDraft.of(BLANK.withSeed(seed), new LifeGenerator(catalog, seed)::fill);
   }
 
-  private void fill(Draft d) {
+  private void fill(ScenarioDraft d) {
     Stage stage;
     do {
       stage = deployment();

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.Span;
 
 /** The {@link Reductions} that only a life has. */
@@ -36,7 +36,7 @@ final class LifeReductions {
   }
 
   private static Scenario without(Scenario scenario, int number) {
-    return Draft.of(
+    return ScenarioDraft.of(
         scenario,
         d -> {
           d.life = new ArrayList<>(d.life);
@@ -48,7 +48,7 @@ final class LifeReductions {
         });
   }
 
-  private static Optional<Rule> renumbered(Rule rule, int gone, Draft d) {
+  private static Optional<Rule> renumbered(Rule rule, int gone, ScenarioDraft d) {
     if (rule.during().isEmpty()) {
       return Optional.of(rule);
     }
@@ -62,16 +62,16 @@ final class LifeReductions {
 
   /** Removes the clusters, the tokens, the remote signers or the pruning. */
   static List<Scenario> plainer(Failure failure) {
-    return Stream.<Consumer<Draft>>of(
+    return Stream.<Consumer<ScenarioDraft>>of(
             d -> d.network = d.network.with(List.of(), d.network.signers()),
             d -> deploy(d, List.of(), d.deployment.pruned()),
             d -> d.network = d.network.with(d.network.clustered(), Scenario.Signers.NONE),
             d -> deploy(d, d.deployment.tokens(), List.of()))
-        .map(change -> Draft.of(failure.scenario(), change))
+        .map(change -> ScenarioDraft.of(failure.scenario(), change))
         .toList();
   }
 
-  private static void deploy(Draft d, List<String> tokens, List<String> pruned) {
+  private static void deploy(ScenarioDraft d, List<String> tokens, List<String> pruned) {
     d.deployment =
         d.deployment.with(d.deployment.startsAs(), d.deployment.relays(), tokens, pruned);
   }

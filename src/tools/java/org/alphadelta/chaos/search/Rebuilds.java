@@ -10,10 +10,10 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Draft;
-import org.alphadelta.chaos.scenario.Limits;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
@@ -58,11 +58,12 @@ final class Rebuilds {
     }
     Scenario.Signers signers =
         new Scenario.Signers(signing, Duration.ofMillis(dice.among(DISTANCES_MILLIS)));
-    return Draft.of(
+    return ScenarioDraft.of(
         sound,
         d -> {
           d.network = network.with(network.clustered(), signers);
-          d.rules = RuleDraft.join(d.rules, faults.rules).stream().limit(Limits.RULES).toList();
+          d.rules =
+              RuleDraft.join(d.rules, faults.rules).stream().limit(ScenarioLimits.RULES).toList();
         });
   }
 

@@ -19,10 +19,10 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 
@@ -53,7 +53,9 @@ final class Reductions {
                 e.sometimes(), e.evidenceAgainst(), OptionalInt.empty(), e.allCaughtUp()),
             new Scenario.Expectations(
                 e.sometimes(), e.evidenceAgainst(), e.decidesWithinRounds(), Optional.empty()));
-    return fewer.map(expect -> Draft.of(failure.scenario(), d -> d.expect = expect)).toList();
+    return fewer
+        .map(expect -> ScenarioDraft.of(failure.scenario(), d -> d.expect = expect))
+        .toList();
   }
 
   /** Removes all rules that have not acted, and all that were over long before the failure. */
@@ -106,7 +108,7 @@ final class Reductions {
   static List<Scenario> withoutParts(Failure failure) {
     Scenario scenario = failure.scenario();
     Scenario.Network n = scenario.network();
-    List<Consumer<Draft>> changes = new ArrayList<>();
+    List<Consumer<ScenarioDraft>> changes = new ArrayList<>();
     changes.add(d -> d.transfersPerSecond = 0);
     changes.add(d -> d.upgrade = Optional.empty());
     for (int number = scenario.changes().size(); number > 0; number--) {
@@ -121,11 +123,11 @@ final class Reductions {
     if (!failure.reachedCalm()) {
       changes.add(d -> d.calm = Optional.empty());
     }
-    return changes.stream().map(change -> Draft.of(scenario, change)).toList();
+    return changes.stream().map(change -> ScenarioDraft.of(scenario, change)).toList();
   }
 
   /** Removes a change, with its newcomer and the rules that wait for it. */
-  private static void removeChange(Draft d, int number) {
+  private static void removeChange(ScenarioDraft d, int number) {
     List<Change> kept = new ArrayList<>(d.changes);
     Change removed = kept.remove(number - 1);
     d.changes = kept;
@@ -151,11 +153,11 @@ final class Reductions {
     return members.reversed().stream()
         .filter(node -> members.size() > FEWEST_VALIDATORS)
         .filter(node -> !scenario.expect().evidenceAgainst().contains(node))
-        .map(node -> Draft.of(scenario, d -> remove(d, node)))
+        .map(node -> ScenarioDraft.of(scenario, d -> remove(d, node)))
         .toList();
   }
 
-  private static void remove(Draft d, String node) {
+  private static void remove(ScenarioDraft d, String node) {
     Scenario.Network n = d.network;
     var signers = new Scenario.Signers(except(n.signers().nodes(), node), n.signers().distance());
     d.network =
@@ -224,7 +226,7 @@ final class Reductions {
         .filter(height -> scenario.expect().evidenceAgainst().isEmpty())
         .mapToObj(
             height ->
-                Draft.of(
+                ScenarioDraft.of(
                     without(scenario, rule -> startsAfter(rule, height)),
                     d -> d.end = d.end.at(height)))
         .toList();
@@ -250,11 +252,11 @@ final class Reductions {
     return LongStream.of(turns, most, most - 1, most / 2)
         .filter(by -> by > 0)
         .distinct()
-        .mapToObj(by -> Draft.of(scenario, d -> shift(d, by)))
+        .mapToObj(by -> ScenarioDraft.of(scenario, d -> shift(d, by)))
         .toList();
   }
 
-  private static void shift(Draft d, long by) {
+  private static void shift(ScenarioDraft d, long by) {
     LongUnaryOperator sooner = h -> h == 0 || h == Long.MAX_VALUE ? h : Math.max(1, h - by);
     d.end = d.end.at(sooner.applyAsLong(d.end.height()));
     d.calm =

@@ -17,11 +17,11 @@ import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Defaults;
-import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.Quorum;
@@ -274,13 +274,13 @@ public final class ScenarioGenerator {
     long activation = Defaults.earliestActivation(network) + dice.between(0, 4);
     return endingWith(
         new Scenario.Upgrade(target, activation, yes, no, dice.between(1, 3)),
-        Draft.of(quiet, d -> d.network = network));
+        ScenarioDraft.of(quiet, d -> d.network = network));
   }
 
   /** Adds an upgrade, and ends the run a few heights after it. */
   static Scenario endingWith(Scenario.Upgrade upgrade, Scenario scenario) {
     long last = upgrade.activationHeight() + HEIGHTS_AFTER_UPGRADE;
-    return Draft.of(
+    return ScenarioDraft.of(
         scenario,
         d -> {
           d.upgrade = Optional.of(upgrade);
@@ -290,7 +290,7 @@ public final class ScenarioGenerator {
 
   private static Scenario clustered(Scenario scenario) {
     Scenario.Network n = scenario.network();
-    return Draft.of(scenario, d -> d.network = n.with(honest(scenario), n.signers()));
+    return ScenarioDraft.of(scenario, d -> d.network = n.with(honest(scenario), n.signers()));
   }
 
   /** Replaces the rules, the calm period and the expectations of a scenario with random ones. */

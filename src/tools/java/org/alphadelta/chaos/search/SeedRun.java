@@ -16,7 +16,7 @@ import org.alphadelta.chaos.history.Result;
 public record SeedRun(
     long seed,
     List<Result.PropertyResult> violated,
-    Tally.Counts tally,
+    HistoryCounts.Counts tally,
     Optional<String> uncachedHash) {
   private static final String DOUBLE_SIGNATURE = "no-double-signature";
   private static final Set<String> LIVENESS = Set.of("progress", "decides-within-rounds");

@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.scenario.Draft;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.sim.Parallel;
 
 /**
@@ -99,7 +99,7 @@ public final class Shrinker {
       shrinkSimulation();
     }
     String about = "A small scenario that violates " + best.property() + ".";
-    Scenario smallest = Draft.of(best.scenario(), d -> d.about = about);
+    Scenario smallest = ScenarioDraft.of(best.scenario(), d -> d.about = about);
     return new Shrunk(best.in(smallest), tried.size(), !timeUp.getAsBoolean());
   }
 

@@ -12,8 +12,8 @@ import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Operation;
@@ -43,7 +43,7 @@ public record SimulatedRunner(
   public Result run(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled) {
     VerificationCache cache = new VerificationCache(caching);
     Checker checker = new Checker(scenario, cache, properties.get());
-    History history = new History();
+    RunHistory history = new RunHistory();
     history.subscribe(checker);
     history.subscribe(reader);
     BooleanSupplier stop = () -> checker.violated() || cancelled.getAsBoolean();

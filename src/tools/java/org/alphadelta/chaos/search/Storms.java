@@ -9,10 +9,10 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Defaults;
-import org.alphadelta.chaos.scenario.Draft;
-import org.alphadelta.chaos.scenario.Limits;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
+import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Window;
 
@@ -131,7 +131,7 @@ final class Storms {
         new Storm(
             scenario.network().withNewcomers(scenario.changes()), honest, window, length, dice);
     List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
-    return rules.size() > Limits.RULES ? scenario : scenario.withRules(rules);
+    return rules.size() > ScenarioLimits.RULES ? scenario : scenario.withRules(rules);
   }
 
   private static boolean needsQuiet(Rule rule, Window window) {
@@ -157,7 +157,7 @@ final class Storms {
             .plus(scenario.network().minBlockInterval())
             .plus(scenario.network().blockInterval());
     Duration atMost = calm.atLatest().plus(PATIENCE).plus(perHeight.multipliedBy(end.height()));
-    return Draft.of(
+    return ScenarioDraft.of(
         scenario,
         d -> {
           d.calm = Optional.of(calm);

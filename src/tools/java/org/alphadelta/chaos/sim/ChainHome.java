@@ -30,7 +30,7 @@ final class ChainHome {
   /**
    * The disks of a cluster's machines, by the heights that they brought along when they took over.
    */
-  private final Map<Long, NodeHome> brought = new HashMap<>();
+  private final Map<Long, SimulatedHome> brought = new HashMap<>();
 
   ChainHome(SimNode node, ChainName name, ChainId chain) {
     this.node = node;
@@ -38,7 +38,7 @@ final class ChainHome {
     this.chain = chain;
     // The code that shares the log between machines recognizes it by the path of a real home.
     this.directory =
-        NodeHome.LAYOUT
+        SimulatedHome.LAYOUT
             .chains()
             .resolve(chain.network().label() + "-g" + chain.generation() + "-0")
             .resolve(name.kind().label());
@@ -86,7 +86,7 @@ final class ChainHome {
   }
 
   FileSignState signState() {
-    return new FileSignState(records(), NodeHome.LAYOUT, chain, new ValidatorId(node.key()));
+    return new FileSignState(records(), SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
   }
 
   /**
@@ -95,7 +95,7 @@ final class ChainHome {
    */
   void place() throws IOException {
     signState().ensure();
-    records().syncDirectory(NodeHome.LAYOUT.signing());
+    records().syncDirectory(SimulatedHome.LAYOUT.signing());
   }
 
   FileConsensusLog log() throws IOException {

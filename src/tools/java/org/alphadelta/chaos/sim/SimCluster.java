@@ -70,7 +70,7 @@ final class SimCluster {
   }
 
   /** Returns the disk of the machine that signs, or that signed last. */
-  NodeHome home() {
+  SimulatedHome home() {
     return last.map(SimMachine.Taken::machine).orElse(machines.getFirst()).home();
   }
 

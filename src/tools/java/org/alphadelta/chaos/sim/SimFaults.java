@@ -61,7 +61,7 @@ final class SimFaults implements Machines {
     private final Rule rule;
     private final Draws draws;
     private final SimNode node;
-    private NodeHome home;
+    private SimulatedHome home;
     private Runnable undo = () -> {};
     private int operations;
     private boolean over;
@@ -78,7 +78,7 @@ final class SimFaults implements Machines {
       return fault == HostFault.SIGNER_KILL || fault == HostFault.SIGNER_POWER_LOSS;
     }
 
-    private NodeHome machine() {
+    private SimulatedHome machine() {
       return endsSigner() ? node.remoteSigner().orElseThrow().home() : node.home();
     }
 
@@ -175,7 +175,8 @@ final class SimFaults implements Machines {
     }
 
     private boolean syncsSignature(String operation, Path file) {
-      boolean signature = operation.equals("sync") && file.startsWith(NodeHome.LAYOUT.signing());
+      boolean signature =
+          operation.equals("sync") && file.startsWith(SimulatedHome.LAYOUT.signing());
       if (signature) {
         home.disk().loseAllUnsynced();
       }
@@ -308,7 +309,7 @@ final class SimFaults implements Machines {
       Path file = draws.among(files);
       int size = (int) disk.open(file).size();
       int position =
-          file.startsWith(NodeHome.LAYOUT.signing())
+          file.startsWith(SimulatedHome.LAYOUT.signing())
               ? draws.of("half").below(2) * size / 2 + draws.of("byte").below(RECORD_BYTES)
               : draws.of("byte").below(size);
       disk.flip(file, Math.min(position, size - 1), draws.of("bit").below(Byte.SIZE));

@@ -37,7 +37,7 @@ final class SimMachine {
   private final SimNode node;
   private final SimDatabase database;
   private final String name;
-  private final NodeHome home;
+  private final SimulatedHome home;
   private final Map<ChainName, Long> stored = new EnumMap<>(ChainName.class);
   private Optional<SeatWatch> watch = Optional.empty();
   private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
@@ -49,7 +49,7 @@ final class SimMachine {
     this.node = node;
     this.database = database;
     this.name = name;
-    this.home = new NodeHome(world.draws.of(node.name()).of(name));
+    this.home = new SimulatedHome(world.draws.of(node.name()).of(name));
   }
 
   private long nanos() {
@@ -60,7 +60,7 @@ final class SimMachine {
     return name;
   }
 
-  NodeHome home() {
+  SimulatedHome home() {
     return home;
   }
 
@@ -100,7 +100,8 @@ final class SimMachine {
         stores(chain.name(), chain.follow(home.disk()));
       }
       watch =
-          Optional.of(new SeatWatch(name, home.disk(), NodeHome.LAYOUT, this::nanos, what -> {}));
+          Optional.of(
+              new SeatWatch(name, home.disk(), SimulatedHome.LAYOUT, this::nanos, what -> {}));
     }
     if (!database.answers()) {
       return Optional.empty();
@@ -149,7 +150,7 @@ final class SimMachine {
       return Optional.empty();
     }
     SimSession session = database.take(name);
-    SharedHome shared = new SharedHome(home.disk(), NodeHome.LAYOUT, session);
+    SharedHome shared = new SharedHome(home.disk(), SimulatedHome.LAYOUT, session);
     boolean signs = false;
     try {
       switch (call) {

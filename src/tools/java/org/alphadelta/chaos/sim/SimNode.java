@@ -36,7 +36,7 @@ final class SimNode {
   private final World world;
   private final Roster.Node identity;
   private final SimProcess process;
-  private final NodeHome home;
+  private final SimulatedHome home;
   private final WallClock clock;
   private final SimUpgrade upgrade;
   private final Optional<SimCluster> cluster;
@@ -55,7 +55,7 @@ final class SimNode {
     this.identity = identity;
     Draws draws = world.draws.of(identity.name());
     this.process = new SimProcess(world.time, this::failed);
-    this.home = new NodeHome(draws);
+    this.home = new SimulatedHome(draws);
     this.clock = new WallClock(world.time, draws);
     this.upgrade = new SimUpgrade(world, this);
     for (ChainName chain : ChainName.OF_ONE_UPGRADE) {
@@ -154,7 +154,7 @@ final class SimNode {
   }
 
   /** Returns the node's disk, or the disk of the signing machine of a clustered validator. */
-  NodeHome home() {
+  SimulatedHome home() {
     return cluster.isPresent() ? cluster.get().home() : home;
   }
 

@@ -34,7 +34,7 @@ import org.alphadelta.store.signing.FollowedCommittee;
 final class SimSigner {
   private final World world;
   private final SimNode node;
-  private final NodeHome home;
+  private final SimulatedHome home;
   private final Map<ChainName, ChainGuard> guards = new EnumMap<>(ChainName.class);
   private final Set<String> cuts = new HashSet<>();
   private final List<Connection> connections = new ArrayList<>();
@@ -43,12 +43,12 @@ final class SimSigner {
   SimSigner(World world, SimNode node) {
     this.world = world;
     this.node = node;
-    this.home = new NodeHome(world.draws.of(node.name()).of("signer"));
+    this.home = new SimulatedHome(world.draws.of(node.name()).of("signer"));
     Roster.keysOf(node.name(), world.scenario)
         .forEach(key -> keys.put(key.publicKey(), world.cache.signer(key)));
   }
 
-  NodeHome home() {
+  SimulatedHome home() {
     return home;
   }
 
@@ -87,12 +87,12 @@ final class SimSigner {
     if (guard == null) {
       ChainId chain = world.genesis.origin(name).chain();
       FileSignState state =
-          new FileSignState(home.disk(), NodeHome.LAYOUT, chain, new ValidatorId(node.key()));
+          new FileSignState(home.disk(), SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
       state.ensure();
       guard =
           new ChainGuard(
               state,
-              new FollowedCommittee(home.disk(), NodeHome.LAYOUT, chain),
+              new FollowedCommittee(home.disk(), SimulatedHome.LAYOUT, chain),
               node::holds,
               world.cache);
       guards.put(name, guard);

@@ -9,7 +9,7 @@ import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -59,7 +59,8 @@ public final class Simulator {
    *
    * @throws IllegalArgumentException if the scenario has {@link #refusals}
    */
-  public static void run(Scenario scenario, Behaviors behaviors, History history, Options options) {
+  public static void run(
+      Scenario scenario, Behaviors behaviors, RunHistory history, Options options) {
     List<String> refusals = refusals(scenario);
     if (!refusals.isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", refusals));

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.fault.FaultPlan;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -31,7 +31,7 @@ final class World {
 
   final Scenario scenario;
   final VirtualTime time = new VirtualTime();
-  final History history;
+  final RunHistory history;
   final VerificationCache cache;
   final Engines engines;
   final Draws draws;
@@ -46,7 +46,7 @@ final class World {
   /** A block that some node has stored, and the committee of the next height. */
   private record Final(CertifiedBlock block, Committee next) {}
 
-  World(Scenario scenario, History history, Simulator.Options options) {
+  World(Scenario scenario, RunHistory history, Simulator.Options options) {
     this.scenario = scenario;
     this.history = history;
     this.cache = options.cache();

@@ -13,7 +13,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.BalanceAudit;
 import org.alphadelta.harness.Balances;
-import org.alphadelta.harness.ChainReader;
+import org.alphadelta.harness.ChainProbe;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.ProposedUpgrade;
@@ -25,7 +25,7 @@ record InheritedBalances(GenesisPair source, ProposedUpgrade upgrade) {
   boolean areServedBy(LiveMember member) {
     return Stream.of(ChainKind.values())
         .flatMap(kind -> Stream.of(source(member, kind), target(member, kind)))
-        .allMatch(ChainReader::isServed);
+        .allMatch(ChainProbe::isServed);
   }
 
   /** Returns the first difference between the node's new chains and a replay of its blocks. */
@@ -40,8 +40,8 @@ record InheritedBalances(GenesisPair source, ProposedUpgrade upgrade) {
   }
 
   private List<String> wrongAt(LiveMember member, ChainKind kind) {
-    ChainReader before = source(member, kind);
-    ChainReader after = target(member, kind);
+    ChainProbe before = source(member, kind);
+    ChainProbe after = target(member, kind);
     List<BlockJson> blocks = after.blocks();
     BalanceAudit audit =
         new BalanceAudit(genesis(kind), before.blocks(), upgrade.activation(), blocks);
@@ -74,11 +74,11 @@ record InheritedBalances(GenesisPair source, ProposedUpgrade upgrade) {
     return Balances.of(GenesisJson.of(source.of(kind)));
   }
 
-  private ChainReader source(LiveMember member, ChainKind kind) {
-    return new ChainReader(member.node(), source.id().chain(kind));
+  private ChainProbe source(LiveMember member, ChainKind kind) {
+    return new ChainProbe(member.node(), source.id().chain(kind));
   }
 
-  private ChainReader target(LiveMember member, ChainKind kind) {
-    return new ChainReader(member.node(), upgrade.target().chain(kind));
+  private ChainProbe target(LiveMember member, ChainKind kind) {
+    return new ChainProbe(member.node(), upgrade.target().chain(kind));
   }
 }

@@ -18,8 +18,8 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.VersionJson;
-import org.alphadelta.cli.FakeNode;
 import org.alphadelta.cli.Responses;
+import org.alphadelta.cli.StubServer;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
@@ -42,11 +42,11 @@ class NodeChecksTest {
 
   private final TestChains chains = Pairs.chains(Pairs.testnet(Actors.committee(4, 0), 1_000));
 
-  private FakeNode node;
+  private StubServer node;
 
   @BeforeEach
   void startsANode() throws Exception {
-    node = new FakeNode();
+    node = new StubServer();
     chains.alphaBlock();
     node.on("GET /v1/node/status", Responses.status("running"))
         .on("GET /v1/node/version", new VersionJson("1", "dev", "21", 518979584))

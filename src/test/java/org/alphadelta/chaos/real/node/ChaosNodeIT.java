@@ -163,7 +163,7 @@ class ChaosNodeIT {
     }
     NodeAgent agent =
         NodeAgent.open(
-            new NodeSetup(member.name(), member.home(), SCENARIO, contacts, List.of()),
+            new ChaosNodeSetup(member.name(), member.home(), SCENARIO, contacts, List.of()),
             event -> fired.add(((Event.RuleFired) event).rule()));
     agents.add(agent);
     agent.follow(new Event.RunStarted(Mode.REAL, new Roster(nodes)));

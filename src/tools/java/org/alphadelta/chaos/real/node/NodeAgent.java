@@ -52,7 +52,7 @@ public final class NodeAgent implements AutoCloseable {
   private static final Duration SLOW_FSYNC = Duration.ofMillis(300);
   private static final Duration CLOCK_JUMP = Duration.ofHours(1);
 
-  private final NodeSetup setup;
+  private final ChaosNodeSetup setup;
   private final String actor;
   private final Consumer<Event> events;
   private final Path directory;
@@ -65,7 +65,8 @@ public final class NodeAgent implements AutoCloseable {
   private Optional<SignalLink> link = Optional.empty();
   private boolean briefed;
 
-  private NodeAgent(NodeSetup setup, boolean guest, Consumer<Event> events) throws IOException {
+  private NodeAgent(ChaosNodeSetup setup, boolean guest, Consumer<Event> events)
+      throws IOException {
     this.setup = setup;
     this.actor = ScheduledAdversary.actor(setup.scenario(), setup.name());
     this.events = events;
@@ -109,7 +110,7 @@ public final class NodeAgent implements AutoCloseable {
    * @param events receives the node's events in order, on a thread of the agent: {@link
    *     Event.RuleFired}, and whatever else its behaviours record
    */
-  public static NodeAgent open(NodeSetup setup, Consumer<Event> events) {
+  public static NodeAgent open(ChaosNodeSetup setup, Consumer<Event> events) {
     return open(setup, false, events);
   }
 
@@ -119,11 +120,11 @@ public final class NodeAgent implements AutoCloseable {
    * scenario counts, and {@link Event.MessageSent} for what it sends and receives from then on.
    * After it has stopped, its home needs {@link Watermarks#release}.
    */
-  public static NodeAgent openGuest(NodeSetup setup, Consumer<Event> events) {
+  public static NodeAgent openGuest(ChaosNodeSetup setup, Consumer<Event> events) {
     return open(setup, true, events);
   }
 
-  private static NodeAgent open(NodeSetup setup, boolean guest, Consumer<Event> events) {
+  private static NodeAgent open(ChaosNodeSetup setup, boolean guest, Consumer<Event> events) {
     try {
       NodeAgent agent = new NodeAgent(setup, guest, events);
       Thread.ofPlatform().daemon().name("chaos-agent-" + setup.name()).start(agent::serve);

@@ -1,0 +1,227 @@
+package org.alphadelta.api.http;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.alphadelta.core.Bytes;
+
+/**
+ * One HTTP route: method, path template, description and handler. Both request routing and the
+ * OpenAPI document are derived from this record.
+ *
+ * @param template a path with its parameters in braces: {@code /{network}/{chain}/height/latest}
+ * @param queries the allowed query parameters, each with its meaning
+ * @param body the request body that the route accepts
+ * @param isVital whether the route is a health check, which bypasses the request queue
+ * @param isOpenToFiles whether a page that was opened from a local file may read the responses
+ */
+public record HttpOperation(
+    Method method,
+    String template,
+    String summary,
+    List<Query> queries,
+    Body body,
+    boolean isVital,
+    boolean isOpenToFiles,
+    Handler handler,
+    Contract contract) {
+
+  /** The HTTP methods of the routes. Every GET route also serves HEAD. */
+  public enum Method {
+    GET,
+    POST
+  }
+
+  public record Query(String name, String meaning) {
+    static final String ANY = "*";
+  }
+
+  /**
+   * The media types and maximum size of a request body. A size of 0 means that the route takes no
+   * body.
+   */
+  public record Body(List<String> contentTypes, int maxBytes) {
+    public static final Body NONE = new Body(List.of(), 0);
+
+    public Body {
+      contentTypes = List.copyOf(contentTypes);
+    }
+  }
+
+  /**
+   * Describes one route for the OpenAPI document: its operation id and the types of its request and
+   * response.
+   *
+   * @param request the Java record type of the JSON request body
+   * @param responses the Java record types that a successful JSON response, or the data of a
+   *     server-sent event, may have
+   * @param mediaType the media type of a successful response that is not JSON
+   */
+  public record Contract(
+      String id, Optional<Class<?>> request, List<Class<?>> responses, Optional<String> mediaType) {
+    static final Contract NONE = new Contract("", Optional.empty(), List.of(), Optional.empty());
+  }
+
+  @FunctionalInterface
+  public interface Handler {
+    CompletionStage<Answer> handle(Call call);
+  }
+
+  /**
+   * Handles a request that stands for many. Each request gets a new handler, which is called until
+   * it answers something other than {@link #UNFINISHED}. Each call waits and pays like a request of
+   * its own.
+   */
+  public record InTurns(Supplier<Handler> perRequest) implements Handler {
+    public static final Answer UNFINISHED = Answer.of(Status.ACCEPTED, "", Bytes.EMPTY);
+
+    /** Takes the first turn only. */
+    @Override
+    public CompletionStage<Answer> handle(Call call) {
+      return perRequest.get().handle(call);
+    }
+  }
+
+  public HttpOperation {
+    queries = List.copyOf(queries);
+  }
+
+  public static HttpOperation get(String template, String summary, Handler handler) {
+    return new HttpOperation(
+        Method.GET, template, summary, List.of(), Body.NONE, false, false, handler, Contract.NONE);
+  }
+
+  public static HttpOperation post(String template, String summary, Body body, Handler handler) {
+    return new HttpOperation(
+        Method.POST, template, summary, List.of(), body, false, false, handler, Contract.NONE);
+  }
+
+  /** Sets the OpenAPI operation id, and the Java record types that the JSON response may have. */
+  public HttpOperation named(String id, Class<?>... responses) {
+    return with(new Contract(id, contract.request(), List.of(responses), contract.mediaType()));
+  }
+
+  /** Declares the Java record type of the JSON request body, for the OpenAPI document. */
+  public HttpOperation accepting(Class<?> request) {
+    return with(
+        new Contract(
+            contract.id(), Optional.of(request), contract.responses(), contract.mediaType()));
+  }
+
+  /** Declares the media type of a response that is not JSON, for the OpenAPI document. */
+  public HttpOperation producing(String type) {
+    return with(
+        new Contract(contract.id(), contract.request(), contract.responses(), Optional.of(type)));
+  }
+
+  /** Returns the operation to call in all turns of one request. */
+  HttpOperation forOneRequest() {
+    return handler instanceof InTurns turns
+        ? new HttpOperation(
+            method,
+            template,
+            summary,
+            queries,
+            body,
+            isVital,
+            isOpenToFiles,
+            turns.perRequest().get(),
+            contract)
+        : this;
+  }
+
+  private HttpOperation with(Contract changed) {
+    return new HttpOperation(
+        method, template, summary, queries, body, isVital, isOpenToFiles, handler, changed);
+  }
+
+  public HttpOperation with(String query, String meaning) {
+    List<Query> all = new ArrayList<>(queries);
+    all.add(new Query(query, meaning));
+    return new HttpOperation(
+        method, template, summary, all, body, isVital, isOpenToFiles, handler, contract);
+  }
+
+  /**
+   * Adds the query parameter {@code generation} to a route whose path names a network. A network's
+   * first genesis is generation 0, and each new genesis adds one. With this parameter, a client can
+   * query the chains that the network ran before an upgrade.
+   */
+  public HttpOperation ofGeneration() {
+    return with(
+        "generation", "An earlier generation that this node still stores. Default: the latest.");
+  }
+
+  /**
+   * Adds the query parameters {@code network} and {@code generation} (how often that network's
+   * genesis had been replaced) to this route. With them, a client can query the chains that the
+   * node ran before an upgrade.
+   */
+  public HttpOperation ofPair() {
+    return ofGeneration()
+        .with("network", "A network that this node ran earlier. Default: the current network.");
+  }
+
+  /** Lets a route accept every query parameter. */
+  public HttpOperation withAnyQuery() {
+    return with(Query.ANY, "Ignored.");
+  }
+
+  /** Marks this route as a health check, which bypasses the request queue. */
+  public HttpOperation vital() {
+    return new HttpOperation(
+        method, template, summary, queries, body, true, isOpenToFiles, handler, contract);
+  }
+
+  /**
+   * Lets pages with the origin {@code null} read this route's responses (CORS). Local files have
+   * that origin, but any website can take it too, in a sandboxed frame.
+   */
+  public HttpOperation openToFiles() {
+    return new HttpOperation(
+        method, template, summary, queries, body, isVital, true, handler, contract);
+  }
+
+  public List<String> templateSegments() {
+    return List.of(template.substring(1).split("/"));
+  }
+
+  public List<String> pathParams() {
+    return templateSegments().stream()
+        .filter(HttpOperation::isPlace)
+        .map(HttpOperation::placeName)
+        .toList();
+  }
+
+  /**
+   * Matches the segments of a request path against those of a route's template, {@code wanted}.
+   * Returns the values of the path parameters, or empty if the path does not match.
+   */
+  public static Optional<Map<String, String>> match(List<String> wanted, List<String> segments) {
+    if (wanted.size() != segments.size()) {
+      return Optional.empty();
+    }
+    Map<String, String> places = new TreeMap<>();
+    for (int i = 0; i < wanted.size(); i++) {
+      String want = wanted.get(i);
+      if (isPlace(want)) {
+        places.put(placeName(want), segments.get(i));
+      } else if (!want.equals(segments.get(i))) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(places);
+  }
+
+  private static boolean isPlace(String segment) {
+    return segment.startsWith("{");
+  }
+
+  private static String placeName(String segment) {
+    return segment.substring(1, segment.length() - 1);
+  }
+}

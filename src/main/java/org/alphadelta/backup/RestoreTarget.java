@@ -1,0 +1,136 @@
+package org.alphadelta.backup;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.signing.SigningHold;
+
+/**
+ * The directory into which a backup is to be restored. It may be missing, hold only keys and a
+ * configuration, or be a whole home.
+ *
+ * @param network the network in its configuration, if it has one
+ * @param isMachine whether it belongs to a clustered validator
+ */
+public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolean isMachine) {
+  private static final Set<String> BEFORE_DATA =
+      Set.of(
+          "keys",
+          ValidatorKeyFiles.SPARE_DIRECTORY,
+          "config",
+          "signing",
+          "run",
+          "lock",
+          "restoring.new");
+
+  /**
+   * Fails with exit code 2 if a path holds something other than a home or the start of one, and
+   * with 11 for a home of another version.
+   */
+  public static void requireHomeOrNew(HomeLayout home) {
+    Volumes.requireLinksResolve(home);
+    Disk disk = new FileDisk();
+    if (Files.isRegularFile(home.home())) {
+      throw OperatorError.usage(home.home() + " is a file. Choose a new or empty directory.");
+    }
+    new FormatFile(home).requireCurrent();
+    boolean known =
+        Files.exists(home.config())
+            || Files.exists(home.journalAnchor())
+            || SigningHold.of(home).restoring().isSet();
+    for (String name : disk.list(home.home())) {
+      Path entry = home.home().resolve(name);
+      boolean foreign = !BEFORE_DATA.contains(name) && !name.startsWith(".");
+      if (!known && foreign && Files.isDirectory(entry) && new FileTree(disk, entry).holdsFile()) {
+        throw OperatorError.usage(
+            home.home() + " holds " + name + ", and is no node's home. Choose an empty directory.");
+      }
+    }
+  }
+
+  /**
+   * Fails with exit code 3 unless the backup is of this home's validator, network and chains.
+   *
+   * @param saved the backup's pin file and signing states, unpacked
+   */
+  void requireFits(BackupManifest manifest, HomeLayout saved) {
+    BackupManifest.Origin origin = manifest.origin();
+    new CertificateStore(new ReadOnlyDisk(), home).all(); // they stay, so they must be intact
+    Optional<ValidatorId> key = SignStates.validator(home);
+    if (key.isPresent() && !key.equals(origin.validator())) {
+      throw misfit(
+          lenientFormat(
+              "belongs to the validator %s, but the backup to %s",
+              key.get().brief(),
+              origin.validator().map(one -> "the validator " + one.brief()).orElse("an observer")));
+    }
+    if (network.filter(own -> own != origin.network()).isPresent()) {
+      throw misfit(
+          "is configured for " + network.get() + ", but the backup for " + origin.network());
+    }
+    Optional<Pins> pins = HomeCheck.pins(saved);
+    if (HomeCheck.pins(home)
+        .filter(own -> pins.filter(p -> differ(own, p)).isPresent())
+        .isPresent()) {
+      throw misfit("pins the governors of another network than the backup");
+    }
+    if (isMachine && !origin.clustered()) {
+      throw misfit("belongs to a clustered validator, but the backup to a single machine");
+    }
+    requireSameChains(manifest, saved);
+  }
+
+  /** A pin file of another generation may belong to the same network. */
+  private static boolean differ(Pins one, Pins other) {
+    return one.network() != other.network()
+        || (one.generation() == other.generation() && !one.equals(other));
+  }
+
+  private void requireSameChains(BackupManifest manifest, HomeLayout saved) {
+    Set<Hash> known = new HashSet<>();
+    manifest.chains().forEach(chain -> known.add(chain.genesis()));
+    SignStates.of(saved).values().forEach(state -> known.add(state.chain().genesis()));
+    List<ChainId> own = new ArrayList<>();
+    SignStates.of(home).values().forEach(state -> own.add(state.chain()));
+    if (manifest.origin().clustered() && !own.isEmpty()) {
+      throw misfit("holds signing states, which need the consensus logs that are there now");
+    }
+    GenesisFiles.read(new ReadOnlyDisk(), home)
+        .pairs()
+        .forEach(pair -> own.add(pair.pair().chain(ChainKind.ALPHA)));
+    for (ChainId chain : own) {
+      if (!known.contains(chain.genesis())) {
+        throw misfit(
+            "has run " + chain + ", but the backup is older than that or of another network");
+      }
+    }
+  }
+
+  private OperatorError misfit(String what) {
+    return OperatorError.no(
+        home.home() + " " + what + ". Choose another backup, or restore into a new directory.");
+  }
+}

@@ -1,0 +1,168 @@
+package org.alphadelta.cli.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.api.json.StateApi.AccountJson;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.cli.client.ProvenChains;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The checks before a transaction is sent.
+ *
+ * @param keySince the earliest generation in which an idempotency key may have been used
+ * @param afterSplit whether the user wants to pay on a chain that has been upgraded
+ */
+record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit) {
+  static final String UNPAID = "This command has paid nothing.";
+
+  /** The running chain, and the receipt of a transfer's idempotency key. */
+  record Look(ProvenChain chain, Optional<Fate> receipt) {}
+
+  private ProvenChains chains() {
+    return delivery.fates().chains();
+  }
+
+  /** Reads from the node, and waits for it to restart, catch up or open a chain. */
+  <T> T read(Supplier<T> request) throws InterruptedException {
+    return read(request, true);
+  }
+
+  private <T> T read(Supplier<T> request, boolean isPatient) throws InterruptedException {
+    while (true) {
+      try {
+        chains().refresh();
+        return request.get();
+      } catch (OperatorError failure) {
+        if (!isPatient || !delivery.fates().deadline().pause()) {
+          throw new OperatorError(
+              failure.undecided().exitCode(), failure.lines().getFirst() + " " + UNPAID);
+        }
+      }
+    }
+  }
+
+  ProvenChain prove(ChainKind kind) {
+    return chains().prove(chains().running(kind), delivery.payer().key());
+  }
+
+  Look look(ChainKind kind, Payload payload) throws InterruptedException {
+    Optional<ReceiptSearch> search =
+        payload instanceof TransferPublic transfer && transfer.idempotent()
+            ? Optional.of(
+                new ReceiptSearch(chains(), delivery.payer().keys(), transfer.nonce(), keySince))
+            : Optional.empty();
+    Look here =
+        read(
+            () -> {
+              ProvenChain chain = prove(kind);
+              return new Look(chain, search.flatMap(key -> key.on(chain)));
+            });
+    return new Look(
+        here.chain(),
+        here.receipt().isPresent() || search.isEmpty()
+            ? here.receipt()
+            : read(() -> search.get().elsewhere(kind), false));
+  }
+
+  /** Sends exactly this transaction, unless its fate is known already. */
+  TransactionReport sendOnly(Transaction transaction) throws InterruptedException {
+    Look look = look(transaction.chain().kind(), transaction.payload());
+    ProvenChain chain = look.chain();
+    boolean isHere = chain.id().equals(transaction.chain());
+    Optional<Fate> fate =
+        look.receipt().isPresent() || (isHere && afterSplit)
+            ? look.receipt()
+            : read(() -> delivery.fates().of(transaction), delivery.waits());
+    if (fate.isPresent()) {
+      return Verdicts.report(transaction, fate.get());
+    }
+    requireOpen(chain);
+    Optional<Fee> fee = Fee.expected(chains(), transaction);
+    Delivery.Offer offer =
+        read(() -> delivery.isPending(transaction))
+            ? Delivery.Offer.ACCEPTED
+            : Delivery.Offer.UNSURE;
+    if (isHere && offer == Delivery.Offer.UNSURE) {
+      requireFit(
+          transaction, read(() -> chains().reader(chain.id()).available(chain.owner())), fee);
+      offer = delivery.offer(transaction);
+    }
+    return delivery
+        .follow(transaction, offer)
+        .map(end -> Verdicts.report(transaction, end))
+        .orElseGet(() -> TransactionReport.of(transaction, fee).pending());
+  }
+
+  /** A command that waits accepts another number than the next, because the node may be behind. */
+  private void requireFit(Transaction transaction, AccountJson sender, Optional<Fee> fee) {
+    if (transaction.sequence() == sender.nextSequence()) {
+      if (transaction.payload() instanceof TransferPublic transfer && fee.isPresent()) {
+        requireCovered(transaction, transfer, sender, fee.get());
+      }
+    } else if (!delivery.waits()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was sent: the sequence number is %s, but the next one on this node is %s. %s",
+              transaction.sequence(),
+              sender.nextSequence(),
+              transaction.sequence() < sender.nextSequence()
+                  ? "Another transaction has it, perhaps an earlier attempt of this payment. Add --wait to see which."
+                  : "Send the earlier transactions first. If the node is behind, add --wait."));
+    }
+  }
+
+  /** Returns whether an upgrade has closed a chain for this command. */
+  boolean isClosed(ProvenChain chain) {
+    return chain
+        .split()
+        .filter(last -> !afterSplit || last.nextCommittee().equals(Committee.EMPTY.hash()))
+        .isPresent();
+  }
+
+  void requireOpen(ProvenChain chain) {
+    if (isClosed(chain)) {
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was sent: %s was upgraded at block %s, and later transfers do not count. Use a node of the new chain.",
+              chain.id(), chain.height()));
+    }
+  }
+
+  static void requireUnexpired(ProvenChain chain, TransferPublic transfer) {
+    if (transfer.isExpiredAt(chain.height() + 1)) {
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was paid: --last-valid-height is %s, but %s is at height %s. Give a later height.",
+              transfer.lastValidHeight(), chain.id(), chain.height()));
+    }
+  }
+
+  /** The own node checks the balance itself, after it has checked that the key is its own. */
+  void requireCovered(
+      Transaction transaction, TransferPublic transfer, AccountJson sender, Fee fee) {
+    if (delivery.payer() instanceof Payer.Local && !fee.isCovered(transfer, sender)) {
+      long most = Math.max(0, sender.balance()) - fee.credits();
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was sent: %s has %s available on %s, too little for %s plus a fee of %s. %s",
+              new Address(transaction.chain().network(), transaction.sender()),
+              Quantities.credits(sender.balance()),
+              transaction.chain().kind(),
+              Quantities.credits(transfer.amount()),
+              Quantities.credits(fee.credits()),
+              most > 0
+                  ? "Send at most " + Quantities.credits(most) + "."
+                  : "Check the key and the chain, or fund the account."));
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package org.alphadelta.trust;
+
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.tree.StateTree;
+
+/** The true or a forged version of one chain. A forged version may skip heights. */
+record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
+
+  /** A block, with the committee and the state after it. */
+  record Step(CertifiedBlock block, Committee next, ChainState state) {
+    Header header() {
+      return block.block().header();
+    }
+
+    long height() {
+      return header().height();
+    }
+  }
+
+  ChainVersion(ChainOrigin origin) {
+    this(origin, new TreeMap<>());
+  }
+
+  ChainId id() {
+    return origin.chain();
+  }
+
+  long height() {
+    return steps.isEmpty() ? 0 : steps.lastKey();
+  }
+
+  Optional<Step> at(long height) {
+    return Optional.ofNullable(steps.get(height));
+  }
+
+  Optional<Step> last() {
+    return at(height());
+  }
+
+  Anchor tip() {
+    return new Anchor(
+        height(), last().map(step -> step.block().block().hash()).orElse(id().genesis()));
+  }
+
+  /** Returns the committee of the next block. */
+  Committee committee() {
+    return last().map(Step::next).orElse(origin.founders());
+  }
+
+  ChainState state() {
+    return last().map(Step::state).orElse(origin.state());
+  }
+
+  ChainVersion upTo(long height) {
+    return new ChainVersion(origin, new TreeMap<>(steps.headMap(height, true)));
+  }
+
+  ChainVersion with(Step step) {
+    NavigableMap<Long, Step> more = new TreeMap<>(steps);
+    more.put(step.height(), step);
+    return new ChainVersion(origin, more);
+  }
+
+  boolean contains(long height, Hash block) {
+    return upTo(height).tip().equals(new Anchor(height, block));
+  }
+
+  /** Returns the last block of each epoch that has ended. */
+  List<Step> epochEnds() {
+    return steps.values().stream().filter(step -> step.header().endsEpoch()).toList();
+  }
+
+  /** Returns the committee of each epoch. */
+  List<Committee> committees() {
+    return Stream.concat(Stream.of(origin.founders()), epochEnds().stream().map(Step::next))
+        .toList();
+  }
+
+  List<CommitteeChange> changes() {
+    return epochEnds().stream()
+        .flatMap(step -> CommitteeChange.of(step.block(), step.next()).stream())
+        .toList();
+  }
+
+  Optional<SplitProof> split() {
+    return epochEnds().stream()
+        .flatMap(step -> SplitProof.of(step.block(), step.next(), step.state()).stream())
+        .findFirst();
+  }
+
+  /** Returns the state that a successor inherits. */
+  ChainState stateAtSplit() {
+    return upTo(split().orElseThrow().header().height()).state();
+  }
+
+  Optional<StateSnapshot> snapshot() {
+    return last().map(step -> StateSnapshot.of(step.block(), step.state(), split()));
+  }
+
+  /** Pins the last block. */
+  BlockPin pin() {
+    return BlockPin.of(
+        History.of(id(), changes(), split().map(SplitProof::header)), height(), tip().hash());
+  }
+
+  /** Returns the state trees of the genesis, of the split and of the last block. */
+  Stream<StateTree> trees() {
+    return Stream.concat(
+            Stream.of(origin.state(), state()), split().map(any -> stateAtSplit()).stream())
+        .flatMap(state -> state.trees().stream());
+  }
+}

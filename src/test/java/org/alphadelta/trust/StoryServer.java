@@ -1,0 +1,129 @@
+package org.alphadelta.trust;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.ledger.sync.ChangePage;
+import org.alphadelta.ledger.sync.HeaderRange;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
+
+/** Answers peer requests from one story, as a node would if that story were true. */
+final class StoryServer {
+  private final NetworkStory story;
+  private final Map<Hash, Bytes> chunks = new HashMap<>();
+
+  StoryServer(NetworkStory story) {
+    this.story = story;
+  }
+
+  /**
+   * Returns the response to a message, if it needs one. {@code pair} is the one that its sender
+   * runs.
+   */
+  Optional<PeerMessage> answer(PeerMessage message, Optional<GenesisPairId> pair) {
+    Optional<PairVersion> running = pair.flatMap(story::find);
+    return switch (message) {
+      case GenesisMessage.Request request -> Optional.of(answer(request));
+      case PeerMessage.ChainStatus status ->
+          running
+              .map(one -> one.of(status.chain()).tip())
+              .map(tip -> new PeerMessage.ChainStatus(status.chain(), tip.height(), tip.hash(), 0));
+      case PeerMessage.BlocksRequest ask ->
+          running.map(
+              one ->
+                  new PeerMessage.BlocksResponse(
+                      ask.chain(),
+                      one.of(ask.chain()).steps().tailMap(ask.from()).values().stream()
+                          .limit(ask.count())
+                          .map(step -> step.block().canonical())
+                          .toList()));
+      default -> Optional.empty();
+    };
+  }
+
+  private PeerMessage answer(GenesisMessage.Request request) {
+    return switch (request) {
+      case GenesisMessage.AttestationsRequest ask ->
+          new GenesisMessage.Attestations(
+              story
+                  .find(ask.network(), ask.generation())
+                  .map(PairVersion::attestations)
+                  .orElse(List.of()));
+      case GenesisMessage.CertificatesRequest ask ->
+          new GenesisMessage.Certificates(
+              story.certificates().stream().filter(ask::matches).toList());
+      case GenesisMessage.GenesisChunkRequest ask ->
+          new GenesisMessage.GenesisChunk(
+              ask.pair().alpha(),
+              ask.chain(),
+              ask.index(),
+              bytes(
+                  story
+                      .find(ask.pair().network(), ask.pair().generation())
+                      .map(one -> one.pair().of(ask.chain()))));
+      case GenesisMessage.ParametersRequest ask ->
+          new GenesisMessage.ParametersResponse(ask.cid(), Bytes.EMPTY);
+      case StateMessage.SnapshotRequest ask ->
+          new StateMessage.SnapshotResponse(
+              bytes(story.find(ask.pair()).flatMap(PairVersion::snapshot)));
+      case StateMessage.ChangesRequest ask ->
+          new StateMessage.ChangesResponse(
+              ask.chain(),
+              bytes(
+                  story
+                      .find(ask.chain())
+                      .map(chain -> ChangePage.of(chain.changes(), chain.split(), ask.page()))),
+              0);
+      case StateMessage.HeadersRequest(HeaderRange range) ->
+          new StateMessage.HeadersResponse(range, headers(range));
+      case StateMessage.InheritanceRequest ask ->
+          new StateMessage.InheritanceResponse(ask.chain(), bytes(story.inheritance(ask.chain())));
+      case StateMessage.OutlineRequest ask ->
+          new StateMessage.OutlineResponse(ask.tree(), bytes(outline(ask.tree())));
+      case StateMessage.ChunkRequest ask ->
+          new StateMessage.ChunkResponse(
+              ask.tree(),
+              ask.part(),
+              outline(ask.tree())
+                  .map(any -> chunks.getOrDefault(ask.part(), Bytes.EMPTY))
+                  .orElse(Bytes.EMPTY));
+    };
+  }
+
+  private List<Header> headers(HeaderRange range) {
+    return story.find(range.chain()).stream()
+        .flatMap(
+            chain ->
+                chain.steps().headMap(range.top().height(), true).descendingMap().values().stream())
+        .limit(range.count())
+        .map(ChainVersion.Step::header)
+        .toList();
+  }
+
+  private Optional<StateOutline> outline(Hash root) {
+    return story
+        .chains()
+        .flatMap(chain -> Stream.concat(chain.trees(), chain.upTo(1).trees()))
+        .filter(tree -> tree.root().hash().equals(root))
+        .findFirst()
+        .map(
+            tree ->
+                StatePartitioner.divide(
+                    tree.leaves(), (part, chunk) -> chunks.put(part.hash(), chunk.canonical())));
+  }
+
+  private static Bytes bytes(Optional<? extends Canonical> value) {
+    return value.map(Canonical::canonical).orElse(Bytes.EMPTY);
+  }
+}

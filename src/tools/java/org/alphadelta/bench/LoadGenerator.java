@@ -1,0 +1,254 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Signature;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.SignedTransaction;
+
+/**
+ * Generates the transfer load for a benchmark, in one of two modes.
+ *
+ * <p>In closed-loop mode, a new transfer is sent whenever an earlier transfer has been committed.
+ * Refused or lost transfers are sent again. In open-loop mode, transfers are sent at a fixed rate,
+ * whether or not the nodes accept them.
+ */
+final class LoadGenerator implements AutoCloseable {
+  private static final long RETRY_MILLIS = 100;
+  private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long OFFER_MILLIS = 10;
+
+  /**
+   * The maximum length of one node's send queue when transfers are sent at a fixed rate. While the
+   * queue is full, new transfers for that node are skipped.
+   */
+  private static final int MAX_QUEUED = 100;
+
+  private enum Loop {
+    CLOSED,
+    OPEN,
+    ENDING
+  }
+
+  private final Senders senders;
+  private final int bytes;
+  private final List<BlockingQueue<SignedTransaction>> queues = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
+  private final Map<Signature, Outstanding> outstanding = new HashMap<>();
+  private final ScheduledExecutorService later =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("bench-timer").factory());
+  private final MonotonicClock clock = MonotonicClock.system();
+  private final Latencies latencies = new Latencies();
+  private Loop loop = Loop.ENDING;
+  private Optional<IOException> failure = Optional.empty();
+
+  /** Whether the transfers that replace those of a block are being signed. */
+  private volatile boolean signing;
+
+  private double owed;
+  private long done;
+  private long doneBytes;
+  private long refused;
+  private long unsent;
+  private int blocks;
+  private int secondRoundBlocks;
+
+  private record Outstanding(Senders.Transfer transfer, long begun) {}
+
+  /**
+   * The transfer counts and latencies since the last call of {@link #take}.
+   *
+   * @param done the number of transfers that were committed
+   * @param unsent the number of transfers that were skipped because the send queue was full or no
+   *     sending account was free
+   */
+  record Progress(
+      long done,
+      long doneBytes,
+      long refused,
+      long unsent,
+      double p50Millis,
+      double p99Millis,
+      int blocks,
+      int secondRoundBlocks) {}
+
+  /**
+   * Creates the load generator.
+   *
+   * @param bytes the size of each transfer
+   * @param entries the channels to each node; every channel gets its own sending thread
+   */
+  LoadGenerator(Senders senders, int bytes, List<List<SubmitChannel>> entries) {
+    this.senders = senders;
+    this.bytes = bytes;
+    for (List<SubmitChannel> node : entries) {
+      BlockingQueue<SignedTransaction> queue = new LinkedBlockingQueue<>();
+      queues.add(queue);
+      node.forEach(
+          entry ->
+              threads.add(
+                  Thread.ofPlatform().daemon().name("bench").start(() -> send(queue, entry))));
+    }
+  }
+
+  /**
+   * Sends {@code window} transfers, and from then on sends a new transfer whenever an earlier
+   * transfer is committed.
+   */
+  synchronized void keep(int window) {
+    loop = Loop.CLOSED;
+    for (int i = 0; i < window; i++) {
+      begin();
+    }
+    later.scheduleWithFixedDelay(this::findLost, LOST_NANOS, LOST_NANOS, TimeUnit.NANOSECONDS);
+  }
+
+  /** Starts sending this many transfers per second, whether or not the nodes accept them. */
+  synchronized void offer(double perSecond) {
+    loop = Loop.OPEN;
+    later.scheduleAtFixedRate(
+        () -> owe(perSecond * OFFER_MILLIS / 1e3), 0, OFFER_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private synchronized void owe(double more) {
+    for (owed += more; owed >= 1; owed--) {
+      begin();
+    }
+  }
+
+  /** Stops creating transfers. Returns true if every transfer created so far has been committed. */
+  synchronized boolean drain() {
+    loop = Loop.ENDING;
+    return outstanding.isEmpty();
+  }
+
+  private void begin() {
+    long begun = clock.nanos();
+    Optional<Senders.Transfer> next = senders.next(bytes);
+    if (next.isEmpty()
+        || (loop == Loop.OPEN && queues.get(next.get().node()).size() >= MAX_QUEUED)) {
+      unsent++;
+      next.ifPresent(senders::takeBack);
+      return;
+    }
+    outstanding.put(next.get().signed().signature(), new Outstanding(next.get(), begun));
+    queue(next.get());
+  }
+
+  private synchronized void queue(Senders.Transfer transfer) {
+    if (outstanding.containsKey(transfer.signed().signature())) {
+      queues.get(transfer.node()).add(transfer.signed());
+    }
+  }
+
+  private void send(BlockingQueue<SignedTransaction> queue, SubmitChannel entry) {
+    try (entry) {
+      while (true) {
+        List<SignedTransaction> due = new ArrayList<>(List.of(queue.take()));
+        while (entry.lingers() && signing && queue.size() < entry.most() - 1) {
+          Thread.sleep(1);
+        }
+        queue.drainTo(due, entry.most() - 1);
+        entry.send(due).forEach(this::refused);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (IOException e) {
+      synchronized (this) {
+        failure = Optional.of(e);
+      }
+    }
+  }
+
+  private synchronized void refused(SignedTransaction signed) {
+    Outstanding one = outstanding.get(signed.signature());
+    if (one == null) {
+      return;
+    }
+    refused++;
+    if (loop == Loop.OPEN) {
+      outstanding.remove(signed.signature());
+      senders.takeBack(one.transfer());
+    } else {
+      later.schedule(() -> queue(one.transfer()), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /**
+   * Resends transfers that have been pending for too long. A node does not respond to gossiped
+   * transfers, so a timeout is the only sign that it has dropped a transfer.
+   */
+  private synchronized void findLost() {
+    long now = clock.nanos();
+    for (Outstanding one : outstanding.values()) {
+      if (now - one.begun() > LOST_NANOS) {
+        refused++;
+        queue(one.transfer());
+      }
+    }
+  }
+
+  /** Records the transfers in a durable block as completed. */
+  synchronized void included(CertifiedBlock certified) {
+    signing = true;
+    blocks++;
+    secondRoundBlocks += certified.certificate().round() > 0 ? 1 : 0;
+    long now = clock.nanos();
+    for (SignedTransaction signed : certified.block().transactions()) {
+      Outstanding one = outstanding.remove(signed.signature());
+      if (one != null) {
+        done++;
+        doneBytes += signed.canonical().length();
+        latencies.add(now - one.begun());
+        senders.done(one.transfer());
+        if (loop == Loop.CLOSED) {
+          begin();
+        }
+      }
+    }
+    signing = false;
+  }
+
+  synchronized Progress take() throws IOException {
+    if (failure.isPresent()) {
+      throw new IOException(
+          "a node cannot be reached: " + failure.get().getMessage(), failure.get());
+    }
+    Progress progress =
+        new Progress(
+            done,
+            doneBytes,
+            refused,
+            unsent,
+            latencies.percentile(50),
+            latencies.percentile(99),
+            blocks,
+            secondRoundBlocks);
+    blocks = 0;
+    secondRoundBlocks = 0;
+    done = 0;
+    doneBytes = 0;
+    refused = 0;
+    unsent = 0;
+    latencies.clear();
+    return progress;
+  }
+
+  @Override
+  public synchronized void close() {
+    outstanding.clear();
+    later.shutdownNow();
+    threads.forEach(Thread::interrupt);
+  }
+}

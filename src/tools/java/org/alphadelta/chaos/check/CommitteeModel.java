@@ -1,0 +1,334 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Works out the committee of every height of one chain pair, from the genesis and the transactions
+ * alone. It shares no rule with the node's governance code. From the activation of an upgrade on,
+ * {@link SplitRules} takes over.
+ */
+final class CommitteeModel extends NamedProperty {
+  private static final int GOVERNANCE_PERCENT = 67;
+
+  /** The blocks from the approval of a change to the first height of its committee. */
+  private static final long DELAY = 10;
+
+  /** The blocks after a change in which no request is approved. */
+  private static final long GAP = 10;
+
+  /** A proposal or a request, with what the blocks say about it. */
+  private static final class Asked {
+    final ValidatorChange change;
+    final PublicKey sender;
+    final long created;
+    final Map<PublicKey, Ballot> ballots = new HashMap<>();
+    boolean confirmed;
+
+    Asked(ValidatorChange change, PublicKey sender, long created) {
+      this.change = change;
+      this.sender = sender;
+      this.created = created;
+      this.confirmed =
+          !(change instanceof ValidatorChange.Add || change instanceof ValidatorChange.Replace);
+    }
+
+    long count(Ballot ballot) {
+      return ballots.values().stream().filter(ballot::equals).count();
+    }
+  }
+
+  /** An approved proposal, and the last height of the committee that approved it. */
+  private record Due(ValidatorChange change, long lastHeight) {}
+
+  /** Each committee, by the Alpha block that names it as the next. The founders are at 0. */
+  private final NavigableMap<Long, Committee> committees = new TreeMap<>();
+
+  private final Map<Hash, Asked> proposals = new LinkedHashMap<>();
+  private final List<Asked> requests = new ArrayList<>();
+  private final Map<PublicKey, PublicKey> successors = new HashMap<>();
+  private final Set<PublicKey> retired = new HashSet<>();
+  private Optional<Due> due = Optional.empty();
+  private long lastActivation;
+  private long split = Long.MAX_VALUE;
+  private long anchored;
+
+  CommitteeModel() {
+    super(
+        "committee-rules",
+        "The committee changes one member at a time, ten blocks after 67 % of its own governors agreed or at a validator's own request. Delta follows with a closing block for each change, and only a height's own committee signs it.");
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
+
+    committees.putIfAbsent(0L, run.alphaOf(block.chain()).founders());
+    Consumer<String> wrong = findings.about(block);
+    long before = block.chain().kind() == ChainKind.ALPHA ? block.height() - 1 : anchored;
+    if (before >= split) {
+      return;
+    }
+    findings.checked();
+    checkSigners(block, after(before), run, wrong);
+    if (block.chain().kind() == ChainKind.DELTA) {
+      onDelta(block, wrong);
+    } else if (block.header().upgrade().isPresent()) {
+      split = block.height();
+    } else {
+      onAlpha(block, run, wrong);
+    }
+  }
+
+  private Committee after(long alphaHeight) {
+    return committees.floorEntry(alphaHeight).getValue();
+  }
+
+  private Committee current() {
+    return committees.lastEntry().getValue();
+  }
+
+  private static void checkSigners(
+      FinalBlock block, Committee committee, RunFacts run, Consumer<String> wrong) {
+    List<PublicKey> signers =
+        block.certified().certificate().signatures().stream()
+            .map(VoteSignature::validator)
+            .toList();
+    signers.stream()
+        .filter(key -> !committee.contains(key))
+        .forEach(
+            key ->
+                wrong.accept(
+                    "counts a key of " + run.nameOf(key) + " that is not in its committee"));
+    if (!Thresholds.moreThanTwoThirds(
+        signers.stream().filter(committee::contains).distinct().count(), committee)) {
+      wrong.accept(
+          "is signed by too few of its " + FindingPhrases.count(committee.size(), "validator"));
+    }
+    if (!block.header().committee().equals(committee.hash())) {
+      wrong.accept("names another committee than the changes before it lead to");
+    }
+  }
+
+  private void onDelta(FinalBlock block, Consumer<String> wrong) {
+    Long change = committees.higherKey(anchored);
+    if (change != null && block.anchor() > change) {
+      wrong.accept(
+          "refers to height "
+              + block.anchor()
+              + ", without a closing block for the change at height "
+              + change);
+    } else if (block.anchor() < split
+        && !block.header().nextCommittee().equals(after(block.anchor()).hash())) {
+      wrong.accept("names another next committee than the Alpha block that it refers to");
+    }
+    anchored = block.anchor();
+  }
+
+  private void onAlpha(FinalBlock block, RunFacts run, Consumer<String> wrong) {
+    long height = block.height();
+    long period = run.alphaOf(block.chain()).genesis().parameters().chain().votingPeriod();
+    Committee signing = current();
+    Hash named = block.header().nextCommittee();
+    approve(height);
+    if (due.filter(one -> one.lastHeight() == height).isPresent()) {
+      ValidatorChange change = due.get().change();
+      due = Optional.empty();
+      if (applied(change).filter(next -> next.hash().equals(named)).isPresent()) {
+        takeEffect(change, height);
+      } else {
+        wrong.accept(
+            "does not make the change that the governors approved for height " + (height + 1));
+      }
+    } else if (!named.equals(signing.hash())) {
+      grantRequest(named, height, period, wrong);
+    } else if (isRequestOverdue(height, period)) {
+      wrong.accept(
+          "still has not granted the request of " + run.nameOf(requests.getFirst().sender));
+      requests.clear();
+    }
+    for (SignedTransaction signed : block.certified().block().transactions()) {
+      Transaction transaction = signed.transaction();
+      offence(transaction, signing, height, period)
+          .ifPresent(
+              what -> wrong.accept("holds " + what + " by " + run.nameOf(transaction.sender())));
+    }
+  }
+
+  /** Drops the proposals that were voted down. If one was carried, approves it and drops all. */
+  private void approve(long height) {
+    int governors = current().keys(Role.GOVERNOR).size();
+    proposals.values().removeIf(asked -> !areEnough(governors - asked.count(Ballot.NO)));
+    proposals.entrySet().stream()
+        .filter(one -> one.getValue().confirmed && areEnough(one.getValue().count(Ballot.YES)))
+        .min(
+            Comparator.comparingLong((Map.Entry<Hash, Asked> one) -> one.getValue().created)
+                .thenComparing(Map.Entry::getKey))
+        .ifPresent(
+            passed -> {
+              due = Optional.of(new Due(passed.getValue().change, height + DELAY - 1));
+              proposals.clear();
+            });
+  }
+
+  private boolean areEnough(long votes) {
+    return 100 * votes >= (long) GOVERNANCE_PERCENT * current().keys(Role.GOVERNOR).size();
+  }
+
+  /** Finds the request that explains a change without votes. */
+  private void grantRequest(Hash named, long height, long period, Consumer<String> wrong) {
+    long approved = height + 1 - DELAY;
+    Optional<Asked> request =
+        requests.stream()
+            .filter(one -> due.isEmpty() && one.created < approved)
+            .filter(
+                one -> applied(one.change).filter(next -> next.hash().equals(named)).isPresent())
+            .findFirst();
+    if (request.isEmpty()) {
+      wrong.accept("changes the committee, although no change is due there");
+      return;
+    }
+    if (approved <= waitingSince(request.get()) + 2 * period
+        && proposals.values().stream().anyMatch(open -> approved <= open.created + period)) {
+      wrong.accept("grants a request that had to wait for an open proposal");
+    }
+    takeEffect(request.get().change, height);
+  }
+
+  private long waitingSince(Asked request) {
+    return Math.max(request.created, committees.lastKey() + 1);
+  }
+
+  /** Proposals may hold a request back for two voting periods, and an upgrade until it is due. */
+  private boolean isRequestOverdue(long height, long period) {
+    return !requests.isEmpty()
+        && height
+            > DELAY
+                + Math.max(
+                    lastActivation, waitingSince(requests.getFirst()) + Math.max(GAP, 2 * period));
+  }
+
+  private void takeEffect(ValidatorChange change, long lastHeight) {
+    Committee next = applied(change).orElseThrow();
+    for (PublicKey key : current().keys()) {
+      if (!next.contains(key)) {
+        retired.add(key);
+        change.incoming().ifPresent(application -> successors.put(key, application.key()));
+      }
+    }
+    committees.put(lastHeight, next);
+    proposals.clear();
+    requests.removeIf(
+        request -> !next.contains(request.sender) || applied(request.change).isEmpty());
+  }
+
+  /** Returns the committee after a change, or empty if that change is not possible. */
+  private Optional<Committee> applied(ValidatorChange change) {
+    Map<PublicKey, Role> roles = new HashMap<>();
+    current().members().forEach(member -> roles.put(member.key(), member.role()));
+    Optional<PublicKey> member = change.member().map(this::newest);
+    Optional<PublicKey> incoming = change.incoming().map(Application::key);
+    if (member.filter(key -> !roles.containsKey(key)).isPresent()
+        || incoming.filter(key -> roles.containsKey(key) || retired.contains(key)).isPresent()) {
+      return Optional.empty();
+    }
+    Optional<Role> had = member.map(roles::remove);
+    switch (change) {
+      case ValidatorChange.Add add -> roles.put(incoming.orElseThrow(), add.role());
+      case ValidatorChange.SetRole set -> roles.put(member.orElseThrow(), set.role());
+      case ValidatorChange.Replace replace -> roles.put(incoming.orElseThrow(), had.orElseThrow());
+      case ValidatorChange.Rotate rotate -> roles.put(incoming.orElseThrow(), had.orElseThrow());
+      case ValidatorChange.Remove remove -> {}
+      case ValidatorChange.Leave leave -> {}
+    }
+    List<Member> members = new ArrayList<>();
+    roles.forEach((key, role) -> members.add(memberAfter(key, role, member, change)));
+    return Optional.of(Committee.of(members)).filter(any -> roles.containsValue(Role.GOVERNOR));
+  }
+
+  /** A key that comes in for another continues its identity and its name. */
+  private Member memberAfter(
+      PublicKey key, Role role, Optional<PublicKey> replaced, ValidatorChange change) {
+    return current()
+        .member(key)
+        .or(() -> replaced.flatMap(current()::member))
+        .map(old -> new Member(key, role, old.id(), old.name()))
+        .orElseGet(() -> new Member(key, role).named(change.newName()));
+  }
+
+  private PublicKey newest(PublicKey key) {
+    PublicKey next = successors.get(key);
+    return next == null ? key : newest(next);
+  }
+
+  /** Records a transaction, and returns what is wrong with it. */
+  private Optional<String> offence(
+      Transaction transaction, Committee signing, long height, long period) {
+    PublicKey sender = transaction.sender();
+    boolean governs = signing.keys(Role.GOVERNOR).contains(sender);
+    if (transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
+      lastActivation = Math.max(lastActivation, terms.activationHeight());
+    } else if (transaction.payload() instanceof Payload.ProposeChange(ValidatorChange change)) {
+      Asked asked = new Asked(change, sender, height);
+      if (change instanceof ValidatorChange.Rotate || change instanceof ValidatorChange.Leave) {
+        requests.add(asked);
+        return signing.contains(sender) && change.member().equals(Optional.of(sender))
+            ? Optional.empty()
+            : Optional.of("a request for another key");
+      }
+      proposals.put(change.id(transaction.chain(), sender, transaction.sequence()), asked);
+      return governs && due.isEmpty() && committees.lastKey() < height
+          ? Optional.empty()
+          : Optional.of("a proposal that its committee may not decide");
+    } else if (transaction.payload() instanceof Payload.VoteOnChange(Hash id, Ballot ballot)) {
+      return governs
+          ? vote(id, sender, ballot, height - period)
+          : Optional.of("a vote without a governor's role");
+    } else if (transaction.payload() instanceof Payload.ConfirmSync confirmation) {
+      Asked asked = proposals.get(confirmation.change());
+      if (asked == null
+          || height > asked.created + period
+          || !asked.change.incoming().map(Application::key).equals(Optional.of(sender))) {
+        return Optional.of("a confirmation that no open change awaits");
+      }
+      asked.confirmed = true;
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> vote(Hash id, PublicKey voter, Ballot ballot, long oldestOpen) {
+    Asked asked = proposals.get(id);
+    if (asked == null || asked.created < oldestOpen) {
+      return Optional.of("a vote on a change that is closed or belongs to an earlier committee");
+    }
+    boolean withdraws = ballot == Ballot.NO && voter.equals(asked.sender);
+    boolean second = asked.ballots.putIfAbsent(voter, ballot) != null;
+    if (withdraws) {
+      proposals.remove(id);
+    }
+    return second && !withdraws ? Optional.of("a second vote on a change") : Optional.empty();
+  }
+}

@@ -1,0 +1,123 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.ChainName;
+
+/** Collects what one property has found in one run. */
+public final class PropertyFindings {
+  /** Later findings are usually consequences of the first ones. */
+  private static final int MAX_FINDINGS = 10;
+
+  private final RunFacts run;
+  private final List<Result.Finding> violations = new ArrayList<>();
+  private final List<Result.Finding> doubts = new ArrayList<>();
+  private long checked;
+
+  PropertyFindings(RunFacts run) {
+    this.run = run;
+  }
+
+  /** Counts one check, whether it passes or fails. */
+  public void checked() {
+    checked++;
+  }
+
+  /** Reports a violation in one sentence, with the nodes that it concerns. */
+  public void violation(String sentence, String... nodes) {
+    violation(finding(sentence, nodes));
+  }
+
+  /** Reports a violation at a height, around which the report draws the messages. */
+  public void violation(ChainName chain, long height, String sentence, String... nodes) {
+    violation(chain, height, sentence, List.of(nodes), List.of());
+  }
+
+  /**
+   * Reports a violation at a height, with the validators whose own signatures prove their guilt.
+   */
+  void violation(
+      ChainName chain, long height, String sentence, List<String> nodes, List<String> culprits) {
+    violation(
+        new Result.Finding(
+            sentence, nodes, culprits, Optional.of(chain), OptionalLong.of(height), run.entry()));
+  }
+
+  /** Reports a violation by one node. The clause follows the node's name in the sentence. */
+  void blame(String node, ChainName chain, long height, String clause) {
+    violation(chain, height, node + " " + clause + ".", node);
+  }
+
+  void blame(String node, Sighting sighting, String clause) {
+    blame(node, sighting.chain(), sighting.height(), clause);
+  }
+
+  /** Returns a reporter of a block's defects. Each completes "The block at height 7 of Alpha". */
+  Consumer<String> about(FinalBlock block) {
+    return what ->
+        violation(
+            block.chain(),
+            block.height(),
+            "The block at " + FindingPhrases.at(block.chain(), block.height()) + " " + what + ".",
+            block.node());
+  }
+
+  public void violation(Result.Finding finding) {
+    add(violations, finding);
+  }
+
+  /** Reports in one sentence why the run does not show whether the property holds. */
+  public void unknown(String sentence, String... nodes) {
+    add(doubts, finding(sentence, nodes));
+  }
+
+  /** Reports a clause as a violation, or as unknown if there is an excuse. */
+  void violationUnless(Optional<String> excuse, String clause, String... nodes) {
+    excuse.ifPresentOrElse(
+        why -> unknown(clause + "; but " + why + ".", nodes), () -> violation(clause + ".", nodes));
+  }
+
+  private Result.Finding finding(String sentence, String... nodes) {
+    return new Result.Finding(
+        sentence, List.of(nodes), List.of(), Optional.empty(), OptionalLong.empty(), run.entry());
+  }
+
+  private static void add(List<Result.Finding> findings, Result.Finding finding) {
+    if (findings.size() < MAX_FINDINGS
+        && findings.stream().noneMatch(known -> known.sentence().equals(finding.sentence()))) {
+      findings.add(finding);
+    }
+  }
+
+  boolean isViolated() {
+    return !violations.isEmpty();
+  }
+
+  PropertyFindings copy() {
+    PropertyFindings copy = new PropertyFindings(run);
+    copy.violations.addAll(violations);
+    copy.doubts.addAll(doubts);
+    copy.checked = checked;
+    return copy;
+  }
+
+  Result.PropertyResult result(Property property) {
+    Verdict clean = checked == 0 ? Verdict.NOT_CHECKED : Verdict.VALID;
+    Verdict verdict = isViolated() ? Verdict.INVALID : doubts.isEmpty() ? clean : Verdict.UNKNOWN;
+    List<Result.Finding> reasons =
+        property.needsMessages() && !run.hasMessages()
+            ? List.of(finding("It needs the messages, which only relays record."))
+            : doubts;
+    return new Result.PropertyResult(
+        property.name(),
+        property.description(),
+        verdict,
+        checked,
+        isViolated() ? violations : reasons);
+  }
+}

@@ -1,0 +1,57 @@
+package org.alphadelta.chaos.check;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+
+/** Says in one sentence why a run has its verdict. */
+final class VerdictSentence {
+  private VerdictSentence() {}
+
+  static String of(Verdict verdict, List<Result.PropertyResult> properties, RunFacts run) {
+    List<Result.PropertyResult> deciding =
+        properties.stream().filter(property -> property.verdict() == verdict).toList();
+    return switch (verdict) {
+      case VALID, NOT_CHECKED ->
+          valid(properties.stream().filter(property -> property.checked() > 0).count(), run);
+      case UNKNOWN -> reason(deciding.getFirst());
+      case INVALID -> invalid(deciding);
+    };
+  }
+
+  private static String reason(Result.PropertyResult property) {
+    return property.findings().getFirst().sentence();
+  }
+
+  /** Names too many equivocators even if their fork is the main reason. */
+  private static String invalid(List<Result.PropertyResult> violated) {
+    Result.PropertyResult first = violated.getFirst();
+    List<String> named = first.findings().getFirst().culprits();
+    return FindingPhrases.clause(reason(first))
+        + violated.stream()
+            .filter(property -> property.name().equals(FaultTolerance.NAME))
+            .filter(property -> !named.containsAll(property.findings().getFirst().culprits()))
+            .map(property -> "; " + FindingPhrases.clause(reason(property)))
+            .collect(Collectors.joining())
+        + " (violates "
+        + FindingPhrases.list(violated.stream().map(Result.PropertyResult::name).toList())
+        + ").";
+  }
+
+  private static String valid(long properties, RunFacts run) {
+    long blocks = run.chains().stream().mapToLong(ObservedChain::height).sum();
+    int rules = run.scenario().rules().size();
+    long fired = run.scenario().rules().stream().mapToLong(run::fired).sum();
+    String scope =
+        blocks == 0
+            ? "in the messages that were seen"
+            : "for " + FindingPhrases.count(blocks, "block");
+    String times = fired == 1 ? "once" : FindingPhrases.count(fired, "time");
+    String attacks =
+        rules == 0
+            ? "without any attack or fault"
+            : "while " + FindingPhrases.count(rules, "rule") + " acted " + times;
+    return "All %s checked properties held %s, %s.".formatted(properties, scope, attacks);
+  }
+}

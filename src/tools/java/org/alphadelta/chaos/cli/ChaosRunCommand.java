@@ -1,0 +1,193 @@
+package org.alphadelta.chaos.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.run.Batch;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.Interruption;
+import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.run.ResultText;
+import org.alphadelta.chaos.run.RunDirectory;
+import org.alphadelta.chaos.run.ScenarioRunner;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.run.ShellLine;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn chaos run}: runs scenarios, checks their histories and writes reports. */
+@Command(
+    name = "run",
+    description = {
+      "Run scenarios in the simulator or on real processes, and check what happened.",
+      "Exits with 0 if all runs are valid, 3 if one is invalid, 4 if one did not test all that it "
+          + "should, and 2 if a file has errors."
+    },
+    footer = {
+      "  adn chaos run one-equivocator",
+      "  adn chaos run my-scenario.conf --on both",
+      "  adn chaos run split-brain --runs 20 --out results -o json"
+    })
+public final class ChaosRunCommand extends ChaosCommand {
+  private static final int MAX_RUNS = 10_000;
+  private static final Duration SHRINK_TIME = Duration.ofSeconds(30);
+
+  /** The values of {@code --on}. */
+  enum Where implements Labeled {
+    SIM,
+    REAL,
+    BOTH;
+
+    List<Mode> modes() {
+      return switch (this) {
+        case SIM -> List.of(Mode.SIM);
+        case REAL -> List.of(Mode.REAL);
+        case BOTH -> List.of(Mode.SIM, Mode.REAL);
+      };
+    }
+
+    @Override
+    public String toString() {
+      return label();
+    }
+  }
+
+  private record Job(Scenario scenario, Mode mode) {}
+
+  @Parameters(
+      paramLabel = "NAME|FILE",
+      arity = "1..*",
+      description = "A shipped scenario (see 'adn chaos list scenarios') or a scenario file.")
+  private List<String> names = new ArrayList<>();
+
+  @Option(
+      names = "--on",
+      paramLabel = "sim|real|both",
+      description =
+          "The simulator, real processes on this machine, or both (default: sim). With both, "
+              + "different verdicts are a failure.")
+  private Where where = Where.SIM;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "Seed of the first run (default: the scenario's).")
+  private Optional<Long> seed = Optional.empty();
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "Runs of each scenario, with consecutive seeds (default: 1).")
+  private int runs = 1;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "New or empty directory for the results (default: adn-chaos/NAME-NUMBER).")
+  private Optional<Path> out = Optional.empty();
+
+  @Option(
+      names = "--no-shrink",
+      description = "Do not search for the smallest scenario after an invalid simulated run.")
+  private boolean noShrink;
+
+  @Override
+  public Integer call() throws IOException {
+    require(runs >= 1 && runs <= MAX_RUNS, "--runs must be from 1 to " + MAX_RUNS + ".");
+    ChaosCatalog catalog = catalog();
+    List<Job> jobs = jobs(scenarios(catalog));
+    RunDirectory directory = RunDirectory.create(out, jobs.getFirst().scenario().name());
+    try (Interruption interruption = new Interruption();
+        RunProgress progress = new RunProgress(progressLine())) {
+      ScenarioRunner runner =
+          new ScenarioRunner(catalog, progress, interruption, progress.before(this::say));
+      Batch batch = new Batch(runner, directory, jobs.size() == 1);
+      for (Job job : jobs) {
+        Outcome run = run(job, batch, progress);
+        if (jobs.size() > 1) {
+          String headline = ResultText.headline(run.json());
+          say("[" + batch.runs().size() + "/" + jobs.size() + "] " + headline);
+        }
+        if (interruption.getAsBoolean()) {
+          say("Interrupted. The results so far are in " + directory.path() + ".");
+          break;
+        }
+        if (!noShrink
+            && run.mode() == Mode.SIM
+            && run.verdict() == Verdict.INVALID
+            && batch.countLike(run) == 1) {
+          shrink(run, runner, progress);
+        }
+      }
+      JsonNode json = batch.finish();
+      print(BatchText.lines(json), json);
+      return batch.exitCode();
+    }
+  }
+
+  /** Reads all scenarios before any runs, and reports the errors of all files at once. */
+  private List<Scenario> scenarios(ChaosCatalog catalog) {
+    List<Scenario> scenarios = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
+    for (String name : names) {
+      try {
+        scenarios.add(catalog.read(ScenarioSource.find(name), Set.copyOf(where.modes())));
+      } catch (OperatorError e) {
+        problems.addAll(e.lines());
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new OperatorError(ExitCode.USAGE, problems);
+    }
+    return scenarios;
+  }
+
+  private List<Job> jobs(List<Scenario> scenarios) {
+    List<Job> jobs = new ArrayList<>();
+    for (Scenario scenario : scenarios) {
+      for (int i = 0; i < runs; i++) {
+        Scenario seeded = scenario.withSeed(seed.orElse(scenario.seed()) + i);
+        where.modes().forEach(mode -> jobs.add(new Job(seeded, mode)));
+      }
+    }
+    return jobs;
+  }
+
+  private Outcome run(Job job, Batch batch, RunProgress progress) throws IOException {
+    if (job.mode() == Mode.REAL) {
+      say(
+          "Running %s on real processes, in %s."
+              .formatted(job.scenario().name(), batch.place(job.scenario(), job.mode())));
+    }
+    progress.begin(job.scenario());
+    Outcome run = batch.run(job.scenario(), job.mode());
+    progress.erase();
+    return run;
+  }
+
+  private void shrink(Outcome run, ScenarioRunner runner, RunProgress progress) throws IOException {
+    say("The run is invalid. Searching for the smallest scenario that fails in the same way.");
+    progress.busy("Shrinking");
+    boolean isCutShort =
+        runner.shrink(run, SHRINK_TIME).filter(found -> !found.complete()).isPresent();
+    progress.erase();
+    if (isCutShort) {
+      String smallest = run.directory().orElseThrow().smallest().toString();
+      say(
+          "The search has stopped early. To go on: "
+              + ShellLine.chaos(List.of("shrink", smallest), runner.catalog().jars()));
+    }
+  }
+}

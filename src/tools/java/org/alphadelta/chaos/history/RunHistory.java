@@ -1,0 +1,46 @@
+package org.alphadelta.chaos.history;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Numbers the events of a run and passes them to its readers, such as the checker and the file. An
+ * event that a reader records is passed on after the current one, so all readers see the same
+ * order. Not thread-safe.
+ */
+public final class RunHistory {
+  private final List<Consumer<Entry>> readers = new ArrayList<>();
+  private final Deque<Entry> waiting = new ArrayDeque<>();
+  private LongSupplier clock = () -> 0;
+  private long count;
+  private boolean passing;
+
+  public void subscribe(Consumer<Entry> reader) {
+    readers.add(reader);
+  }
+
+  /** Sets the source of the entries' times. Until then, the time is 0. */
+  public void timeBy(Scheduler scheduler) {
+    clock = scheduler::nowMillis;
+  }
+
+  public void record(Event event) {
+    waiting.add(new Entry(count++, clock.getAsLong(), event));
+    if (passing) {
+      return;
+    }
+    passing = true;
+    try {
+      while (!waiting.isEmpty()) {
+        Entry next = waiting.remove();
+        readers.forEach(reader -> reader.accept(next));
+      }
+    } finally {
+      passing = false;
+    }
+  }
+}

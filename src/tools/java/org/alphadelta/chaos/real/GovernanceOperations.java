@@ -1,0 +1,327 @@
+package org.alphadelta.chaos.real;
+
+import com.google.common.collect.Maps;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The operations that go through the chain: changes of the committee (docs/change-validators.md)
+ * and upgrades (docs/upgrade-a-network.md).
+ */
+final class GovernanceOperations {
+
+  /** The Alpha blocks that may pass between the draft of a proposal and its inclusion. */
+  static final long MARGIN_BLOCKS = 10;
+
+  /** A surge begins this many blocks early, so that some transfers still wait at the activation. */
+  private static final long SURGE_BLOCKS = 4;
+
+  private static final Pattern KEY_REQUEST =
+      Pattern.compile("'adn keys generate (.+) --passphrase-file (.+)', copy");
+
+  private final RunContext run;
+  private final Crew crew;
+  private final Clients clients;
+  private final Narrator narrator;
+  private long activation;
+
+  GovernanceOperations(RunContext run, Crew crew, Clients clients, Narrator narrator) {
+    this.narrator = narrator;
+    this.run = run;
+    this.crew = crew;
+    this.clients = clients;
+  }
+
+  private ChainName chain(ChainKind kind) {
+    return ChainName.of(crew.stage().pair(), kind);
+  }
+
+  /** Returns when both chains have changed their committee. A newcomer must be running. */
+  void change(Change change) {
+    Map<ChainName, Long> before =
+        Maps.toMap(
+            List.of(chain(ChainKind.ALPHA), chain(ChainKind.DELTA)), crew.chains()::lastChange);
+    String node = change.node();
+    Address address = run.homes().addressOf(node, crew.stage().network());
+    switch (change.kind()) {
+      case ADD ->
+          elect(
+              change,
+              List.of(
+                  "add",
+                  application(node, HomeSetup.nameOptions(node)),
+                  "--role",
+                  change.role().label()));
+      case REMOVE -> elect(change, List.of("remove", address));
+      case REPLACE ->
+          elect(
+              change,
+              List.of(
+                  "replace", address, application(change.successor().orElseThrow(), List.of())));
+      case ROLE -> elect(change, List.of("role", address, change.role().label()));
+      case LEAVE ->
+          crew.send(
+              node, Payload.ProposeChange.class, () -> crew.type(node, "validator leave --yes"));
+      case ROTATE -> rotate(node);
+    }
+    before.forEach(
+        (chain, height) ->
+            crew.await(
+                "the new committee of " + chain.words(),
+                () -> crew.chains().lastChange(chain) > height));
+  }
+
+  private Path application(String node, List<String> options) {
+    Path file = run.homes().node(node).beside("application.json");
+    crew.insist(
+        "the application of " + node,
+        () -> crew.type(node, "validator apply --out %s %s", file, options));
+    return file;
+  }
+
+  /** Returns the running governors. Liars come last, and after them the subject of a change. */
+  private List<String> governors(String subject) {
+    return crew.stage().signing().stream()
+        .filter(crew.stage().committee().governors()::contains)
+        .sorted(
+            Comparator.<String, Boolean>comparing(subject::equals)
+                .thenComparing(run.scenario().byzantine()::contains))
+        .toList();
+  }
+
+  private void elect(Change change, List<Object> proposal) {
+    List<String> governors = governors(change.node());
+    String proposer = governors.getFirst();
+    clients.pauseAlpha(true);
+    Transaction sent =
+        crew.send(
+            proposer,
+            Payload.ProposeChange.class,
+            () -> crew.type(proposer, "validator propose %s", proposal));
+    Hash id =
+        ((Payload.ProposeChange) sent.payload())
+            .change()
+            .id(sent.chain(), sent.sender(), sent.sequence());
+    change
+        .newcomer()
+        .ifPresent(
+            node ->
+                crew.await(
+                    "the confirmation of " + node,
+                    () -> crew.chains().included(node, Payload.ConfirmSync.class).isPresent()));
+    governors.stream()
+        .limit(Quorum.governanceNeeded(crew.stage().committee().governors().size()))
+        .forEach(
+            node ->
+                crew.send(
+                    node,
+                    Payload.VoteOnChange.class,
+                    () -> crew.type(node, "proposal vote %s yes --yes", id.hex())));
+    clients.pauseAlpha(false);
+  }
+
+  private void rotate(String node) {
+    crew.services().signer(node).ifPresent(SignerHost::addKey);
+    crew.send(
+        node,
+        Payload.ProposeChange.class,
+        () -> {
+          Terminal.Outcome outcome = crew.type(node, "validator rotate-key --yes");
+          Matcher request = KEY_REQUEST.matcher(outcome.err());
+          if (request.find()) {
+            distribute(node, Path.of(request.group(1)), request.group(2));
+          }
+          return outcome;
+        });
+  }
+
+  /**
+   * Generates a cluster's next key on the holder, as its refusal has asked, and gives it to the
+   * other machines.
+   */
+  private void distribute(String node, Path key, String passphrase) {
+    run.terminal().adn("keys generate %s --passphrase-file %s", key, passphrase);
+    for (NodeHome machine : crew.machines(node)) {
+      if (!key.startsWith(machine.path())) {
+        run.terminal().shell("cp -p %s %s", key, machine.path().resolve("keys"));
+        crew.stop(machine);
+        crew.start(machine);
+      }
+    }
+  }
+
+  /**
+   * Returns when all votes are final and the honest Yes voters are ready. Alpha stays slow.
+   *
+   * @param spareBlocks the Alpha blocks by which the activation is put off
+   */
+  void propose(Operation upgrade, long spareBlocks) {
+    Stage voted = crew.stage().proposing(upgrade);
+    List<String> yes = voted.proposed().orElseThrow().yes();
+    String proposer =
+        governors("").stream().filter(yes::contains).findFirst().orElse(yes.getFirst());
+    PairName target = voted.pair().next().orElseThrow();
+    Path folder = run.homes().genesis().folder(target);
+    crew.insist(
+        "the new genesis",
+        () ->
+            run.terminal()
+                .type(
+                    "genesis create --from %s --out %s %s",
+                    crew.holder(proposer).path(), folder, differences(voted, upgrade)));
+    crew.record(new Event.GenesisCreated(target, run.homes().genesis().read(target)));
+    clients.pauseAlpha(true);
+    Transaction sent =
+        crew.send(
+            proposer,
+            Payload.SubmitProposal.class,
+            () -> submit(proposer, upgrade, folder, spareBlocks));
+    ProposalTerms terms = ((Payload.SubmitProposal) sent.payload()).terms();
+    String id = terms.id(sent.chain(), sent.sender(), sent.sequence()).hex();
+    activation = terms.activationHeight();
+    narrator.submitted(upgrade, Hash.ofHex(id), activation, new Scene(run, crew, clients));
+    List<String> voters = new ArrayList<>(voted.signing());
+    Collections.shuffle(voters, new Random(run.scenario().seed()));
+    for (String node : voters) {
+      crew.send(
+          node,
+          Payload.CastVote.class,
+          () ->
+              crew.type(node, "proposal vote %s %s --yes", id, yes.contains(node) ? "yes" : "no"));
+    }
+    yes.stream()
+        .filter(run.homes().roster()::isHonest)
+        .forEach(
+            node ->
+                crew.await(
+                    "the readiness of " + node,
+                    () -> crew.chains().included(node, Payload.AttestReadiness.class).isPresent()));
+    crew.enter(voted);
+  }
+
+  /** Returns the options of {@code adn genesis create --from} for an upgrade. */
+  private List<Object> differences(Stage voted, Operation upgrade) {
+    NetworkId network = upgrade.target().orElse(voted.network());
+    List<String> members = voted.successors().members();
+    List<Object> options = new ArrayList<>(List.of("--network", network));
+    BiConsumer<String, List<String>> each =
+        (option, nodes) ->
+            nodes.forEach(
+                node -> options.addAll(List.of(option, run.homes().addressOf(node, network))));
+    each.accept(
+        "--remove",
+        voted.committee().members().stream().filter(node -> !members.contains(node)).toList());
+    each.accept(
+        "--governor",
+        upgrade.arguments().list("promoted").stream().filter(members::contains).toList());
+    for (String node : upgrade.newcomers()) {
+      options.addAll(
+          List.of("--public", HomeSetup.named(node, run.homes().addressOf(node, network))));
+    }
+    options.addAll(
+        upgrade.inherits()
+            ? List.of("--inherit-accounts")
+            : run.homes()
+                .genesis()
+                .accounts(
+                    network,
+                    members.stream().map(node -> run.homes().node(node).node().key()).toList()));
+    return options;
+  }
+
+  private Terminal.Outcome submit(
+      String proposer, Operation upgrade, Path folder, long spareBlocks) {
+    ChainParameters periods =
+        run.homes().genesis().read(crew.stage().pair()).alpha().parameters().chain();
+    long height =
+        crew.chains().height(chain(ChainKind.ALPHA))
+            + periods.votingPeriod()
+            + periods.notice()
+            + MARGIN_BLOCKS
+            + spareBlocks;
+    Path terms = folder.resolve("upgrade.terms");
+    if (Files.exists(terms)) {
+      run.terminal().shell("rm %s %<s.json", terms);
+    }
+    Terminal.Outcome drafted =
+        crew.type(
+            proposer,
+            "proposal draft %s --params %s --activation-height %s --readiness-required"
+                + " --min-governors %s --min-public %s",
+            terms,
+            folder,
+            height,
+            upgrade.arguments().number("min-governors").orElse(1),
+            upgrade.arguments().number("min-public").orElse(0));
+    return drafted.exitCode() == ExitCode.DONE
+        ? crew.type(proposer, "proposal submit %s", terms)
+        : drafted;
+  }
+
+  /**
+   * Returns at the activation height. A cluster hands over on one machine, which here is its first.
+   */
+  void activate() {
+    Stage next = crew.stage().activated();
+    for (String node : crew.stage().signing()) {
+      if (crew.stage().isClustered(node) && !next.isClustered(node)) {
+        crew.seat(run.homes().node(node));
+        crew.machines(node).stream().skip(1).forEach(crew::stop);
+        run.terminal().shell("rm -f %s/cluster.key", run.homes().node(node).beside("saved-keys"));
+      }
+    }
+    clients.pauseAlpha(false);
+    crew.awaitHeight(chain(ChainKind.ALPHA), activation - SURGE_BLOCKS);
+    clients.surge();
+    crew.awaitHeight(chain(ChainKind.ALPHA), activation);
+    if (crew.chains().isUpgraded(crew.stage().pair()) == next.rejected()) {
+      throw new MissionFailed(
+          "upgrade",
+          "the upgrade was "
+              + (next.rejected() ? "approved" : "not approved")
+              + " at height "
+              + activation
+              + ", against the votes");
+    }
+  }
+
+  /** Returns the activation height of the proposed upgrade. */
+  long activation() {
+    return activation;
+  }
+
+  /** Runs Alpha at full speed until about so many blocks before the activation height. */
+  void approach(long blocks) {
+    clients.pauseAlpha(false);
+    crew.awaitHeight(chain(ChainKind.ALPHA), activation - blocks);
+    clients.pauseAlpha(true);
+  }
+}

@@ -1,0 +1,232 @@
+package org.alphadelta.chaos.real;
+
+import com.google.common.collect.Streams;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Terminal;
+
+/** Creates the genesis that a scenario describes, and the genesis of its upgrade. */
+record ScenarioGenesisFiles(
+    Scenario scenario, Path directory, List<NodeHome> nodes, Terminal terminal) {
+
+  /** The blocks in which the proposal must be included, after the first that may hold it. */
+  static final long INCLUSION_BLOCKS = 6;
+
+  /** A Delta gate that no run reaches. */
+  private static final long NEVER = 900_000;
+
+  /** In a life, about as many seconds in which the operators must vote. */
+  private static final long LIFE_VOTING_PERIOD = 40;
+
+  static final long CREDITS = 1_000_000_000_000L;
+  private static final int MAX_CLIENTS = 2_000;
+
+  /** An account sends again after this many seconds, when its last transfer should be final. */
+  private static final int SECONDS_BETWEEN_TRANSFERS = 5;
+
+  Path folder(PairName pair) {
+    return directory.resolveSibling("genesis" + List.of(PairName.values()).indexOf(pair));
+  }
+
+  /** Returns the number of blocks between the end of voting and the activation. */
+  static long notice(Scenario scenario) {
+    return scenario.deployment().parameters().getOrDefault("freeze", Defaults.FREEZE)
+        + scenario.validators().size();
+  }
+
+  /** Returns a sentence if a life's genesis or its proposals cannot have the given periods. */
+  static Optional<String> refusal(Scenario life) {
+    Map<String, Long> given = life.deployment().parameters();
+    long leastNotice =
+        given.getOrDefault("freeze", Defaults.FREEZE) + life.network().members().size();
+    long notice = given.getOrDefault("notice", notice(life));
+    long leastHorizon =
+        given.getOrDefault("voting-period", LIFE_VOTING_PERIOD)
+            + notice
+            + GovernanceOperations.MARGIN_BLOCKS;
+    if (notice < leastNotice) {
+      return Optional.of(
+          "Raise 'network.parameters.notice' to at least "
+              + leastNotice
+              + ", the freeze plus one block for each validator.");
+    }
+    return Optional.of(
+            "Raise 'network.parameters.horizon' to at least "
+                + leastHorizon
+                + ", so that the voting period and the notice fit.")
+        .filter(any -> given.getOrDefault("horizon", NEVER) < leastHorizon);
+  }
+
+  /** Returns the keys of the clients' accounts. */
+  List<KeyPair> clients() {
+    long count =
+        Math.min(MAX_CLIENTS, (long) scenario.transfersPerSecond() * SECONDS_BETWEEN_TRANSFERS);
+    return LongStream.range(0, count).mapToObj(i -> Roster.keysOf("client " + i)).toList();
+  }
+
+  Map<PairName, GenesisPair> create(NetworkId network) {
+    Scenario.Network source = scenario.network();
+    long gate = source.deltaGate().orElse(NEVER);
+    Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
+    GenesisPair first =
+        create(
+            PairName.SOURCE, new Generation(network, 0), Optional.empty(), source.members(), gate);
+    pairs.put(PairName.SOURCE, first);
+    scenario
+        .upgrade()
+        .ifPresent(
+            upgrade -> {
+              NetworkId target = upgrade.target().orElse(network);
+              Generation next = new Generation(target, target == network ? 1 : 0);
+              pairs.put(
+                  PairName.TARGET,
+                  create(
+                      PairName.TARGET,
+                      next,
+                      Optional.of(first.id()),
+                      upgrade.yes(),
+                      upgrade.deltaGate()));
+            });
+    return pairs;
+  }
+
+  private GenesisPair create(
+      PairName pair,
+      Generation generation,
+      Optional<GenesisPairId> predecessor,
+      List<String> committee,
+      long gate) {
+    List<String> options = new ArrayList<>(parameters(gate));
+    options.addAll(members(pair, generation.network(), committee));
+    options.addAll(
+        accounts(
+            generation.network(),
+            nodes.stream()
+                .filter(node -> committee.contains(node.name()))
+                .map(node -> node.node().key())
+                .toList()));
+    terminal.setup().genesis(folder(pair), generation, predecessor, options);
+    return read(pair);
+  }
+
+  /** Leaves out a newcomer that has no home, because the life ends before the upgrade. */
+  GenesisPairId listSuccessor(Path folder, Operation upgrade) {
+    Stage voted = scenario.stageAfter(0).proposing(upgrade);
+    Scenario.Network next = voted.successors();
+    NetworkId network = upgrade.target().orElse(voted.network());
+    List<String> options = new ArrayList<>(parameters(next.deltaGate().orElseThrow()));
+    List<PublicKey> keys = new ArrayList<>();
+    for (NodeHome node : nodes) {
+      if (next.members().contains(node.name())) {
+        keys.add(node.node().key());
+        options.add(next.governors().contains(node.name()) ? "--governor" : "--public");
+        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
+      }
+    }
+    options.addAll(upgrade.inherits() ? List.of("--inherit-accounts") : accounts(network, keys));
+    Generation generation = new Generation(network, network == voted.network() ? 1 : 0);
+    return terminal
+        .setup()
+        .genesis(folder, generation, Optional.of(read(PairName.SOURCE).id()), options);
+  }
+
+  GenesisPair read(PairName pair) {
+    try {
+      return GenesisPair.CODEC
+          .decode(Bytes.of(Files.readAllBytes(folder(pair).resolve("genesis.pair"))))
+          .orThrow();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Members keep their roles. If that leaves a committee without a governor, all become one. */
+  private List<String> members(PairName pair, NetworkId network, List<String> committee) {
+    List<String> governors =
+        scenario
+            .network()
+            .after(pair == PairName.SOURCE ? List.of() : scenario.changes())
+            .governors();
+    boolean governed = committee.stream().anyMatch(governors::contains);
+    List<String> options = new ArrayList<>();
+    for (NodeHome node : nodes) {
+      if (committee.contains(node.name())) {
+        options.add(!governed || governors.contains(node.name()) ? "--governor" : "--public");
+        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
+      }
+    }
+    return options;
+  }
+
+  /** Returns the options that fund these validators and the clients. */
+  List<String> accounts(NetworkId network, List<PublicKey> validators) {
+    Stream<PublicKey> traders =
+        Stream.of(Trader.values()).filter(any -> scenario.hasPayments()).map(Trader::key);
+    return Streams.concat(validators.stream(), clients().stream().map(KeyPair::publicKey), traders)
+        .flatMap(key -> Stream.of("--account", new Address(network, key) + "=" + CREDITS))
+        .toList();
+  }
+
+  private List<String> parameters(long gate) {
+    Scenario.Network network = scenario.network();
+    long lastInclusion = network.deltaGate().orElse(0) + 1 + INCLUSION_BLOCKS;
+    long activation =
+        scenario
+            .upgrade()
+            .map(Scenario.Upgrade::activationHeight)
+            .orElse(Defaults.activation(network, scenario.changes()));
+    Map<String, Long> numbers =
+        new TreeMap<>(
+            Map.of(
+                "block-interval-ms",
+                network.blockInterval().toMillis(),
+                "min-block-interval-ms",
+                network.minBlockInterval().toMillis(),
+                "delta-min-alpha-blocks",
+                gate,
+                "voting-period",
+                scenario.changesCommittee()
+                    ? Defaults.VOTING_PERIOD
+                    : Math.max(1, activation - notice(scenario) - lastInclusion),
+                "notice",
+                notice(scenario),
+                "freeze",
+                Defaults.FREEZE,
+                "horizon",
+                activation + NEVER,
+                "resubmission-pause",
+                0L));
+    if (scenario.isLife()) {
+      numbers.put("voting-period", LIFE_VOTING_PERIOD);
+    }
+    numbers.putAll(scenario.deployment().parameters());
+    return numbers.entrySet().stream()
+        .flatMap(one -> Stream.of("--" + one.getKey(), one.getValue().toString()))
+        .toList();
+  }
+}

@@ -1,0 +1,226 @@
+package org.alphadelta.chaos.report;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Header;
+
+/** The course of a run, without its messages: blocks, rules, outages, transfers and the upgrade. */
+final class RunTimeline implements Consumer<Entry> {
+  /** A stretch of the run. One that has not ended lasts until {@link Long#MAX_VALUE}. */
+  record Period(String of, long fromMillis, long untilMillis, String label) {}
+
+  /** A block as one node stored it. {@code round} is the round that decided it. */
+  record Stored(long millis, String node, ChainName chain, long height, int round, Hash block) {}
+
+  /** A client's transfer. Without an answer, {@code answeredMillis} is empty. */
+  record Transfer(long sentMillis, OptionalLong answeredMillis, boolean isFinal) {}
+
+  record Step(long millis, String node, UpgradeStep step) {}
+
+  /** Something that a reader would mention, in a sentence that follows the node's name. */
+  record Note(long millis, String node, String text) {}
+
+  private static final int FIRING_MILLIS = 100;
+
+  final List<Stored> blocks = new ArrayList<>();
+  final List<Period> rules = new ArrayList<>();
+  final List<Period> operations = new ArrayList<>();
+  final List<Period> outages = new ArrayList<>();
+  final List<Step> steps = new ArrayList<>();
+  final List<Note> notes = new ArrayList<>();
+  final Map<Long, Transfer> transfers = new LinkedHashMap<>();
+
+  /** The times at which each rule acted, to a tenth of a second. */
+  final Map<String, Set<Long>> firings = new HashMap<>();
+
+  /**
+   * The effective height of each decided change, by its number. It is empty if the change failed.
+   */
+  final Map<Integer, OptionalLong> changes = new HashMap<>();
+
+  /** The height of Delta's closing block, by that of the Alpha block that changes the committee. */
+  final Map<Long, Long> closingBlocks = new HashMap<>();
+
+  Mode mode = Mode.SIM;
+  Roster roster = new Roster(List.of());
+  OptionalLong calmMillis = OptionalLong.empty();
+  long endMillis;
+
+  private final Set<List<String>> noted = new HashSet<>();
+  private final Map<Long, Long> firstEntryOfMillis = new TreeMap<>();
+
+  @Override
+  public void accept(Entry entry) {
+    long now = entry.millis();
+    endMillis = Math.max(endMillis, now);
+    firstEntryOfMillis.putIfAbsent(now, entry.index());
+    switch (entry.event()) {
+      case Event.RunStarted e -> {
+        mode = e.mode();
+        roster = e.roster();
+      }
+      case Event.BlockStored e -> {
+        CommitCertificate commit = e.block().certificate();
+        blocks.add(
+            new Stored(now, e.node(), e.chain(), commit.height(), commit.round(), commit.value()));
+        Header header = e.block().block().header();
+        if (e.chain() == ChainName.DELTA && !header.committee().equals(header.nextCommittee())) {
+          closingBlocks.putIfAbsent(header.anchor().orElseThrow().height(), header.height());
+        }
+      }
+      case Event.KeyAdded e -> roster = roster.after(e);
+      case Event.OperationStarted e -> operations.add(new Period("", now, Long.MAX_VALUE, ""));
+      case Event.OperationEnded e -> close(operations, "", now);
+      case Event.ChangeDecided e -> changes.put(e.change(), e.effectiveHeight());
+      case Event.RuleStarted e -> rules.add(new Period(e.rule(), now, Long.MAX_VALUE, ""));
+      case Event.RuleEnded e -> close(rules, e.rule(), now);
+      case Event.RuleFired e ->
+          firings
+              .computeIfAbsent(e.rule(), rule -> new LinkedHashSet<>())
+              .add(now - now % FIRING_MILLIS);
+      case Event.CalmStarted e -> calmMillis = OptionalLong.of(now);
+      case Event.NodeStopped e -> stopped(now, e);
+      case Event.NodeStarted e -> {
+        if (close(outages, e.node(), now) || !blocks.isEmpty()) {
+          notes.add(new Note(now, e.node(), "starts"));
+        }
+      }
+      case Event.ClientRequested e ->
+          transfers.put(e.id(), new Transfer(now, OptionalLong.empty(), false));
+      case Event.ClientAnswered e ->
+          transfers.computeIfPresent(
+              e.id(),
+              (id, sent) ->
+                  new Transfer(sent.sentMillis(), OptionalLong.of(now), e.finalAt().isPresent()));
+      case Event.UpgradeStepReached e -> steps.add(new Step(now, e.node(), e.step()));
+      case Event.EvidenceRecorded e ->
+          once(
+              now,
+              e.node(),
+              "records its first evidence against " + roster.nameOf(e.evidence().offender()),
+              "");
+      case Event.PeerDisconnected e ->
+          once(now, e.node(), "disconnects " + e.peer() + " for the first time", ": " + e.reason());
+      case Event.SnapshotInstalled e ->
+          once(
+              now,
+              e.node(),
+              "installs a snapshot of " + Words.chain(e.chain()) + " at height " + e.height(),
+              "");
+      case Event.ChainLeft e ->
+          once(
+              now,
+              e.node(),
+              "leaves " + Words.chain(e.chain()) + " after height " + e.lastHeight(),
+              "");
+      case Event.GenesisAccepted e ->
+          once(now, e.node(), "accepts the genesis of generation " + e.pair().generation(), "");
+      case Event.ProposalDecided e ->
+          once(
+              now,
+              e.node(),
+              "finds proposal " + e.proposal().brief() + (e.approved() ? " approved" : " rejected"),
+              "");
+      case Event.NodeRebuilt e -> notes.add(new Note(now, e.node(), "loses files, and is rebuilt"));
+      case Event.DiskDamaged e ->
+          notes.add(new Note(now, e.node(), "has its disk damaged or rolled back"));
+      case Event.GenesisCreated e -> {}
+      case Event.MessageSent e -> {}
+      case Event.MessageDelivered e -> {}
+      case Event.MessageLost e -> {}
+      case Event.ChainOpened e -> {}
+      case Event.SignerSigned e -> {}
+      case Event.HealthReported e -> {}
+      case Event.Inspected e -> {}
+      case Event.DefenceTested e -> {}
+      case Event.Overloaded e -> {}
+      case Event.BalanceServed e -> {}
+      case Event.PaymentStarted e -> {}
+      case Event.PaymentEnded e -> {}
+      case Event.DepositCredited e -> {}
+      case Event.FeedRefused e -> {}
+      case Event.LedgerReconciled e -> {}
+      case Event.RunEnded e -> {}
+      case Event.LineAltered e -> {}
+      case Event.LineUnreadable e -> {}
+    }
+  }
+
+  private void stopped(long now, Event.NodeStopped stop) {
+    if (stop.cause() != Event.StopCause.PLANNED
+        || (!operations.isEmpty() && operations.getLast().untilMillis() > now)) {
+      String text = Words.stop(stop.cause());
+      boolean explains =
+          stop.cause() == Event.StopCause.CRASHED || stop.cause() == Event.StopCause.DISK_FAULT;
+      outages.add(new Period(stop.node(), now, Long.MAX_VALUE, text));
+      notes.add(new Note(now, stop.node(), explains ? text + ": " + stop.detail() : text));
+    }
+  }
+
+  private void once(long now, String node, String text, String detail) {
+    if (noted.add(List.of(node, text))) {
+      notes.add(new Note(now, node, text + detail));
+    }
+  }
+
+  /** Ends the open periods of a rule or node, and returns whether there were any. */
+  private static boolean close(List<Period> periods, String of, long now) {
+    Predicate<Period> open =
+        period -> period.of().equals(of) && period.untilMillis() == Long.MAX_VALUE;
+    boolean any = periods.stream().anyMatch(open);
+    periods.replaceAll(
+        period ->
+            open.test(period) ? new Period(of, period.fromMillis(), now, period.label()) : period);
+    return any;
+  }
+
+  /** Returns the time of the history entry with this index. */
+  long millisOf(long entry) {
+    return firstEntryOfMillis.entrySet().stream()
+        .filter(first -> first.getValue() <= entry)
+        .mapToLong(Map.Entry::getKey)
+        .max()
+        .orElse(0);
+  }
+
+  List<String> nodes() {
+    return roster.nodes().stream().map(Roster.Node::name).toList();
+  }
+
+  /** Returns the chains on which a block was stored. */
+  List<ChainName> chains() {
+    return blocks.stream().map(Stored::chain).distinct().sorted().toList();
+  }
+
+  List<Stored> blocks(String node, ChainName chain) {
+    return blocks.stream()
+        .filter(block -> block.chain() == chain && block.node().equals(node))
+        .toList();
+  }
+
+  long height(ChainName chain) {
+    return blocks.stream()
+        .filter(block -> block.chain() == chain)
+        .mapToLong(Stored::height)
+        .max()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,28 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+
+/** The largest values that a scenario file may have. */
+public final class ScenarioLimits {
+  /** The length of the file. */
+  public static final int CHARACTERS = 256 * 1024;
+
+  /** The number of behaviours and faults. */
+  public static final int RULES = 500;
+
+  static final int VALIDATORS = 100;
+  static final int JOINERS = 10;
+  static final int CHANGES = 50;
+  public static final int OPERATIONS = 500;
+  static final int MACHINES = 5;
+  static final int OUTSIDERS = 10;
+  static final int TRANSFERS_PER_SECOND = 1_000;
+  static final long HEIGHT = 1_000_000;
+  static final long NUMBER = Integer.MAX_VALUE;
+  static final long BYTES = 16L << 30;
+  static final Duration BLOCK_INTERVAL = Duration.ofMinutes(1);
+  static final Duration RULE_DURATION = Duration.ofDays(7);
+  static final Duration RUN_DURATION = Duration.ofDays(36_500);
+
+  private ScenarioLimits() {}
+}
