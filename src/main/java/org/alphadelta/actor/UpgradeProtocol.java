@@ -131,7 +131,7 @@ public final class UpgradeProtocol {
    * double-signing protection file and the pointer {@code chains/current} are already durable.
    *
    * @param attestation this validator's signature over the new genesis hashes; present only if it
-   *     is a governor (a validator that vouches for the genesis) of the new chains
+   *     is a governor of the new chains
    */
   public record StartAlpha(GenesisPair pair, Optional<SignedAttestation> attestation)
       implements Notification {}

@@ -313,9 +313,8 @@ public final class SharedHome {
   /**
    * Returns whether a database rollback erased the record that this validator has upgraded to the
    * given chains, so that the upgrade must be carried out again. This is detected only for a
-   * governor (a validator that signs each new genesis). The signs are that its signature of the
-   * genesis is missing, and that its signing state holds no signature, only a limit that rollback
-   * recovery set.
+   * governor. The signs are that its signature of the genesis is missing, and that its signing
+   * state holds no signature, only a limit that rollback recovery set.
    */
   private boolean isOnlyForbidden(GenesisSummary known, ValidatorId validator) {
     GenesisPairId pair = known.pair();

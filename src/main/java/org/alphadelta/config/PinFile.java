@@ -57,7 +57,7 @@ public final class PinFile {
   }
 
   /**
-   * Reads a pin file, which lists the governors (the validators trusted to vouch for a genesis).
+   * Reads a pin file, which lists the governors.
    *
    * @throws ConfigException with all errors in the file; an empty list of governors is an error
    */
@@ -76,9 +76,7 @@ public final class PinFile {
   }
 
   /**
-   * Returns the JSON text of a pin file. The file names a network, a generation (how many times
-   * that network's genesis has been replaced) and the governors (the validators that the operator
-   * trusts to vouch for the genesis).
+   * Returns the JSON text of a pin file. The file names a network, a generation and the governors.
    */
   public static String text(Pins pins) {
     ObjectNode root = JSON.createObjectNode();

@@ -39,9 +39,8 @@ public final class UpgradeCertificates {
   private UpgradeCertificates() {}
 
   /**
-   * Assembles an upgrade certificate without verifying it. The attestations (the governors'
-   * signatures over the old chains' genesis) and the Yes votes are sorted by signer. Only as many
-   * attestations are kept as a verifier needs.
+   * Assembles an upgrade certificate without verifying it. The attestations and the Yes votes are
+   * sorted by signer. Only as many attestations are kept as a verifier needs.
    *
    * @param changes the validator changes that lead from the founders to the voters, oldest first
    * @throws IllegalArgumentException if a voter occurs twice

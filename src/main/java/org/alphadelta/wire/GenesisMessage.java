@@ -50,8 +50,8 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /**
-   * Carries attestations, which are validators' signatures over the genesis hashes. The sender
-   * includes its own attestation and those that it has collected from others.
+   * Carries attestations. The sender includes its own attestation and those that it has collected
+   * from others.
    */
   record Attestations(
       @Field(value = 1, max = Limits.MAX_ATTESTATIONS) List<SignedAttestation> attestations)
@@ -63,10 +63,7 @@ public sealed interface GenesisMessage extends PeerMessage
       attestations = Bounds.limited(attestations, Limits.MAX_ATTESTATIONS);
     }
 
-    /**
-     * Splits a list of attestations (signatures over the genesis hashes) into messages that each
-     * fit in one frame.
-     */
+    /** Splits a list of attestations into messages that each fit in one frame. */
     public static List<Attestations> batches(List<SignedAttestation> attestations) {
       return Batches.split(
               attestations, Limits.MAX_ATTESTATIONS, Limits.ATTESTATIONS_BYTES - Limits.SMALL_BYTES)

@@ -66,9 +66,8 @@ public final class Limits {
   public static final int CERTIFIED_BLOCK_BYTES = CertifiedBlock.MAX_BYTES;
 
   /**
-   * The maximum encoded size of an attestation, which is a validator's signed description of the
-   * Alpha and Delta genesis. It is enough for the chunk hashes of two genesis files of maximum
-   * size.
+   * The maximum encoded size of an attestation. It is enough for the chunk hashes of two genesis
+   * files of maximum size.
    */
   public static final int ATTESTATION_BYTES = Attestation.MAX_BYTES;
 
@@ -116,9 +115,8 @@ public final class Limits {
       BlockStore.RESPONSE_BYTES + CERTIFIED_BLOCK_BYTES + SMALL_BYTES;
 
   /**
-   * The maximum size of a frame of attestations (validators' signatures over the genesis hashes).
-   * It is small enough that peers may send the frame without a request. A long list of attestations
-   * is split over several frames.
+   * The maximum size of a frame of attestations. It is small enough that peers may send the frame
+   * without a request. A long list of attestations is split over several frames.
    */
   public static final int ATTESTATIONS_BYTES = UNASKED_BYTES;
 

@@ -24,8 +24,8 @@ import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * Creates the files that a validator needs before it may sign on the new chains of an upgrade. Each
- * chain gets a signing state, which prevents double signing. A governor (a validator whose votes
- * approve upgrades) also stores an attestation: its signature over the new genesis hashes.
+ * chain gets a signing state, which prevents double signing. A governor also stores an attestation:
+ * its signature over the new genesis hashes.
  */
 record SigningFiles(NodeEnvironment environment) {
   /**

@@ -185,10 +185,9 @@ public final class SwapFiles {
   }
 
   /**
-   * Verifies an upgrade certificate against the governors (the validators whose votes approve
-   * upgrades) of {@code source}, the chains that the upgrade starts from. The governors are read
-   * from this node's stored genesis of those chains, or else from the operator's list of trusted
-   * governors.
+   * Verifies an upgrade certificate against the governors of {@code source}, the chains that the
+   * upgrade starts from. The governors are read from this node's stored genesis of those chains, or
+   * else from the operator's list of trusted governors.
    */
   public UpgradeVerdict verify(GenesisPairId source, UpgradeCertificate certificate) {
     Pins trusted =

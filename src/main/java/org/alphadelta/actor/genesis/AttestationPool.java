@@ -27,8 +27,8 @@ import org.alphadelta.store.genesis.StoredGenesis;
 
 /**
  * Holds the genesis pairs (Alpha and Delta genesis blocks) that this node serves to peers, and
- * persists their attestations (governors' signatures over the genesis hashes). It stores at most
- * one valid attestation from each governor of a genesis pair.
+ * persists their attestations. It stores at most one valid attestation from each governor of a
+ * genesis pair.
  *
  * <p>If a governor attests a different genesis or other chunk hashes for the same network and
  * generation, that attestation is kept in memory, so that double attestations can be detected. It
@@ -89,9 +89,9 @@ final class AttestationPool {
   }
 
   /**
-   * Returns whether a received attestation (a signature over genesis hashes) is worth verifying. It
-   * must be new to this node. This node must also serve a genesis for the same network and
-   * generation (number of upgrades so far) that lists the signer as a governor.
+   * Returns whether a received attestation is worth verifying. It must be new to this node. This
+   * node must also serve a genesis for the same network and generation that lists the signer as a
+   * governor.
    */
   boolean isNew(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();

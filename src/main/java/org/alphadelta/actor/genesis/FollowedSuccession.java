@@ -130,7 +130,7 @@ final class FollowedSuccession {
 
   /**
    * Returns a checker for the genesis that this node joins. It verifies a cached genesis against
-   * the governors (the validators that must vouch for it).
+   * the governors.
    */
   CachedGenesisCheck check() {
     return new CachedGenesisCheck(joined, environment.verifier());

@@ -42,8 +42,7 @@ final class GenesisAttester {
 
   /**
    * Creates the files that keep this validator from double signing on the chains of a genesis pair.
-   * If the validator is a governor (one that vouches for the genesis), also signs the genesis
-   * hashes.
+   * If the validator is a governor, also signs the genesis hashes.
    *
    * @param acceptedBefore whether the journal shows that this node has already accepted this
    *     genesis

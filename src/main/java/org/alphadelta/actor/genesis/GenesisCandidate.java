@@ -23,8 +23,8 @@ record GenesisCandidate(
     GenesisCommand command) {
 
   /**
-   * Wraps the genesis in the local cache so that the node can accept it. If it has no attestations
-   * (governors' signatures over its hashes), the operator must have imported it by hand.
+   * Wraps the genesis in the local cache so that the node can accept it. If it has no attestations,
+   * the operator must have imported it by hand.
    */
   static GenesisCandidate ofCache(
       CachedGenesis cached, CachedGenesisCheck check, GenesisState state) {

@@ -32,9 +32,9 @@ import org.alphadelta.journal.Streams;
 
 /**
  * Obtains and verifies the node's genesis. It uses the local cache if that is valid. Otherwise it
- * collects attestations (governors' signatures over the genesis hashes) from peers, and downloads
- * the genesis that enough trusted governors attest. Any peer may supply the data. The trusted
- * governors come from the operator's pin file and from upgrade certificates.
+ * collects attestations from peers, and downloads the genesis that enough trusted governors attest.
+ * Any peer may supply the data. The trusted governors come from the operator's pin file and from
+ * upgrade certificates.
  *
  * <pre>
  * starting       -> searching       the cache is empty, damaged, outdated, or awaits its upgrade
@@ -58,8 +58,8 @@ public final class GenesisFetcher
   public record Event(PeerConnection.Event event) implements Command {}
 
   /**
-   * Submits evidence that a governor (a validator that vouches for the genesis) signed two
-   * conflicting genesis pairs. The fetcher verifies the evidence before it journals it.
+   * Submits evidence that a governor signed two conflicting genesis pairs. The fetcher verifies the
+   * evidence before it journals it.
    */
   public record Accuse(DoubleAttestation evidence) implements Command {}
 

@@ -30,10 +30,10 @@ import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
 
 /**
- * Finds and downloads a genesis from peers. It counts attestations (governors' signatures over the
- * genesis hashes), which any peer may relay. Once enough governors attest the same genesis, it
- * downloads that genesis in chunks, preferring the peers that relayed those attestations. Chunks
- * are stored as they arrive, so the download resumes after a restart.
+ * Finds and downloads a genesis from peers. It counts attestations, which any peer may relay. Once
+ * enough governors attest the same genesis, it downloads that genesis in chunks, preferring the
+ * peers that relayed those attestations. Chunks are stored as they arrive, so the download resumes
+ * after a restart.
  *
  * <p>No attestation ends the search with an error, because keys that have left may have signed it.
  * The search goes on, and {@link #progress} says what is in the way.

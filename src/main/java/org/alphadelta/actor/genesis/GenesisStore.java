@@ -182,8 +182,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   }
 
   /**
-   * Evidence that a governor (a validator that vouches for the genesis) signed two different
-   * genesis pairs for the same network and generation (number of upgrades so far).
+   * Evidence that a governor signed two different genesis pairs for the same network and
+   * generation.
    */
   record ContradictionFound(DoubleAttestation evidence) implements LocalMessage {}
 

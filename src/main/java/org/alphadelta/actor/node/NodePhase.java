@@ -18,8 +18,8 @@ import org.alphadelta.core.Labeled;
  */
 public enum NodePhase implements Labeled {
   /**
-   * The node has no genesis yet. It is waiting until enough governors (the validators that the
-   * operator trusts to vouch for a genesis) have signed the same genesis hashes.
+   * The node has no genesis yet. It is waiting until enough governors have signed the same genesis
+   * hashes.
    */
   UNKNOWN,
   /** Enough governors attest the same genesis pair, and the node is downloading it. */

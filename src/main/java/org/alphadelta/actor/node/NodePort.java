@@ -131,10 +131,7 @@ public interface NodePort extends ValidatorPort {
       }
     }
 
-    /**
-     * A governor (a validator that vouches for the genesis) signed two different genesis pairs for
-     * the same network and generation (number of upgrades so far).
-     */
+    /** A governor signed two different genesis pairs for the same network and generation. */
     record OnGenesis(DoubleAttestation evidence) implements Offence {
       @Override
       public PublicKey offender() {

@@ -170,8 +170,8 @@ public interface GenesisApi {
   }
 
   /**
-   * The governors (the validators that decide on upgrades) named in a network's genesis. {@code
-   * attested} counts the governors that have signed the genesis hashes.
+   * The governors named in a network's genesis. {@code attested} counts the governors that have
+   * signed the genesis hashes.
    */
   record GovernorsJson(
       NetworkId network,
@@ -191,8 +191,7 @@ public interface GenesisApi {
       PairJson pair, List<AttestationJson> attestations, List<UpgradeCertificateJson> upgrades) {}
 
   /**
-   * A signature with which a governor (a validator that decides on upgrades) vouches for the
-   * genesis hashes of the Alpha and Delta chains.
+   * A signature with which a governor vouches for the genesis hashes of the Alpha and Delta chains.
    */
   record AttestationJson(
       Address governor, Hash alpha, Hash delta, Bytes signature, Bytes canonical) {

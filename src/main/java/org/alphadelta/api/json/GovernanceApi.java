@@ -245,9 +245,8 @@ public interface GovernanceApi {
   }
 
   /**
-   * How one group of validators voted on an upgrade proposal. The group is either the governors
-   * (the validators that decide on upgrades) or all other validators, which are called public.
-   * {@code silent} counts those that have not voted.
+   * How one group of validators voted on an upgrade proposal. The group is either the governors or
+   * all other validators, which are called public. {@code silent} counts those that have not voted.
    */
   record ElectorateJson(int yes, int no, int abstain, int silent, int total) {
     static ElectorateJson of(Tally.Electorate e) {

@@ -74,7 +74,7 @@ public interface NodeApi {
 
   /**
    * The node's progress in verifying its genesis. A node accepts a genesis once enough governors
-   * (validators that vouch for a genesis) have signed its hashes.
+   * have signed its hashes.
    *
    * @param have the number of trusted governors whose signatures the node has
    * @param needed the number of signatures that is required

@@ -29,7 +29,7 @@ import org.alphadelta.genesis.GenesisPair;
 
 /**
  * The routes that serve the network's genesis blocks, and the signatures with which the governors
- * (the validators that decide on upgrades) vouch for those blocks.
+ * vouch for those blocks.
  */
 public record NetworkRoutes(NodeClient client) {
   private static final String CHAIN = "alpha or delta. Limits the response to that chain.";

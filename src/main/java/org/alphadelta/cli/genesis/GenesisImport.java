@@ -56,9 +56,8 @@ import picocli.CommandLine.Parameters;
  *
  * <p>The command verifies both blocks before it signs anything, and every write is idempotent. It
  * writes, in this order: the initial accounts, the signing state of both chains, the node's
- * signature over the genesis hashes if it is a governor (a validator that vouches for a genesis),
- * and a cached copy of the blocks. At its next start, the node records the import in its journal
- * and creates the chain directories.
+ * signature over the genesis hashes if it is a governor, and a cached copy of the blocks. At its
+ * next start, the node records the import in its journal and creates the chain directories.
  *
  * <p>The genesis of an upgrade is not signed here, because its proposal may lapse. The node accepts
  * and attests it once the upgrade is proven. Until then, another import replaces it.

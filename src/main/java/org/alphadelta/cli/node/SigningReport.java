@@ -20,7 +20,7 @@ import org.alphadelta.store.signing.SigningFolder;
 
 /**
  * Formats what a node's keys have signed, as text and as JSON: the last consensus message on each
- * chain, and the attestations (signatures that vouch for a genesis).
+ * chain, and the attestations.
  */
 final class SigningReport {
   private final List<SigningFolder.Entry> entries;

@@ -18,9 +18,8 @@ import org.alphadelta.journal.JournalRecord;
 
 /**
  * Checks the events of the journal stream {@code genesis}. A node may accept and attest only one
- * genesis per network and generation. An accepted genesis needs valid attestations (signatures over
- * its hashes) from enough distinct governors. Evidence of a double attestation must be valid and
- * recorded only once.
+ * genesis per network and generation. An accepted genesis needs valid attestations from enough
+ * distinct governors. Evidence of a double attestation must be valid and recorded only once.
  *
  * <p>This class cannot check that the operator trusts those governors, because the journal records
  * only the number of trusted governors.

@@ -177,8 +177,7 @@ public record HomeLayout(Path home, Path records) {
 
   /**
    * Returns the file of attestations collected from peers for a chain pair. An attestation is a
-   * signature over the pair's two genesis hashes by a governor, a validator whose votes approve
-   * upgrades.
+   * signature over the pair's two genesis hashes by a governor.
    */
   public Path attestations(GenesisPairId pair) {
     return pair(pair).resolve("attestations");

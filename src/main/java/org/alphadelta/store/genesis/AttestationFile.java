@@ -29,8 +29,8 @@ import org.alphadelta.wire.WireMessage;
  */
 public final class AttestationFile {
   /**
-   * The maximum file size in bytes. It is enough even if every attestation (a signature over the
-   * genesis hashes) is stored in its own peer protocol frame.
+   * The maximum file size in bytes. It is enough even if every attestation is stored in its own
+   * peer protocol frame.
    */
   private static final int MAX_BYTES = Limits.MAX_ATTESTATIONS * Limits.UNASKED_BYTES;
 
@@ -61,9 +61,8 @@ public final class AttestationFile {
   }
 
   /**
-   * Returns the stored attestations (signatures over the genesis hashes), or an empty list if the
-   * file is absent. The file is a sequence of peer protocol frames, and reading stops at the first
-   * damaged one.
+   * Returns the stored attestations, or an empty list if the file is absent. The file is a sequence
+   * of peer protocol frames, and reading stops at the first damaged one.
    */
   public List<SignedAttestation> read() {
     FrameReader reader = new FrameReader();

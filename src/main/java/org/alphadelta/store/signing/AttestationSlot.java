@@ -19,10 +19,10 @@ import org.alphadelta.wire.Limits;
 
 /**
  * The file that holds this validator's attestation: its signature over the Alpha and Delta genesis
- * hashes. Only governors, the validators whose votes approve upgrades, sign one. A key may attest
- * only one genesis per network and generation (the number of times that the network's genesis has
- * been replaced). The attestation is therefore synced to disk before it is published, and is never
- * replaced. The caller must check that the genesis is correct.
+ * hashes. Only governors sign one. A key may attest only one genesis per network and generation
+ * (the number of times that the network's genesis has been replaced). The attestation is therefore
+ * synced to disk before it is published, and is never replaced. The caller must check that the
+ * genesis is correct.
  */
 public final class AttestationSlot {
   private final Path path;
@@ -32,8 +32,8 @@ public final class AttestationSlot {
   public sealed interface Outcome {}
 
   /**
-   * The attestation (signature over the genesis hashes) is safely on disk and may be sent to peers.
-   * Either this call stored it, or the same one was already stored.
+   * The attestation is safely on disk and may be sent to peers. Either this call stored it, or the
+   * same one was already stored.
    */
   public record Recorded(SignedAttestation attestation) implements Outcome {}
 

@@ -133,7 +133,7 @@ public final class SigningCheck {
 
   /**
    * Reports damage if this validator's attestation file (its signature over a chain pair's genesis
-   * hashes) is missing. Only a governor, a validator whose votes approve upgrades, has this file.
+   * hashes) is missing. Only a governor has this file.
    */
   private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =

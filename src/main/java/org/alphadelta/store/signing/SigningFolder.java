@@ -26,8 +26,7 @@ import org.alphadelta.wire.Limits;
 
 /**
  * Reads the files in {@code signing/}: signing states, which prevent double signing, and
- * attestations, which are this validator's signatures over genesis hashes. Reading is safe while
- * the node is running.
+ * attestations. Reading is safe while the node is running.
  */
 public final class SigningFolder {
   private static final String STATE = ".state";

@@ -87,10 +87,7 @@ public enum FloodKind {
    * and closed. The test counts the messages that the nodes have read.
    */
   TUNNELS(Network.WHOLE, 2, 1, 20),
-  /**
-   * A flood of forged attestations (signed statements that vouch for a genesis). The test counts
-   * the attestations that the nodes have read.
-   */
+  /** A flood of forged attestations. The test counts the attestations that the nodes have read. */
   UNTRUSTED_ATTESTATIONS(Network.WHOLE, 2, 0, 100),
   /**
    * A flood of more idle connections than a node has connection slots. The test counts the

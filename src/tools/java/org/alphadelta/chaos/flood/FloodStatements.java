@@ -28,7 +28,7 @@ import org.alphadelta.wire.SignedEndpoint;
 
 /**
  * Creates signed messages that attackers send without a request: announcements of node addresses,
- * attestations (signatures over the genesis hashes) and block proposals.
+ * attestations and block proposals.
  */
 final class FloodStatements {
   private static final int PER_FRAME = 100;
