@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compare the speed of this checkout with an earlier commit, and generate the figures of docs/performance.md.
+"""Compare the speed of this checkout with an earlier commit, and generate the figures of docs/background/performance.md.
 
 Each result is appended to a file in the results folder as soon as its run has finished. Use an idle machine, and do not
 change the sources meanwhile, because the launcher would rebuild them. Needs only Python 3.9 or newer.
@@ -26,7 +26,7 @@ from typing import Any, Callable, Iterator, NamedTuple
 Json = dict[str, Any]
 
 ROOT = Path(__file__).resolve().parent.parent
-DOCS = ROOT / "docs"
+DOCS = ROOT / "docs/background"
 WORK = ROOT / "target" / "performance"
 BASELINE = "e1f439b5"
 SIDES = ("old", "new")
@@ -66,7 +66,7 @@ LOADS = {
     "million": "4 validators, 1,000 in flight, from peers, a million accounts",
 }
 
-# The keys of the reports that docs/performance.json keeps.
+# The keys of the reports that docs/background/performance.json keeps.
 FIGURES = """tx_per_second p50_ms p99_ms cpu_us_per_tx cores_per_validator anonymous_mb second_round_blocks received_bytes_per_tx
              proposal_bytes_per_tx gossip_bytes_per_tx received_kbit disk_mb_per_day others_busy""".split()
 
@@ -320,7 +320,7 @@ def committees_table(summary: Json, rows: list[Row]) -> str:
 
 
 def page_parts(summary: Json) -> dict[str, str]:
-    """Returns the generated parts of docs/performance.md, by the name in their markers."""
+    """Returns the generated parts of docs/background/performance.md, by the name in their markers."""
     rent, member = committees_table(summary, RENT_ROWS), committees_table(summary, MEMBER_ROWS)
     return {"rent": rent, "member": member, "loads": loads_table(summary), "origin": origin(summary)}
 
@@ -361,7 +361,7 @@ def measure(given: argparse.Namespace) -> bool:
 
 
 def write(given: argparse.Namespace) -> bool:
-    """save the results, if there are any, in docs/performance.json; then regenerate the tables from that file"""
+    """save the results, if there are any, in docs/background/performance.json; then regenerate the tables from that file"""
     saved, page = DOCS / "performance.json", DOCS / "performance.md"
     compared = [run for run in recorded(given.results / "compare.jsonl") if run["side"] == "new"]
     newest = {run["run"]: run for run in recorded(given.results / "measure.jsonl")}

@@ -8,7 +8,7 @@
   <!-- It escapes text from peers, limits repeats and never blocks. The setting adn.log.format chooses text or JSON. -->
   <appender name="stderr" class="org.alphadelta.log.LogAppender"/>
 
-  <!-- Each code of docs/log-codes.md has a logger below "adn". These are written whatever ADN_LOG is. -->
+  <!-- Each code of docs/reference/log-codes.md has a logger below "adn". These are written whatever ADN_LOG is. -->
   <logger name="adn.node.listening" level="INFO"/>
   <logger name="adn.node.stopped" level="INFO"/>
   <logger name="adn.seat" level="INFO"/>

@@ -1,4 +1,4 @@
-"""Types the commands of docs/compose.md, and stands in for Docker. The page's last section says what this proves.
+"""Types the commands of docs/tasks/compose.md, and stands in for Docker. The page's last section says what this proves.
 
 Usage: check_compose.py BUNDLE. docker-compose and prometheus must be on PATH.
 """
@@ -114,7 +114,7 @@ match sys.argv[2:]:
         docker.write_text(f'#!/bin/sh\ncd {os.getcwd()} && exec {sys.executable} -B {__file__} {bundle} "$@"\n')
         docker.chmod(0o755)
         os.environ["PATH"] = f"{docker.parent.absolute()}:{os.environ['PATH']}"
-        for typed in re.findall(r"(?m)^    \$ (.*)$", (REPOSITORY / "docs/compose.md").read_text()):
+        for typed in re.findall(r"(?m)^    \$ (.*)$", (REPOSITORY / "docs/tasks/compose.md").read_text()):
             type_line(typed)
         print("passed")
     case other:

@@ -1,4 +1,4 @@
-"""Types the commands of docs/kubernetes.md. The page's last section says what this proves.
+"""Types the commands of docs/tasks/kubernetes.md. The page's last section says what this proves.
 
 Usage: check_kubernetes.py single|clustered BUNDLE. `adn`, PostgreSQL's programs and those of Kubernetes must be on PATH.
 """
@@ -18,7 +18,7 @@ SINGLE = "10.0.0.10"
 
 
 def commands(heading):
-    sections = re.split(r"(?m)^#+ ", (REPOSITORY / "docs/kubernetes.md").read_text())
+    sections = re.split(r"(?m)^#+ ", (REPOSITORY / "docs/tasks/kubernetes.md").read_text())
     (section,) = [text for text in sections if text.startswith(heading + "\n")]
     return [line.replace("testnet", "devnet") for line in re.findall(r"(?m)^    \$ (.*)$", section)]
 

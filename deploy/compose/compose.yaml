@@ -1,5 +1,5 @@
 # A devnet of four validators on one machine, with Prometheus and Grafana. Run ./create-network first.
-# See docs/compose.md.
+# See docs/tasks/compose.md.
 name: adn
 
 x-validator: &validator

@@ -1,4 +1,4 @@
-# One namespace for each validator. See docs/kubernetes.md.
+# One namespace for each validator. See docs/tasks/kubernetes.md.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes adn's packages to target/packages. `mvn -Ppackages package` runs this script; see docs/install.md.
+"""Writes adn's packages to target/packages. `mvn -Ppackages package` runs this script; see docs/tasks/install.md.
 
 usage: build.py VERSION TIMESTAMP MAVEN_BOM
 

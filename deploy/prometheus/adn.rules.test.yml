@@ -151,7 +151,7 @@ tests:
             exp_annotations:
               summary: Prometheus scrapes no adn node, so no other alert can fire.
               next_step: List the nodes in targets.yml, under the job 'adn'.
-              runbook_url: https://wiki.example/adn/docs/monitoring.md
+              runbook_url: https://wiki.example/adn/docs/monitoring/monitoring.md
 
   - name: validators that stop voting after a minute fire within 40 s, and only our own is a warning
     interval: 5s

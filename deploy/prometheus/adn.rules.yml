@@ -1,4 +1,4 @@
-# Alert rules for adn nodes; see docs/monitoring.md. After a change, run: promtool test rules adn.rules.test.yml
+# Alert rules for adn nodes; see docs/monitoring/monitoring.md. After a change, run: promtool test rules adn.rules.test.yml
 groups:
   - name: adn-nodes
     rules:
@@ -29,7 +29,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has restarted {{ $value }} times in ten minutes."
-          next_step: "Find the exit code in the log, and look it up in docs/exit-codes.md."
+          next_step: "Find the exit code in the log, and look it up in docs/reference/exit-codes.md."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/README.md"
 
       - alert: AdnNoNodes
@@ -40,7 +40,7 @@ groups:
         annotations:
           summary: "Prometheus scrapes no adn node, so no other alert can fire."
           next_step: "List the nodes in targets.yml, under the job 'adn'."
-          runbook_url: "{{ $externalLabels.adn_url }}docs/monitoring.md"
+          runbook_url: "{{ $externalLabels.adn_url }}docs/monitoring/monitoring.md"
 
       # The node's own validator misses most heights now, or has missed a tenth of them for ten minutes.
       # Ten more misses are allowed, so that one short pause does not fire the second part.
@@ -74,7 +74,7 @@ groups:
           next_step: "Contact its operator. The chain stalls when a third of the validators are absent."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stalled-chain.md"
 
-  # One alert for each condition in docs/conditions.md. The label `severity` comes from the metric.
+  # One alert for each condition in docs/reference/conditions.md. The label `severity` comes from the metric.
   # 'adn status' on the node gives the details, such as the chain, the volume or the proposal.
   - name: adn-conditions
     rules:

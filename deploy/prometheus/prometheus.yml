@@ -1,4 +1,4 @@
-# Prometheus for adn nodes; see docs/monitoring.md. List the nodes in targets.yml.
+# Prometheus for adn nodes; see docs/monitoring/monitoring.md. List the nodes in targets.yml.
 global:
   # With these intervals, an alert fires within a minute of its cause. The rules need at most 15s.
   scrape_interval: 5s

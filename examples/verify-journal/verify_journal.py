@@ -6,7 +6,7 @@
 
 With --checkpoint, it also checks that the journal still contains the records of an earlier `adn journal checkpoint`.
 
-This verifier was written from docs/journal-format.md alone, so that it does not share bugs with the node. It checks
+This verifier was written from docs/reference/journal-format.md alone, so that it does not share bugs with the node. It checks
 LevelDB's files and checksums, the sequence numbers and hash links of every stream, the encoding of every payload, the
 anchor file in HOME/signing, and the certificate of every activated upgrade. To check that the events also make sense
 together, use `adn journal verify`.

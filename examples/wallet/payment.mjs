@@ -1,4 +1,4 @@
-// Signs and sends a transfer, as docs/write-a-wallet.md describes. As in the verifier, bytes are hexadecimal and numbers are BigInts.
+// Signs and sends a transfer, as docs/tasks/write-a-wallet.md describes. As in the verifier, bytes are hexadecimal and numbers are BigInts.
 import { createPublicKey, sign } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { check } from "adn-verifier/encoding.js";

@@ -1,4 +1,4 @@
-# A validator with one pod. claim.yaml and recover.yaml are left out on purpose. See docs/kubernetes.md.
+# A validator with one pod. claim.yaml and recover.yaml are left out on purpose. See docs/tasks/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,5 +1,5 @@
 # Prepares an empty volume for the validator. Set the image and the node's URL, and follow
-# "The volume is lost" in docs/kubernetes.md.
+# "The volume is lost" in docs/tasks/kubernetes.md.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -39,17 +39,17 @@ class NamesInDocsTest {
       strings = {
         "ARCHITECTURE.md",
         "CONTRIBUTING.md",
-        "docs/consensus.md",
-        "docs/consensus-rules.md",
-        "docs/glossary.md",
-        "docs/governance.md",
-        "docs/internals.md",
-        "docs/joining.md",
-        "docs/upgrade-a-network.md",
-        "docs/upgrade-security.md",
-        "docs/upgrade-promises.md",
-        "docs/seeded-bugs.md",
-        "docs/security-model.md"
+        "docs/background/consensus.md",
+        "docs/reference/consensus-rules.md",
+        "docs/reference/glossary.md",
+        "docs/reference/governance.md",
+        "docs/background/internals.md",
+        "docs/background/joining.md",
+        "docs/tasks/upgrade-a-network.md",
+        "docs/background/upgrade-security.md",
+        "docs/background/upgrade-promises.md",
+        "docs/background/seeded-bugs.md",
+        "docs/background/security-model.md"
       })
   void everyTypeMemberTestAndStoryboardOfADocumentExists(String document) throws IOException {
     List<String> unknown = new ArrayList<>();

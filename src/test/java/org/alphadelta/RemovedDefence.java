@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.SourceEdit;
 
 /**
- * A defence of {@code docs/security-model.md}, with the source edits that remove it and a test that
- * must then fail. {@link RemovedDefenceTest} tries them.
+ * A defence of {@code docs/background/security-model.md}, with the source edits that remove it and
+ * a test that must then fail. {@link RemovedDefenceTest} tries them.
  *
  * <p>Class names are relative to {@code org.alphadelta}. The test must run in {@code .ci/run} and
  * inside the test JVM, because node processes do not see the edit.

@@ -5,7 +5,7 @@ import static org.alphadelta.RemovedDefence.row;
 
 import java.util.List;
 
-/** The rules of docs/trust.md. See {@link RemovedDefence}. */
+/** The rules of docs/background/trust.md. See {@link RemovedDefence}. */
 final class TrustDefences {
   static final List<RemovedDefence> ROWS =
       List.of(

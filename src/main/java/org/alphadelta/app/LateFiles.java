@@ -128,7 +128,7 @@ final class LateFiles {
     return notReady(
         folder
             + " is empty, although this node has run before. Mount its volume. If the data is"
-            + " lost, see docs/damage.md.");
+            + " lost, see docs/monitoring/damage.md.");
   }
 
   private static OperatorError notReady(String message) {

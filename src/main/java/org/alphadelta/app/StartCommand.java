@@ -186,7 +186,7 @@ final class StartCommand extends AdnCommand {
               + " is not set, but "
               + home.home()
               + " belongs to a clustered validator, and running it alone could sign twice. "
-              + "Run 'adn cluster init' until it succeeds; see docs/run-a-clustered-validator.md.");
+              + "Run 'adn cluster init' until it succeeds; see docs/tasks/run-a-clustered-validator.md.");
     }
   }
 

@@ -77,7 +77,7 @@ public final class Migration {
             "The database is empty, but "
                 + home.home()
                 + " already belongs to a cluster and may lack the latest signatures. Check the"
-                + " database's address and name, or restore it from a backup; see docs/run-a-clustered-validator.md.");
+                + " database's address and name, or restore it from a backup; see docs/tasks/run-a-clustered-validator.md.");
       }
     } catch (SQLException e) {
       throw database.failure(e);

@@ -135,6 +135,6 @@ final class TokenKey {
             + uri
             + " for Ed25519: "
             + reason
-            + ". Choose another key or token; see docs/remote-signer.md.");
+            + ". Choose another key or token; see docs/tasks/remote-signer.md.");
   }
 }

@@ -16,8 +16,8 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.ledger.History;
 
 /**
- * Everything that a node or a verifier knows about who may certify what. docs/trust.md states the
- * promise that these rules keep, with the same numbers.
+ * Everything that a node or a verifier knows about who may certify what. docs/background/trust.md
+ * states the promise that these rules keep, with the same numbers.
  *
  * <ol>
  *   <li>The pin file decides first, and the node's own chains second. A history that either rules

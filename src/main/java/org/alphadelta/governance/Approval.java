@@ -19,7 +19,8 @@ import org.alphadelta.core.codec.Field;
 
 /**
  * Evaluates the approval rules for an upgrade proposal from chain state alone ({@code
- * docs/governance.md}). The voters are the validators that run the chain before the upgrade.
+ * docs/reference/governance.md}). The voters are the validators that run the chain before the
+ * upgrade.
  *
  * @param rules each rule, with the number needed and the number reached
  * @param yes the validators that voted Yes

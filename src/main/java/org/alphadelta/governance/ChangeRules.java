@@ -19,9 +19,9 @@ import org.alphadelta.governance.GovernanceOutcome.Refused;
 
 /**
  * The on-chain rules for proposing validator changes, voting on them and confirming that a newcomer
- * is in sync ({@code docs/change-validators.md}). {@link ChangeSchedule} decides them. All methods
- * are pure. The caller verifies sequence numbers and signatures, including that of an {@link
- * Application}.
+ * is in sync ({@code docs/tasks/change-validators.md}). {@link ChangeSchedule} decides them. All
+ * methods are pure. The caller verifies sequence numbers and signatures, including that of an
+ * {@link Application}.
  *
  * <p>A new change is {@code OPEN}. These are the legal transitions, and every other status is
  * final:

@@ -13,8 +13,8 @@ import org.alphadelta.governance.GovernanceOutcome.Refused;
 
 /**
  * The on-chain rules for submitting and withdrawing upgrade proposals, voting on them and reporting
- * readiness for them ({@code docs/governance.md}). All methods are pure. The caller verifies the
- * signatures and sequence numbers of transactions.
+ * readiness for them ({@code docs/reference/governance.md}). All methods are pure. The caller
+ * verifies the signatures and sequence numbers of transactions.
  *
  * <p>A submitted proposal is {@code OPEN}. These are the legal transitions, and every other status
  * is final:

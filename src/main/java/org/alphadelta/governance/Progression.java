@@ -5,9 +5,9 @@ import java.util.stream.Collectors;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Defines where an upgrade may lead ({@code docs/governance.md}). It may start generation 0 of a
- * network closer to production, such as testnet to mainnet, or the next generation of the same
- * network. Mainnet cannot be upgraded.
+ * Defines where an upgrade may lead ({@code docs/reference/governance.md}). It may start generation
+ * 0 of a network closer to production, such as testnet to mainnet, or the next generation of the
+ * same network. Mainnet cannot be upgraded.
  */
 public final class Progression {
   private Progression() {}

@@ -18,8 +18,8 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.crypto.Ed25519;
 
 /**
- * Validates the terms of a submitted proposal ({@code docs/governance.md}). Rules that depend on
- * chain state, such as one open proposal per proposer, are in {@link Governance}.
+ * Validates the terms of a submitted proposal ({@code docs/reference/governance.md}). Rules that
+ * depend on chain state, such as one open proposal per proposer, are in {@link Governance}.
  */
 public final class ProposalRules {
   /**

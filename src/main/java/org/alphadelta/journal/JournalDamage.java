@@ -8,6 +8,6 @@ public final class JournalDamage extends IllegalStateException {
   private static final long serialVersionUID = 1;
 
   public JournalDamage(String what) {
-    super("the journal is damaged: " + what + "; see docs/damage.md");
+    super("the journal is damaged: " + what + "; see docs/monitoring/damage.md");
   }
 }

@@ -219,8 +219,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * An event about a condition. {@code code} is a label of docs/conditions.md. It is stored as
-   * text, so that a journal with codes of a later version stays readable.
+   * An event about a condition. {@code code} is a label of docs/reference/conditions.md. It is
+   * stored as text, so that a journal with codes of a later version stays readable.
    */
   sealed interface OfCondition extends NodeEvent {
     String code();

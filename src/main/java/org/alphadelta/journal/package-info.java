@@ -4,7 +4,7 @@
  *
  * <p>This package does not store records or check whether an event was justified. Read first:
  * {@link org.alphadelta.journal.JournalRecord}, {@link org.alphadelta.journal.LinkChain}, {@link
- * org.alphadelta.journal.EventCodecs} and {@code docs/journal-format.md}.
+ * org.alphadelta.journal.EventCodecs} and {@code docs/reference/journal-format.md}.
  */
 @NullMarked
 package org.alphadelta.journal;

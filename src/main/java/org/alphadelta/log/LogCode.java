@@ -27,8 +27,8 @@ import org.slf4j.event.Level;
  * </pre>
  *
  * <p>Operators match on the codes, so renaming a constant changes the public interface. {@code
- * docs/log-codes.md} is generated from this table. The end of a problem has the level of its start,
- * so that a log that shows one also shows the other.
+ * docs/reference/log-codes.md} is generated from this table. The end of a problem has the level of
+ * its start, so that a log that shows one also shows the other.
  */
 public enum LogCode {
   // The process

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 
 /**
- * Sends the example requests of {@code docs/rest.md} to a running node. Both the real and the
- * documented response must match the OpenAPI schema of the route. An example is a fenced block that
- * follows a comment with its request:
+ * Sends the example requests of {@code docs/reference/rest.md} to a running node. Both the real and
+ * the documented response must match the OpenAPI schema of the route. An example is a fenced block
+ * that follows a comment with its request:
  *
  * <pre>{@code <!-- GET /v1/proposals/{proposal} status=404 -->}</pre>
  *

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class RestDocTest {
-  private static final RestDocExamples EXAMPLES = RestDocExamples.read(Path.of("docs/rest.md"));
+  private static final RestDocExamples EXAMPLES =
+      RestDocExamples.read(Path.of("docs/reference/rest.md"));
   @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
 
   @Test

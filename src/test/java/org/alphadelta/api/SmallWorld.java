@@ -230,7 +230,7 @@ final class SmallWorld {
     return TestChains.certify(chain(kind), new Block(header, transactions), keys);
   }
 
-  /** Returns the values for the placeholders in the examples of {@code docs/rest.md}. */
+  /** Returns the values for the placeholders in the examples of {@code docs/reference/rest.md}. */
   Map<String, String> places() {
     return Map.of(
         "proposal", proposal.id().hex(),

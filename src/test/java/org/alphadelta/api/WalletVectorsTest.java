@@ -50,13 +50,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Holds the test vectors of {@code docs/write-a-wallet.md} against the code, and the example wallet
- * against the vectors. Run with {@code -Dadn.docs.write=true} to regenerate the vectors' file.
+ * Holds the test vectors of {@code docs/tasks/write-a-wallet.md} against the code, and the example
+ * wallet against the vectors. Run with {@code -Dadn.docs.write=true} to regenerate the vectors'
+ * file.
  */
 @Tag("slow")
 class WalletVectorsTest {
   private static final Path VECTORS = Path.of("examples/wallet/vectors.json");
-  private static final Path PAGE = Path.of("docs/write-a-wallet.md");
+  private static final Path PAGE = Path.of("docs/tasks/write-a-wallet.md");
   private static final int ACTIVATION = 32;
 
   /** The first key of RFC 8032, section 7.1. */

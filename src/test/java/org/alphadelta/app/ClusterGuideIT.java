@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Types the commands of the guide for clustered validators, as they are printed there. */
 @NotInMainnetBuild
 class ClusterGuideIT {
-  private static final Path GUIDE = Path.of("docs", "run-a-clustered-validator.md");
+  private static final Path GUIDE = Path.of("docs/tasks/run-a-clustered-validator.md");
   private static final Pattern PROMPT = Pattern.compile("(?m)^    (m\\d)\\$ (.*)$");
 
   /** Everything that the script mounts or starts ends with these namespaces. */

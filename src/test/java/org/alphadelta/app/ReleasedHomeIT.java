@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Opens, verifies and continues a home of each release. A failure means that a change has broken a
- * stable format (docs/formats.md). Repair the code then, and never the home of a published release.
+ * stable format (docs/reference/formats.md). Repair the code then, and never the home of a
+ * published release.
  *
  * <p>Each home belongs to the only validator of a devnet, whose keys protect nothing. It has paid
  * on both chains, before and after an upgrade. {@code -Dadn.release=VERSION} records a new home.

@@ -35,12 +35,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fetches every example of docs/rest.md from a node that has a transfer, a proposal and a vote in
- * its chain. Also runs the example wallet against that node.
+ * Fetches every example of docs/reference/rest.md from a node that has a transfer, a proposal and a
+ * vote in its chain. Also runs the example wallet against that node.
  */
 @NotInMainnetBuild
 class RestExamplesIT {
-  private static final RestDocExamples EXAMPLES = RestDocExamples.read(Path.of("docs/rest.md"));
+  private static final RestDocExamples EXAMPLES =
+      RestDocExamples.read(Path.of("docs/reference/rest.md"));
 
   @TempDir private static Path directory;
   private static final List<String> mismatches = new ArrayList<>();

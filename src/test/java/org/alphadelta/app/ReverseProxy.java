@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.harness.Ports;
 
-/** A real nginx or HAProxy on loopback, configured as docs/run-behind-a-proxy.md says. */
+/** A real nginx or HAProxy on loopback, configured as docs/tasks/run-behind-a-proxy.md says. */
 record ReverseProxy(String name, int port, Process process) implements AutoCloseable {
   private static final String NGINX = "/usr/sbin/nginx";
   private static final String HAPROXY = "/usr/sbin/haproxy";
@@ -29,7 +29,7 @@ record ReverseProxy(String name, int port, Process process) implements AutoClose
 
   /** Returns the page's first code block in this language. */
   static String documented(String language) throws IOException {
-    Path page = Path.of(System.getProperty("adn.basedir", "."), "docs", "run-behind-a-proxy.md");
+    Path page = Path.of(System.getProperty("adn.basedir", "."), "docs/tasks/run-behind-a-proxy.md");
     MatchResult block =
         Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
             .matcher(Files.readString(page))

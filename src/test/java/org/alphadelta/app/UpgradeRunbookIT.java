@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Types {@code docs/upgrade-a-network.md} on a network that has no default parameter, and whose
- * balances are no longer those of its genesis. It prints the transcript, from which the page's
- * sample output comes.
+ * Types {@code docs/tasks/upgrade-a-network.md} on a network that has no default parameter, and
+ * whose balances are no longer those of its genesis. It prints the transcript, from which the
+ * page's sample output comes.
  */
 @NotInMainnetBuild
 class UpgradeRunbookIT {
-  private static final Runbook PAGE = new Runbook(Path.of("docs/upgrade-a-network.md"));
+  private static final Runbook PAGE = new Runbook(Path.of("docs/tasks/upgrade-a-network.md"));
   private static final String RICH = new Address(SoleValidator.NETWORK, Actors.v(1)).toString();
   private static final String PAID = new Address(SoleValidator.NETWORK, Actors.v(2)).toString();
 

@@ -8,7 +8,7 @@ import org.alphadelta.cli.HomeFiles;
 
 /** A holder of credits, who has an encrypted key file and the URL of a node, but no home. */
 record Wallet(Path key, Path passphrase, String address) {
-  /** Generates a key as docs/send-credits.md does. */
+  /** Generates a key as docs/tasks/send-credits.md does. */
   static Wallet generate(Path directory) throws IOException {
     Path key = directory.resolve("wallet.key");
     Path passphrase = directory.resolve("wallet.passphrase");

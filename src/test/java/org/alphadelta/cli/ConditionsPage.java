@@ -2,7 +2,7 @@ package org.alphadelta.cli;
 
 import org.alphadelta.core.condition.ConditionCode;
 
-/** Generates docs/conditions.md. */
+/** Generates docs/reference/conditions.md. */
 final class ConditionsPage {
   private static final String INTRODUCTION =
       """
@@ -46,7 +46,7 @@ final class ConditionsPage {
     StringBuilder page = new StringBuilder(INTRODUCTION);
     for (ConditionCode code : ConditionCode.values()) {
       page.append(
-          "| `%s` | %s | %s | %s s | %s s | %s [Runbook](%s) |\n"
+          "| `%s` | %s | %s | %s s | %s s | %s [Runbook](../%s) |\n"
               .formatted(
                   code,
                   code.severity(),

@@ -11,7 +11,7 @@ import org.alphadelta.api.json.EventApi.GapEventJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
 
-/** Generates the part of docs/events.md that lists the topics and their fields. */
+/** Generates the part of docs/reference/events.md that lists the topics and their fields. */
 final class EventsPage {
   private static final String HEADING = "## Topics\n";
 

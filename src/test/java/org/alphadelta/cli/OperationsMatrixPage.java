@@ -16,7 +16,9 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.search.Features;
 
-/** Generates docs/operations-matrix.md from scenario files, and fails if a cell is empty. */
+/**
+ * Generates docs/reference/operations-matrix.md from scenario files, and fails if a cell is empty.
+ */
 final class OperationsMatrixPage {
   private static final List<String> OPERATIONS =
       List.of("rotate", "restore", "lose-disk", "move", "upgrade", "staying", "handover");
@@ -31,7 +33,7 @@ final class OperationsMatrixPage {
 
       A cell names a scenario in which a validator of that kind goes through the operation itself. "Staying" means that it remains on the
       old chains in an upgrade. Only a signer can use a token, so a validator with a token and no remote signer runs one on its own machine.
-      The [explorer](chaos-campaigns.md#whole-lives) adds liars and faults.
+      The [explorer](../tasks/chaos-campaigns.md#whole-lives) adds liars and faults.
 
       | key | deployment | rotation | backup and restore | lost disk | move | upgrade | staying | handover |
       |---|---|---|---|---|---|---|---|---|
@@ -61,7 +63,7 @@ final class OperationsMatrixPage {
                   .map(Scenario::name)
                   .findFirst();
           assertThat(name).as("a life with %s, %s and %s", key, deployment, operation).isPresent();
-          page.append(" [%1$s](../.ci/lives/%1$s.conf) |".formatted(name.orElseThrow()));
+          page.append(" [%1$s](../../.ci/lives/%1$s.conf) |".formatted(name.orElseThrow()));
         }
         page.append('\n');
       }

@@ -23,7 +23,8 @@ import picocli.CommandLine;
  * regenerate them.
  */
 class ReferencePagesTest {
-  private static final Path DOCS = Path.of(System.getProperty("adn.basedir", "."), "docs");
+  private static final Path DOCS =
+      Path.of(System.getProperty("adn.basedir", "."), "docs/reference");
 
   @Test
   void configurationPageListsEveryKey() throws Exception {
@@ -70,7 +71,7 @@ class ReferencePagesTest {
             This page shows the `--help` text of each command. It is generated from the code.
 
             Every command accepts `-o text|json`. Results go to stdout, and messages go to stderr.
-            [Use the command line](command-line.md) has the habits that all commands share.
+            [Use the command line](../tasks/command-line.md) has the habits that all commands share.
             """);
     CommandLine root = new CommandTree().root();
     assumeTrue(
@@ -95,7 +96,7 @@ class ReferencePagesTest {
 
   @Test
   void operationsMatrixHasAScenarioInEveryCell() throws Exception {
-    same("operations-matrix.md", OperationsMatrixPage.text(DOCS.resolveSibling(".ci/lives")));
+    same("operations-matrix.md", OperationsMatrixPage.text(DOCS.resolve("../../.ci/lives")));
   }
 
   @Test
@@ -106,7 +107,7 @@ class ReferencePagesTest {
             # Log codes
 
             This page lists the code of every line that a node logs. It is generated from the code.
-            [Read the log](reading-the-log.md) explains the lines. Match on codes, because the wording of a message may change.
+            [Read the log](../monitoring/reading-the-log.md) explains the lines. Match on codes, because the wording of a message may change.
 
             The limit is the number of lines with that code that are written in a minute. Further lines are counted.
             Where the limit says "different", a line that repeats an earlier one is also counted.
@@ -133,7 +134,7 @@ class ReferencePagesTest {
         """
         # Metrics
 
-        This page lists what `GET /metrics` returns. It is generated from the code. [Monitor a node](monitoring.md) shows how to use it.
+        This page lists what `GET /metrics` returns. It is generated from the code. [Monitor a node](../monitoring/monitoring.md) shows how to use it.
 
         Counters and histograms start at 0 with the process. They continue across an upgrade and a change of the seat (a clustered
         validator's right to sign). Gauges with the label `genesis` have a series for each open chain, including those from before an upgrade.

@@ -45,7 +45,7 @@ class LinkChainTest {
 
   /**
    * Fixed bytes: another verifier, in another language, must get the same link. Also in
-   * docs/journal-format.md.
+   * docs/reference/journal-format.md.
    */
   @Test
   void linksAsTheFormatSays() {

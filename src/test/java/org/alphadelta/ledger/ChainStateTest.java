@@ -148,7 +148,7 @@ class ChainStateTest {
   }
 
   /**
-   * {@code docs/state-proofs.md} offers these proofs as test vectors for verifiers in other
+   * {@code docs/tasks/state-proofs.md} offers these proofs as test vectors for verifiers in other
    * languages.
    */
   @Test

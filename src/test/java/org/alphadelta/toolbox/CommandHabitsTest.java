@@ -36,7 +36,9 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Holds every command of both jars to docs/command-line.md. {@code HelpExamplesIT} runs them. */
+/**
+ * Holds every command of both jars to docs/tasks/command-line.md. {@code HelpExamplesIT} runs them.
+ */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CommandHabitsTest {

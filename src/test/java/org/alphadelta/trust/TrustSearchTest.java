@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Searches for violations of the promise in {@code docs/trust.md}. Each seed generates a true
- * {@link NetworkStory}. In each trial, an {@link KeyHolder} composes lies about it for the node's
- * real code. The generated truth alone judges the result.
+ * Searches for violations of the promise in {@code docs/background/trust.md}. Each seed generates a
+ * true {@link NetworkStory}. In each trial, an {@link KeyHolder} composes lies about it for the
+ * node's real code. The generated truth alone judges the result.
  *
  * <p>{@code -Dtrust.seeds=FIRST-LAST} selects other seeds, and {@code -Dtrust.trial=N} one trial of
  * each.

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that every command in {@code docs/reading-the-journal.md} prints the output shown there.
- * Run with {@code -Dadn.docs.write=true} to regenerate the outputs.
+ * Checks that every command in {@code docs/monitoring/reading-the-journal.md} prints the output
+ * shown there. Run with {@code -Dadn.docs.write=true} to regenerate the outputs.
  */
 @Tag("slow")
 class ReadingTheJournalTest {
   private static final Path PAGE =
-      Path.of(System.getProperty("adn.basedir", "."), "docs/reading-the-journal.md");
+      Path.of(System.getProperty("adn.basedir", "."), "docs/monitoring/reading-the-journal.md");
 
   /** A console block: the command after the dollar sign, and what it prints. */
   private static final Pattern BLOCK =

@@ -369,7 +369,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
             contradicted(
                 why.sentence()
                     + " Either the pin file is wrong, or old keys have signed this node's blocks;"
-                    + " see \"Pin a recent block\" in docs/joining.md"));
+                    + " see \"Pin a recent block\" in docs/background/joining.md"));
     return rejection.isPresent();
   }
 

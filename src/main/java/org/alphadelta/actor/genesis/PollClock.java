@@ -9,7 +9,8 @@ import org.alphadelta.genesis.GenesisPair;
 
 /**
  * Decides when peers have had their chance to answer a poll of {@link HistorySearch}. The constants
- * define "answers in time" in docs/trust.md. Their unit is {@link ChunkRequests#TICK_MILLIS}.
+ * define "answers in time" in docs/background/trust.md. Their unit is {@link
+ * ChunkRequests#TICK_MILLIS}.
  */
 final class PollClock {
   /** The shortest poll of a joining node. No peer can end it sooner. */

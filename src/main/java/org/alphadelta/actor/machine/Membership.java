@@ -189,7 +189,7 @@ public final class Membership implements AutoCloseable {
                 (pods, failure) -> {
                   if (failure != null) {
                     LogCode.CLUSTER_MEMBERSHIP.log(
-                        "cannot list this validator's pods; see docs/kubernetes.md: "
+                        "cannot list this validator's pods; see docs/tasks/kubernetes.md: "
                             + failure.getMessage());
                   }
                 });

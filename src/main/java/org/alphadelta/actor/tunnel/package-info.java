@@ -5,7 +5,7 @@
  *
  * <p>{@link org.alphadelta.actor.tunnel.TunnelPlan} decides which tunnels to open, {@link
  * org.alphadelta.actor.tunnel.Neighbors} knows the routes, and {@link
- * org.alphadelta.actor.tunnel.Tunnels} moves the bytes. See {@code docs/sentries.md}.
+ * org.alphadelta.actor.tunnel.Tunnels} moves the bytes. See {@code docs/tasks/sentries.md}.
  */
 @NullMarked
 package org.alphadelta.actor.tunnel;

@@ -20,7 +20,8 @@ import org.alphadelta.governance.ProposalStatus;
 
 /**
  * The JSON records of server-sent events, one for each {@link Topic}. Times are in milliseconds
- * since 1970. The descriptions of the fields appear in the OpenAPI document and in docs/events.md.
+ * since 1970. The descriptions of the fields appear in the OpenAPI document and in
+ * docs/reference/events.md.
  */
 public interface EventApi {
   /** A final block. */

@@ -218,7 +218,7 @@ public interface NodeApi {
   /**
    * A state of the node that its operator should know about. The code and the subject identify it.
    *
-   * @param code a stable name from docs/conditions.md
+   * @param code a stable name from docs/reference/conditions.md
    * @param subject a chain ("alpha g0"), a folder on a volume, a proposal id, or "node"
    * @param severity "critical", "warning" or "info"
    * @param since when the cause began, in RFC 3339 and UTC

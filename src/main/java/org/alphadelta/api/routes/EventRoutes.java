@@ -23,7 +23,7 @@ import org.alphadelta.journal.EventCodecs;
 
 /**
  * The route {@code /v1/events}. Each call returns one batch of server-sent events, and {@link
- * EventStream} repeats the call for as long as the client stays. See docs/events.md.
+ * EventStream} repeats the call for as long as the client stays. See docs/reference/events.md.
  */
 public final class EventRoutes {
   private final List<EventSource> sources;

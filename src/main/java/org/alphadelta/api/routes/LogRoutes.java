@@ -49,7 +49,7 @@ record LogRoutes(LogLevels levels) {
         : Problem.malformed(
                 "logger",
                 wanted.logger(),
-                "adn, an area or a code of docs/log-codes.md, or a library's logger")
+                "adn, an area or a code of docs/reference/log-codes.md, or a library's logger")
             .answer();
   }
 

@@ -70,7 +70,7 @@ public record ProvenChain(
 
   /**
    * Returns a verified block, which may be after the split. Below a pinned block, a validator
-   * change or the split, this reads every header in between (rule 6 of docs/trust.md).
+   * change or the split, this reads every header in between (rule 6 of docs/background/trust.md).
    */
   public CertifiedBlock block(long height, Deadline deadline) {
     if (height > head.height()) {

@@ -16,6 +16,6 @@ public final class FewGovernors {
             "note: with "
                 + Quantities.counted(governors, "governor")
                 + ", a governor's lost key cannot be replaced. That takes at least 4 governors;"
-                + " see docs/change-validators.md.");
+                + " see docs/tasks/change-validators.md.");
   }
 }

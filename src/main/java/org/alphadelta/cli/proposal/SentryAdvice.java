@@ -19,14 +19,14 @@ public final class SentryAdvice {
     return Optional.of(
             "warning: sentries do not follow a handover. Before a Yes, adn.p2p.sentries must also list a sentry that runs "
                 + target
-                + "; see docs/sentries.md#upgrades.")
+                + "; see docs/tasks/sentries.md#upgrades.")
         .filter(any -> isPrivate(config) && !runs.test(target));
   }
 
   /** Returns the warning for a validator that would stay on its chains, if it needs one. */
   static Optional<String> forStaying(NodeConfig config) {
     return Optional.of(
-            "warning: if the proposal is approved, this validator's sentries leave its chains, unless they set adn.genesis.follow = chain; see docs/sentries.md#upgrades.")
+            "warning: if the proposal is approved, this validator's sentries leave its chains, unless they set adn.genesis.follow = chain; see docs/tasks/sentries.md#upgrades.")
         .filter(any -> isPrivate(config));
   }
 

@@ -255,7 +255,7 @@ public final class Engine {
   /**
    * Starts to measure the minimum block interval (consensus rule 30). It is measured from the start
    * of the height, when the previous block is known to be final. No message can move that moment
-   * earlier. {@code docs/consensus.md} derives the bound on the block rate.
+   * earlier. {@code docs/background/consensus.md} derives the bound on the block rate.
    */
   private void startPauseTimer(HeightState height) {
     if (config.timeouts().pauseMillis() == 0) {

@@ -38,7 +38,7 @@ final class Replay {
               + log.height()
               + ") is ahead of the block store (next height "
               + height.number
-              + "). Refusing to sign; see docs/damage.md");
+              + "). Refusing to sign; see docs/monitoring/damage.md");
     }
     if (log.height() < height.number) {
       writer.startHeight(height.number);

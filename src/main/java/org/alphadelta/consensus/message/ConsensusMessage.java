@@ -72,7 +72,7 @@ public sealed interface ConsensusMessage extends Canonical {
 
   /**
    * Carries a polka certificate to validators that may have missed its prevotes. This message is
-   * addition (b) to the Tendermint paper; see {@code docs/consensus-rules.md}.
+   * addition (b) to the Tendermint paper; see {@code docs/reference/consensus-rules.md}.
    */
   record PolkaMessage(@Field(1) PolkaCertificate certificate) implements ConsensusMessage {
     public static final Codec<PolkaMessage> CODEC =

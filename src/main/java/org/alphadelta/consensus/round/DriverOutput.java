@@ -15,7 +15,7 @@ public sealed interface DriverOutput {
   /**
    * Asks the engine to sign and broadcast a block proposal. Unlike in the Tendermint paper, a
    * re-proposal carries the polka certificate of its valid round (addition (a) in {@code
-   * docs/consensus-rules.md}).
+   * docs/reference/consensus-rules.md}).
    */
   record Propose(
       int round, Hash value, Optional<Integer> validRound, Optional<PolkaCertificate> polka)
@@ -34,7 +34,7 @@ public sealed interface DriverOutput {
   /**
    * Asks the engine to broadcast a polka certificate, so that peers that missed some prevotes can
    * update their valid value. The Tendermint paper has no such message (addition (b) in {@code
-   * docs/consensus-rules.md}).
+   * docs/reference/consensus-rules.md}).
    */
   record ShowPolka(PolkaCertificate certificate) implements DriverOutput {}
 

@@ -60,7 +60,7 @@ public sealed interface RoundInput {
   /**
    * The polka of an earlier round became known only after that round ended. Its block becomes the
    * valid value, so it can be proposed again. The Tendermint paper has no such rule (addition (b)
-   * in {@code docs/consensus-rules.md}).
+   * in {@code docs/reference/consensus-rules.md}).
    */
   record LatePolka(Hash value, int round) implements RoundInput {}
 }

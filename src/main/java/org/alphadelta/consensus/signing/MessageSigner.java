@@ -63,7 +63,7 @@ public final class MessageSigner implements SigningOwner {
                     "the signing state of "
                         + chain
                         + " is missing. Was the disk restored from a backup? Refusing to sign; see "
-                        + "docs/damage.md"));
+                        + "docs/monitoring/damage.md"));
     if (!found.chain().equals(chain) || !found.validator().equals(keys.identity())) {
       throw new SafetyViolation(
           "the signing state belongs to "
@@ -148,7 +148,7 @@ public final class MessageSigner implements SigningOwner {
               + " that this node did not create (its signing state is at "
               + open().watermark()
               + "). Was the disk restored, or does another process hold the key? See "
-              + "docs/damage.md");
+              + "docs/monitoring/damage.md");
     }
   }
 
@@ -184,7 +184,7 @@ public final class MessageSigner implements SigningOwner {
               + here.watermark()
               + ") is ahead of the block store (next height "
               + height
-              + "). Refusing to sign; see docs/damage.md");
+              + "). Refusing to sign; see docs/monitoring/damage.md");
     }
     if (here.watermark().height() < height) {
       return agreed(logged.isEmpty(), Optional.empty(), end, here);
@@ -211,7 +211,7 @@ public final class MessageSigner implements SigningOwner {
               + record.watermark()
               + " with "
               + record.ordinal()
-              + " messages at that height. Refusing to sign; see docs/damage.md");
+              + " messages at that height. Refusing to sign; see docs/monitoring/damage.md");
     }
     return missing;
   }

@@ -10,7 +10,7 @@ import org.alphadelta.core.Labeled;
 /**
  * The kinds of conditions. A label is stable, because alerts and scripts match it. Within a
  * severity, causes are declared before their effects, and the status lists them in that order.
- * docs/conditions.md is generated from this table.
+ * docs/reference/conditions.md is generated from this table.
  */
 public enum ConditionCode implements Labeled {
   DATABASE_TROUBLE(

@@ -150,7 +150,7 @@ final class CheckedRecords implements AutoCloseable {
 
   static StoreDamage damage(Path directory, byte[] key, String what) {
     return new StoreDamage(
-        directory, 0, BlockKeys.describe(key) + " " + what + "; see docs/damage.md");
+        directory, 0, BlockKeys.describe(key) + " " + what + "; see docs/monitoring/damage.md");
   }
 
   /**

@@ -37,7 +37,7 @@ public final class RecordAudit {
   private List<LevelFiles.Damage> damages(Path directory) {
     LevelEntries.walk(directory, LevelLog.Content.OF_PEERS, ALL, this::take);
     if (damage.isEmpty() && unwitnessed != 0) {
-      String what = "a record is missing or out of date; see docs/damage.md";
+      String what = "a record is missing or out of date; see docs/monitoring/damage.md";
       return List.of(new LevelFiles.Damage(directory, 0, what));
     }
     return damage.stream().toList();

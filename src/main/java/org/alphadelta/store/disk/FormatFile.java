@@ -12,8 +12,8 @@ import org.alphadelta.core.OperatorError;
 
 /**
  * The file {@code format} of a node's home or a signer's directory. It holds one number for the
- * layouts of all other files (docs/formats.md). A directory of another format is not damaged, and
- * this build must neither repair it nor guess what it means.
+ * layouts of all other files (docs/reference/formats.md). A directory of another format is not
+ * damaged, and this build must neither repair it nor guess what it means.
  *
  * <p>A directory with only keys and settings needs no such file, because operators assemble those
  * by hand. It gets one before its first data, when a process {@linkplain HomeLock#require locks}
@@ -79,7 +79,7 @@ public record FormatFile(HomeLayout home) {
     return new OperatorError(
         ExitCode.WRONG_BUILD,
         lenientFormat(
-            "%s was written by %s version of adn: %s. Nothing was changed. Use that version, or see docs/formats.md.",
+            "%s was written by %s version of adn: %s. Nothing was changed. Use that version, or see docs/reference/formats.md.",
             subject, age, evidence));
   }
 }

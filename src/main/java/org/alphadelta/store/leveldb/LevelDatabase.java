@@ -137,7 +137,9 @@ public final class LevelDatabase implements AutoCloseable {
     return cause instanceof IOException && !reason.startsWith("Corruption")
         ? new IllegalStateException("LevelDB in " + directory + ": " + reason, failure)
         : new StoreDamage(
-            directory, 0, "LevelDB cannot read its files (" + reason + "); see docs/damage.md");
+            directory,
+            0,
+            "LevelDB cannot read its files (" + reason + "); see docs/monitoring/damage.md");
   }
 
   private static <T> T holding(Lock lock, Supplier<T> use) {

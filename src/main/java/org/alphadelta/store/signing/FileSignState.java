@@ -105,7 +105,7 @@ public final class FileSignState implements SignState {
                     new IOException(
                         path
                             + " is missing, and signing without it could cause double signing; see "
-                            + "docs/damage.md"));
+                            + "docs/monitoring/damage.md"));
     requireNotBackwards(use.guarded(() -> stored.orElseGet(() -> read(open))), record);
     stored = Optional.of(use.guarded(() -> write(open, record)));
   }
@@ -141,7 +141,7 @@ public final class FileSignState implements SignState {
                 () ->
                     new IOException(
                         path
-                            + " is missing, so the signing state cannot be changed; see docs/damage.md"));
+                            + " is missing, so the signing state cannot be changed; see docs/monitoring/damage.md"));
     SignRecord after = change.apply(before);
     if (!after.equals(before)) {
       store(after);

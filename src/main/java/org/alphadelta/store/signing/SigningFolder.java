@@ -131,7 +131,7 @@ public final class SigningFolder {
                 0,
                 "the signing state is missing for "
                     + chain
-                    + ", which this home runs; see docs/damage.md"));
+                    + ", which this home runs; see docs/monitoring/damage.md"));
       }
     }
     return List.copyOf(lacking);

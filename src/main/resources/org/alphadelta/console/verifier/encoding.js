@@ -1,4 +1,4 @@
-// Canonical protobuf and hashes, as docs/write-a-wallet.md describes them. Throughout the verifier,
+// Canonical protobuf and hashes, as docs/tasks/write-a-wallet.md describes them. Throughout the verifier,
 // bytes are lowercase hexadecimal strings, so that `===` compares them, and numbers are BigInts.
 import { sha256 } from './libraries.js';
 

@@ -43,7 +43,7 @@ class MonitoringFilesTest {
 
   @Test
   void rulesAndGuidesNameOnlyMetricsThatExist() throws IOException {
-    for (Path file : List.of(RULES, Path.of("docs/monitoring.md"))) {
+    for (Path file : List.of(RULES, Path.of("docs/monitoring/monitoring.md"))) {
       assertThat(found("\\b(adn_(?!url)\\w+)", Files.readString(file)))
           .allSatisfy(name -> assertThat(SAMPLE.text()).contains("# TYPE " + name + " "));
     }

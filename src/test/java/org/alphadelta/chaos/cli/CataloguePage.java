@@ -12,7 +12,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Scenario;
 
-/** Generates docs/chaos-catalogue.md. */
+/** Generates docs/reference/chaos-catalogue.md. */
 public final class CataloguePage {
   private final StringBuilder page =
       new StringBuilder(

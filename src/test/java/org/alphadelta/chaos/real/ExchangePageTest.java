@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ExchangePageTest {
   @Test
   void theScenarioTypesEveryCommandOfThePage() throws IOException {
-    String page = Files.readString(Path.of("docs/run-an-exchange.md"));
+    String page = Files.readString(Path.of("docs/tasks/run-an-exchange.md"));
     assertThat(
             page.replaceAll("\\\\\n *", "")
                 .lines()

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Introduces known bugs one at a time and expects the Twins runs and the simulation to detect them.
  * {@link SourceEditTest} does the same for the stories.
  *
- * <p>The full table in {@code docs/seeded-bugs.md} takes minutes. {@code -Dseeded-bugs.out=FILE}
- * writes it, and {@code -Dseeded-bugs.only=A,B} selects bugs.
+ * <p>The full table in {@code docs/background/seeded-bugs.md} takes minutes. {@code
+ * -Dseeded-bugs.out=FILE} writes it, and {@code -Dseeded-bugs.only=A,B} selects bugs.
  */
 @Tag("full")
 class SeededBugsTest {

@@ -31,7 +31,10 @@ import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
 
-/** The adversary of docs/trust.md: it holds every key that has left, on the chains that it left. */
+/**
+ * The adversary of docs/background/trust.md: it holds every key that has left, on the chains that
+ * it left.
+ */
 final class RetiredKeys extends Attack {
   private static final int HEIGHTS_BETWEEN_VOTES = 20;
 

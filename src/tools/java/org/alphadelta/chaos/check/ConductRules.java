@@ -21,7 +21,7 @@ import org.alphadelta.core.chain.Committee;
  * <p>This class counts votes itself and shares only the proposer selection with the node. A fork
  * needs several rule violations to coincide, and this class already reports the first. "L14" refers
  * to a line of the algorithm in the Tendermint paper (arXiv 1807.04938). Rules and additions refer
- * to docs/consensus-rules.md.
+ * to docs/reference/consensus-rules.md.
  *
  * <ul>
  *   <li>A proposal must come from the round's proposer. If it names a valid round, it must carry

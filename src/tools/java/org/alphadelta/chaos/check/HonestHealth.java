@@ -22,8 +22,8 @@ import org.alphadelta.core.condition.Severity;
 /** Compares an unbroken series of good health reports with what the node has done meanwhile. */
 final class HonestHealth extends NamedProperty {
   /**
-   * By docs/conditions.md, a node needs three block intervals and at most 13 s to notice that it is
-   * stuck. The rest is for a loaded machine.
+   * By docs/reference/conditions.md, a node needs three block intervals and at most 13 s to notice
+   * that it is stuck. The rest is for a loaded machine.
    */
   private static final long PATIENCE_MILLIS = 30_000;
 

@@ -22,7 +22,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.ledger.Mappings;
 
-/** Types the commands of docs/run-an-exchange.md, and records each payment. Thread-safe. */
+/** Types the commands of docs/tasks/run-an-exchange.md, and records each payment. Thread-safe. */
 final class Cashier {
   static final String HISTORY = "account history %s --node %s --pins %s -o json";
   static final String BALANCE = "account show %s --node %s --pins %s -o json";

@@ -17,7 +17,7 @@ import org.alphadelta.harness.Terminal;
 
 /**
  * The machines and the PostgreSQL server of one clustered validator. It follows
- * docs/run-a-clustered-validator.md. All methods block.
+ * docs/tasks/run-a-clustered-validator.md. All methods block.
  */
 final class Cluster implements AutoCloseable {
 

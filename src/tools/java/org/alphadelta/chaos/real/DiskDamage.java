@@ -20,7 +20,10 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.FileSignState;
 
-/** Damages the home of a stopped node, and repairs it as docs/damage.md says. All methods block. */
+/**
+ * Damages the home of a stopped node, and repairs it as docs/monitoring/damage.md says. All methods
+ * block.
+ */
 record DiskDamage(Homes homes, NodeHome node) {
   /** The start of a slot of the signing state, all of which holds data. */
   private static final int USED_SLOT_BYTES = 64;

@@ -9,8 +9,8 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
 
 /**
- * The database of the exchange in docs/run-an-exchange.md. It has no unique index on deposits,
- * which would hide a feed that repeats itself. Not thread-safe.
+ * The database of the exchange in docs/tasks/run-an-exchange.md. It has no unique index on
+ * deposits, which would hide a feed that repeats itself. Not thread-safe.
  */
 final class ExchangeLedger {
   /** The account's balance after one entry of the feed. */

@@ -33,8 +33,8 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The operations that go through the chain: changes of the committee (docs/change-validators.md)
- * and upgrades (docs/upgrade-a-network.md).
+ * The operations that go through the chain: changes of the committee
+ * (docs/tasks/change-validators.md) and upgrades (docs/tasks/upgrade-a-network.md).
  */
 final class GovernanceOperations {
 

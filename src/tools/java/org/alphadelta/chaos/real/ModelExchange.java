@@ -20,8 +20,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Terminal;
 
 /**
- * An exchange that follows docs/run-an-exchange.md, with one method for each section. It also loses
- * its work as a crash would: in the middle of a page, and after each withdrawal. Thread-safe.
+ * An exchange that follows docs/tasks/run-an-exchange.md, with one method for each section. It also
+ * loses its work as a crash would: in the middle of a page, and after each withdrawal. Thread-safe.
  */
 final class ModelExchange {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);

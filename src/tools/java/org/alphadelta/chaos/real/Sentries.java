@@ -11,7 +11,9 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
 
-/** Puts validators behind their sentries (docs/sentries.md), and checks that they stay there. */
+/**
+ * Puts validators behind their sentries (docs/tasks/sentries.md), and checks that they stay there.
+ */
 record Sentries(RunContext run) {
   /** Returns why a scenario's sentries cannot run, if they cannot. */
   static Optional<String> refusal(Scenario scenario) {

@@ -17,7 +17,7 @@ import org.alphadelta.harness.Terminal;
 
 /**
  * The signer of one validator, with its SoftHSM tokens if it has any. It follows
- * docs/remote-signer.md. All methods block.
+ * docs/tasks/remote-signer.md. All methods block.
  */
 final class SignerHost {
 

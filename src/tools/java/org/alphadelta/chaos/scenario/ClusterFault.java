@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.alphadelta.core.Labeled;
 
 /**
- * What the operation {@code fail-over} can do to a clustered validator. docs/chaos-campaigns.md
- * describes each fault.
+ * What the operation {@code fail-over} can do to a clustered validator.
+ * docs/tasks/chaos-campaigns.md describes each fault.
  */
 public enum ClusterFault implements Labeled {
   KILL,

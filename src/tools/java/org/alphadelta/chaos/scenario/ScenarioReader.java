@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.core.OperatorError;
 
-/** Reads a scenario file. {@code docs/chaos-scenarios.md} describes the format. */
+/** Reads a scenario file. {@code docs/reference/chaos-scenarios.md} describes the format. */
 public final class ScenarioReader {
   private static final List<String> KEYS =
       List.of(

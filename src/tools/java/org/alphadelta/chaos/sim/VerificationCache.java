@@ -18,7 +18,7 @@ import org.alphadelta.ledger.ChainHead;
  * to save time.
  *
  * <p>A verification result is keyed by public key, message and signature together (rule 17 in
- * docs/consensus-rules.md). A simulation must behave identically with the cache disabled.
+ * docs/reference/consensus-rules.md). A simulation must behave identically with the cache disabled.
  */
 public final class VerificationCache implements SignatureVerifier {
   private record Verification(PublicKey key, Bytes message, Signature signature) {}

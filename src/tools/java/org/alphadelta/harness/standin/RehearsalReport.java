@@ -73,7 +73,7 @@ public record RehearsalReport(
         "Your node's settings, disks, keys, signer, cluster and sentries. Run 'adn upgrade preflight'.");
     if (real.isHandover()) {
       lines.add(
-          "Your service's switch to the mainnet build, and the archive of your old blocks. See docs/handover.md.");
+          "Your service's switch to the mainnet build, and the archive of your old blocks. See docs/tasks/handover.md.");
     }
     if (real.inherits() && receipts > 0) {
       lines.add(

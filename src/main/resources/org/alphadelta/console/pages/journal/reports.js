@@ -145,7 +145,7 @@ function findings(list) {
     ${foreign(text.replace(event ? `${kind} ${event}: ` : `${kind} `, ''))}</li>`;
   return html`<ol class="journal-story">${list.map(line)}</ol>
     <p class="muted">Copy the home directory before you change anything in it.
-      <code>docs/damage.md</code> says how to recover from each kind of finding.</p>`;
+      <code>docs/monitoring/damage.md</code> says how to recover from each kind of finding.</p>`;
 }
 
 function scope(result) {
