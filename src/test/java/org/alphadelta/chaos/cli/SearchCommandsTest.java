@@ -71,7 +71,7 @@ class SearchCommandsTest {
     JsonNode found =
         terminal.json(
             ExitCode.NO, "explore", failing, "--for", "4m", "--out", directory.resolve("a"));
-    JsonNode none = terminal.json(ExitCode.CANNOT_TELL, "explore", "--for", "1ns");
+    JsonNode none = terminal.json(ExitCode.CANNOT_TELL, "explore", "--for", "1ms");
 
     assertThat(Path.of(found.path("report").asText())).exists();
     assertThat(none.properties())
