@@ -163,7 +163,7 @@ class LocalNetworkIT {
         "tx sign %s --key %s/local/alice.key --genesis %<s/local/genesis/genesis.pair --chain alpha --to %s --amount 1 --sequence 0",
         signed, copy, BOB);
 
-    tree.type("adn tx send %s --home %s".formatted(signed, home())).exitsWith(3);
+    tree.type("adn tx send %s --home %s".formatted(signed, home())).isRefused(4, "is signed for");
     adn("tx send %s --home %s/local/v2 --wait", signed, copy);
 
     assertThat(balance(copy.resolve("local/v2"))).contains("1,000,000,008");
