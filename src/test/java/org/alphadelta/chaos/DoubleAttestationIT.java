@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
@@ -60,7 +61,7 @@ class DoubleAttestationIT {
       shows(witness, network.pair(), villain);
       assertThat(journaled(witness)).as("once").isEqualTo(1);
       assertThat(OperatorCommands.run(List.of("status", "--home", witness.home().toString())))
-          .containsPattern("evidence +1 against " + villain.address());
+          .containsPattern("evidence +1 against " + Pattern.quote(villain.label()));
       network.stop(network.members());
       assertThat(
               OperatorCommands.run(

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
@@ -149,7 +150,7 @@ class EvidenceIT {
   private static void tells(LiveMember witness, LiveMember villain, String count) {
     List<String> status = List.of("status", "--home", witness.home().toString());
     assertThat(OperatorCommands.run(status))
-        .containsPattern("evidence +" + count + " against " + villain.address());
+        .containsPattern("evidence +" + count + " against " + Pattern.quote(villain.label()));
     JsonNode json = OperatorCommands.json(status);
     assertThat(json.path("evidence").asText()).isEqualTo(count);
     assertThat(json.path("offenders").get(0).asText()).isEqualTo(villain.address());

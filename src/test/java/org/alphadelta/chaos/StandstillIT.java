@@ -121,7 +121,7 @@ class StandstillIT {
   private static void explains(LiveMember member, List<LiveMember> gone) {
     List<String> explain =
         List.of("journal", "explain", "stall", "--home", member.home().toString());
-    String[] names = gone.stream().map(LiveMember::address).toArray(String[]::new);
+    String[] names = gone.stream().map(LiveMember::label).toArray(String[]::new);
     Awaitility.await()
         .atMost(PATIENCE)
         .pollInSameThread()
@@ -160,7 +160,7 @@ class StandstillIT {
         .untilAsserted(
             () ->
                 assertThat(String.join("", logged(network, member, "chain-stalled")))
-                    .contains(names));
+                    .contains(gone.stream().map(LiveMember::label).toList()));
   }
 
   private static Optional<ConditionJson> stallOfAlpha(LiveMember member) {

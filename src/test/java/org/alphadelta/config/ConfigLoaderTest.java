@@ -214,7 +214,17 @@ class ConfigLoaderTest {
         ConfigLoader.load(
             home,
             Map.of(),
-            Map.of("ADN_BUILD", "dev", "ADN_JAVA_OPTS", "-Xmx1g", "ADN_LOG", "WARN", "ADN_SIGNER_PIN", "1234", "HOME", "/"),
+            Map.of(
+                "ADN_BUILD",
+                "dev",
+                "ADN_JAVA_OPTS",
+                "-Xmx1g",
+                "ADN_LOG",
+                "WARN",
+                "ADN_SIGNER_PIN",
+                "1234",
+                "HOME",
+                "/"),
             List.of());
 
     assertThat(config.network()).isEqualTo(NetworkId.TESTNET);

@@ -144,6 +144,11 @@ public record LiveMember(
     }
   }
 
+  /** Returns this validator as the text output and the log of other nodes show it. */
+  public String label() {
+    return name + " (" + Address.ofAnyNetwork(address).orElseThrow().brief() + ")";
+  }
+
   public PublicKey key() {
     return Address.ofAnyNetwork(address).orElseThrow().key();
   }
