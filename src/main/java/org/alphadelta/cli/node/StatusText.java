@@ -107,20 +107,26 @@ final class StatusText {
   }
 
   private static String chain(ChainStatusJson chain) {
-    int absent = chain.liveness().notSigning().size();
     return String.format(
         Locale.ROOT,
-        "%s g%s height %s, %s as %s, committee of %s%s tolerates %s%s, genesis %s",
+        "%s g%s height %s, %s as %s%s%s, genesis %s",
         chain.network(),
         chain.generation(),
         chain.height(),
         chain.activity(),
         chain.role(),
-        chain.committeeSize(),
-        absent == 0 ? "" : " (" + absent + " not signing)",
-        chain.tolerates(),
+        chain.committeeSize() == 0 ? "" : ", " + committee(chain),
         chain.concluded() ? ", ended" : "",
         chain.genesisHash().brief());
+  }
+
+  private static String committee(ChainStatusJson chain) {
+    int absent = chain.liveness().notSigning().size();
+    return "committee of %s%s tolerates %s"
+        .formatted(
+            chain.committeeSize(),
+            absent == 0 ? "" : " (" + absent + " not signing)",
+            chain.tolerates());
   }
 
   private static void governors(List<String> text, ChainStatusJson alpha) {
