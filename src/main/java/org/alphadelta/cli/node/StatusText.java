@@ -122,11 +122,11 @@ final class StatusText {
 
   private static String committee(ChainStatusJson chain) {
     int absent = chain.liveness().notSigning().size();
-    return "committee of %s%s tolerates %s"
-        .formatted(
-            chain.committeeSize(),
-            absent == 0 ? "" : " (" + absent + " not signing)",
-            chain.tolerates());
+    return "committee of "
+        + chain.committeeSize()
+        + (absent == 0 ? "" : " (" + absent + " not signing)")
+        + " tolerates "
+        + chain.tolerates();
   }
 
   private static void governors(List<String> text, ChainStatusJson alpha) {

@@ -53,7 +53,7 @@ public record Committee(@Field(value = 1, max = MAX_MEMBERS) List<Member> member
         DisplayName other = seen.put(name.skeleton(), name);
         if (other != null) {
           throw new IllegalArgumentException(
-              "the names %s and %s look alike, so change one".formatted(other, name));
+              "the names " + other + " and " + name + " look alike, so change one");
         }
       }
     }

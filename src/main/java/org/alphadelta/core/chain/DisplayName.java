@@ -47,17 +47,17 @@ public record DisplayName(String text) {
   public DisplayName {
     if (text.length() > MAX_LENGTH || !FORM.matcher(text).matches()) {
       throw new IllegalArgumentException(
-          "a name has up to %s lower-case letters, digits and inner hyphens, and begins with a letter"
-              .formatted(MAX_LENGTH));
+          "a name has up to "
+              + MAX_LENGTH
+              + " lower-case letters, digits and inner hyphens, and begins with a letter");
     }
     String skeleton = skeleton(text);
     if (ADDRESS_STARTS.stream().anyMatch(skeleton::startsWith) || ID.matcher(text).matches()) {
       throw new IllegalArgumentException(
-          "the name %s looks like an address or an id, so choose another".formatted(text));
+          "the name " + text + " looks like an address or an id, so choose another");
     }
     if (RESERVED.contains(skeleton)) {
-      throw new IllegalArgumentException(
-          "the name %s is reserved, so choose another".formatted(text));
+      throw new IllegalArgumentException("the name " + text + " is reserved, so choose another");
     }
   }
 
