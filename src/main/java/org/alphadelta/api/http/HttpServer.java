@@ -23,12 +23,14 @@ import org.eclipse.jetty.server.handler.CrossOriginHandler;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.eclipse.jetty.util.thread.ThreadPool;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 
 /**
- * One HTTP port, served by Jetty on virtual threads. It stays open until it is closed, whatever
- * clients do and however few file descriptors are left.
+ * One HTTP port, served by Jetty. It stays open until it is closed, whatever clients do and however
+ * few file descriptors are left.
  */
 public final class HttpServer implements AutoCloseable {
   /** How long requests in progress may take to finish once the port closes. */
@@ -86,7 +88,23 @@ public final class HttpServer implements AutoCloseable {
    */
   private static Server newJetty() {
     return new Server(
-        new VirtualThreadPool(0), new ScheduledExecutorScheduler("http-deadlines", true), null);
+        threads(Runtime.version()), new ScheduledExecutorScheduler("http-deadlines", true), null);
+  }
+
+  /**
+   * Returns virtual threads from Java 24 on. Before that, a selector or a monitor pins the carrier
+   * thread (JEP 491), and a small machine has too few carriers for that.
+   */
+  static ThreadPool threads(Runtime.Version java) {
+    if (java.feature() >= 24) {
+      return new VirtualThreadPool(0);
+    }
+    QueuedThreadPool pool = new QueuedThreadPool(Integer.MAX_VALUE);
+    pool.setName("adn-http");
+    pool.setDaemon(true);
+    pool.setReservedThreads(0);
+    pool.setStopTimeout(0); // close() has already waited for the requests
+    return pool;
   }
 
   /** Loads Jetty's classes without opening a port. Call it on a spare thread during start-up. */
