@@ -59,6 +59,14 @@ final class OperationDefences {
               "harness.standin.StandInsTest#aCopyThatWouldFillTheDiskIsRefused",
               edit("harness.standin.Headroom", "free - SPARE_BYTES < bytes", "false")),
           row(
+              "LOCAL_NETWORKS_DO_NOT_NEST",
+              "testnet.TestnetCommandTest#aNetworkIsNotCreatedInsideAnother",
+              edit("testnet.LocalDirectory", "requireOutsideOthers(root);", "")),
+          row(
+              "LOCAL_RESET_CHECKS_FIRST",
+              "testnet.TestnetCommandTest#aResetOnATakenPortDeletesNothing",
+              edit("testnet.UpCommand", "directory.stop();", "directory.empty();")),
+          row(
               "COPY_RESET_NEEDS_ITS_MARKER",
               "testnet.TestnetCommandTest#aDirectoryThatUpHasNotCreatedIsNeverEmptied",
               edit("testnet.LocalDirectory", "HomeFiles.requireFree(root);", "")),

@@ -3,6 +3,8 @@ package org.alphadelta.testnet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,6 +117,31 @@ class TestnetCommandTest {
     assertThatThrownBy(() -> LocalDirectory.claim(local)).isInstanceOf(OperatorError.class);
     assertThat(terminal.type("testnet", "clean", "--yes", "--dir", directory).exitCode()).isZero();
     assertThat(letter).exists();
+  }
+
+  @Test
+  void aResetOnATakenPortDeletesNothing() throws Exception {
+    MissionDirectory local = MissionDirectory.local(directory);
+    LocalDirectory.claim(local).close();
+    Path home = Files.createDirectory(local.home("v1"));
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var outcome =
+          terminal.type(
+              "testnet", "up", "--reset", "--port", taken.getLocalPort(), "--dir", directory);
+
+      assertThat(outcome.exitCode()).isEqualTo(13);
+      assertThat(home).exists();
+    }
+  }
+
+  @Test
+  void aNetworkIsNotCreatedInsideAnother() throws Exception {
+    MissionDirectory outer = MissionDirectory.local(directory);
+    LocalDirectory.claim(outer).close();
+    MissionDirectory inner = MissionDirectory.local(outer.root());
+
+    assertThatThrownBy(() -> LocalDirectory.claim(inner)).isInstanceOf(OperatorError.class);
+    assertThat(inner.root()).doesNotExist();
   }
 
   @Test

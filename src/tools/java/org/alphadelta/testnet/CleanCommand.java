@@ -61,6 +61,7 @@ final class CleanCommand extends AdnCommand {
       for (MissionDirectory run : runs) {
         if (run.isLocal()) {
           try (LocalDirectory local = LocalDirectory.claim(run)) {
+            local.stop();
             local.empty();
           }
         }

@@ -12,6 +12,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.Volumes;
 
 /** The directory of {@code adn testnet up}, locked against a second such command. */
 record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoCloseable {
@@ -25,6 +26,7 @@ record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoClosea
       throw OperatorError.usage(root + " is a link. Choose another --dir.");
     }
     if (!isMarked(run)) {
+      requireOutsideOthers(root);
       HomeFiles.requireFree(root);
       Files.write(Files.createDirectories(root).resolve(MARKER), new byte[0]);
     }
@@ -34,14 +36,31 @@ record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoClosea
     throw OperatorError.usage("Another command is working in " + root + ". Wait until it ends.");
   }
 
+  /** A reset of an enclosing network would delete this one while it runs. */
+  private static void requireOutsideOthers(Path root) throws IOException {
+    for (Path above = Volumes.nearestExisting(root).toRealPath();
+        above != null;
+        above = above.getParent()) {
+      if (Files.exists(above.resolve(MARKER))) {
+        throw OperatorError.usage(
+            "%s is itself a local network. To use it, give --dir %s."
+                .formatted(above, above.getParent()));
+      }
+    }
+  }
+
   static boolean isMarked(MissionDirectory run) {
     return Files.exists(run.root().resolve(MARKER));
   }
 
-  /** Stops the network and deletes it. Fails with exit code 2 if a node was started by hand. */
-  void empty() throws IOException {
+  /** Stops the nodes that {@code adn testnet up} has started here. */
+  void stop() throws IOException {
     Processes.end(
         run.alive().stream().flatMap(one -> one.alive().stream()).toList(), Processes.PATIENCE);
+  }
+
+  /** Deletes the stopped network. Fails with exit code 2 if a node was started by hand. */
+  void empty() throws IOException {
     List<Path> entries;
     try (Stream<Path> all = Files.list(run.root())) {
       entries = all.filter(entry -> !entry.endsWith(MARKER) && !entry.endsWith("lock")).toList();

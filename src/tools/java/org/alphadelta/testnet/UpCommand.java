@@ -133,7 +133,7 @@ final class UpCommand extends AdnCommand {
       confirmation.require(shell(), "This deletes the local network in " + directory.run() + ".");
     }
     progress().busy(from.isPresent() ? "Copying the balances" : "Creating the network");
-    directory.empty();
+    directory.stop();
     int wanted = port.orElse(PORT);
     boolean isFree = Ports.isFree(wanted);
     if (!isFree && port.isPresent()) {
@@ -142,6 +142,7 @@ final class UpCommand extends AdnCommand {
     } else if (!isFree) {
       shell().say("note: port " + PORT + " is taken, so this network gets another.");
     }
+    directory.empty();
     return LocalNetwork.create(
         directory.run(),
         validators.orElse(1),
