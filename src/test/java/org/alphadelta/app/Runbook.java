@@ -44,7 +44,13 @@ record Runbook(Path file) {
         .toList();
   }
 
+  /** Splits a command at the spaces outside double quotes. */
   static String[] arguments(String command) {
-    return command.substring("adn ".length()).split(" ", -1);
+    return Pattern.compile("\"[^\"]*\"|[^ ]+")
+        .matcher(command)
+        .results()
+        .skip(1)
+        .map(word -> word.group().replaceAll("^\"(.*)\"$", "$1"))
+        .toArray(String[]::new);
   }
 }

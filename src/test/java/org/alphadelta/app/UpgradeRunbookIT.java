@@ -35,13 +35,12 @@ class UpgradeRunbookIT {
   private static final String RICH = new Address(SoleValidator.NETWORK, Actors.v(1)).toString();
   private static final String PAID = new Address(SoleValidator.NETWORK, Actors.v(2)).toString();
 
-  /** These need a glob or an IPFS node. */
-  private static final String ELSEWHERE = "adn (certificate|proposal publish) .*";
+  /** These need a glob, an IPFS node or the tools jar. */
+  private static final String ELSEWHERE = "adn (certificate|proposal publish|upgrade rehearse) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;
   private String proposal = "";
-  private long activation;
 
   @Test
   void typedAsWrittenItKeepsEveryBalanceAndParameter() {
@@ -60,9 +59,6 @@ class UpgradeRunbookIT {
       pay("alpha", 70);
       pay("delta", 800);
       JsonNode before = get("/network/genesis");
-      activation =
-          ChainTiming.ON_DEMAND.activation(
-              get("/network/alpha/height/latest").path("height").asLong());
 
       PAGE.commands().stream()
           .takeWhile(command -> !command.startsWith("adn proposal withdraw"))
@@ -115,7 +111,6 @@ class UpgradeRunbookIT {
     return switch (word) {
       case "node1" -> validator.home().toString();
       case "next", "upgrade.terms" -> directory.resolve(word).toString();
-      case "70000" -> String.valueOf(activation);
       case "ID", "dad852e6..." -> proposal;
       case "ADDRESS" -> PAID;
       default -> word;
@@ -140,7 +135,7 @@ class UpgradeRunbookIT {
     String target = get("/v1/proposals/" + proposal).path("alpha_expected_hash").asText();
     ChainId alpha = new ChainId(SoleValidator.NETWORK, 1, ChainKind.ALPHA, Hash.ofHex(target));
     NodeHttpClient node = NodeHttpClient.at(URI.create(validator.node().rest()));
-    validator.runTo(activation);
+    validator.runTo(get("/v1/proposals/" + proposal).path("activation_height").asLong());
     validator.until("/devnet/alpha/height/latest?generation=1", open -> open.status() == 200);
     assertThat(balance("alpha", RICH, 1)).isEqualTo(2_000_000);
     try (BlockTrigger trigger = BlockTrigger.start(alpha, List.of(node), BlockTrigger.FAST)) {
