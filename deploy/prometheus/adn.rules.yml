@@ -216,6 +216,14 @@ groups:
           next_step: "Synchronize this machine's clock; 'timedatectl' shows its state."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/time.md"
 
+      - alert: AdnShareExhausted
+        expr: adn_condition{code="share-exhausted"} == 1
+        for: 15s
+        annotations:
+          summary: "A validator has exhausted its share of {{ $labels.instance }}."
+          next_step: "Tell that validator's operator: its node floods this one, or its link is too slow."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/resources.md"
+
       - alert: AdnSentryDown
         expr: adn_condition{code="sentry-down"} == 1
         for: 15s

@@ -72,6 +72,7 @@ class LabelsTest {
             "heap-low",
             "file-descriptors-low",
             "clock-wrong",
+            "share-exhausted",
             "sentry-down",
             "too-few-peers",
             "no-committee-peers",

@@ -34,7 +34,7 @@ final class TunnelDefences {
           row(
               "TUNNEL_BACKLOG",
               RULES,
-              edit("actor.tunnel.Tunnels", "backlogBytes > MAX_BACKLOG_BYTES", "backlogBytes < 0")),
+              edit("actor.tunnel.Carrier", "memory.addBuffered(weight);", "")),
           row(
               "TUNNEL_ONE_RELAY",
               RULES,

@@ -222,6 +222,14 @@ public enum FrameKind {
     return handling.size().question().map(question -> valueOf(question.name()));
   }
 
+  /** Returns whether peers cause frames of this kind by their requests, and so pay for them. */
+  public boolean isAnswer() {
+    return handling.size().question().isPresent()
+        || this == VALUE_RESPONSE
+        || this == MISSING_RESPONSE
+        || this == HEIGHT_ANSWER;
+  }
+
   /** Returns how many frames of this kind may be sent in response to one request. */
   int answers() {
     return handling.size().answers();

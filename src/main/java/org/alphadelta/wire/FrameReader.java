@@ -44,7 +44,7 @@ public final class FrameReader {
       return;
     }
     makeRoom(chunk.length());
-    System.arraycopy(chunk.toArray(), 0, held, end, chunk.length());
+    chunk.copyTo(held, end);
     end += chunk.length();
   }
 
@@ -68,7 +68,7 @@ public final class FrameReader {
   }
 
   /** Returns the size of the buffer in bytes. */
-  int capacity() {
+  public int capacity() {
     return held.length;
   }
 
@@ -106,6 +106,12 @@ public final class FrameReader {
     target = 0;
     Bytes content = Bytes.between(held, from, from + (int) length);
     start = from + (int) length;
+    if (length > Limits.UNASKED_BYTES) {
+      // Nothing pays for the large buffer once this frame has been handled.
+      held = Arrays.copyOfRange(held, start, end);
+      end -= start;
+      start = 0;
+    }
     return new FrameRead.Whole(kind, content);
   }
 

@@ -21,19 +21,19 @@ public final class Frames {
    *     the caller
    */
   public static Bytes encode(WireMessage message) {
-    byte[] content = new Envelope(message).canonical().toArray();
+    Bytes content = new Envelope(message).canonical();
     FrameKind kind = message.frameKind();
-    if (content.length > kind.cap()) {
+    if (content.length() > kind.cap()) {
       throw new IllegalStateException(
           lenientFormat(
               "a frame of kind %s may have at most %s bytes, but this one has %s",
-              kind, kind.cap(), content.length));
+              kind, kind.cap(), content.length()));
     }
-    byte[] frame = new byte[LENGTH_BYTES + content.length];
+    byte[] frame = new byte[LENGTH_BYTES + content.length()];
     for (int i = 0; i < LENGTH_BYTES; i++) {
-      frame[i] = (byte) (content.length >>> (8 * (LENGTH_BYTES - 1 - i)));
+      frame[i] = (byte) (content.length() >>> (8 * (LENGTH_BYTES - 1 - i)));
     }
-    System.arraycopy(content, 0, frame, LENGTH_BYTES, content.length);
+    content.copyTo(frame, LENGTH_BYTES);
     return Bytes.of(frame);
   }
 }

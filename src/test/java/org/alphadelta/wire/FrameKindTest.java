@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,6 @@ class FrameKindTest {
   @EnumSource(FrameKind.class)
   void everyKindHasACostAndFitsItsLane(FrameKind kind) {
     assertThat(kind.costNanos(1)).isPositive();
-    assertThat(kind.cap() + Frames.LENGTH_BYTES).isLessThanOrEqualTo(kind.lane().capBytes());
+    assertThat(kind.cap() + Frames.LENGTH_BYTES).isLessThanOrEqualTo(PeerMemory.CONSENSUS_BYTES);
   }
 }

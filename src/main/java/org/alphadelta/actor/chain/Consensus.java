@@ -328,12 +328,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     @Override
     public void askMissing(PublicKey holder, PartialBlock block) {
       PeerConnection.broadcast(
-          peers.connectionsOf(holder), CompactMessage.MissingRequest.of(kind, block));
+          peers.awaitHolder(holder), CompactMessage.MissingRequest.of(kind, block));
     }
 
     @Override
     public void askWhole(PublicKey holder, Hash value) {
-      peers.send(peers.connectionsOf(holder), new ConsensusMessage.ValueRequest(working, value));
+      peers.send(peers.awaitHolder(holder), new ConsensusMessage.ValueRequest(working, value));
     }
 
     @Override
@@ -358,10 +358,15 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private void run(EngineInput input) {
     engine.handle(input).forEach(this::perform);
-    engine.view().ifPresent(rounds::update);
+    engine.view().ifPresent(this::follow);
     if (engine.awaitsSigner() && !timers.isTimerActive(new SignerDue())) {
       timers.startSingleTimer(new SignerDue(), SIGNER_POLL);
     }
+  }
+
+  private void follow(Engine.View view) {
+    rounds.update(view);
+    peers.awaitProposer(view.height(), view.round().orElse(0), committee);
   }
 
   private void perform(Effect effect) {

@@ -1,7 +1,10 @@
 package org.alphadelta.actor.chain;
 
+import akka.util.ByteString;
+import com.google.common.collect.MapMaker;
 import com.google.common.collect.Streams;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,8 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.consensus.engine.PeerIdentity;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -42,6 +47,14 @@ final class ConsensusPeers {
    */
   private final Set<String> heard = new LinkedHashSet<>();
 
+  /** The encoded blocks that are still queued for some peer, so that all peers share one copy. */
+  private final Map<ConsensusMessage.ValueRequest, ByteString> served =
+      new MapMaker().weakValues().makeMap();
+
+  private List<PublicKey> awaited = List.of();
+  private long awaitedHeight;
+  private int awaitedRound;
+
   ConsensusPeers(ChainKind kind, Consensus.Bodies bodies) {
     this.kind = kind;
     this.bodies = bodies;
@@ -49,6 +62,34 @@ final class ConsensusPeers {
 
   void opened(PeerConnection connection) {
     connections.put(connection.name(), connection);
+    markIfAwaited(connection);
+  }
+
+  /** Reserves memory for the block of a round's proposer. */
+  void awaitProposer(long height, int round, Committee committee) {
+    if ((height != awaitedHeight || round != awaitedRound) && !committee.isEmpty()) {
+      awaitedHeight = height;
+      awaitedRound = round;
+      await(List.of(Proposers.ROTATING.proposer(height, round, committee)));
+    }
+  }
+
+  /**
+   * Returns the connections on which to ask a member for a block, and reserves memory for its
+   * answer.
+   */
+  List<PeerConnection> awaitHolder(PublicKey holder) {
+    await(Stream.concat(awaited.stream().limit(1), Stream.of(holder)).toList());
+    return connectionsOf(holder);
+  }
+
+  private void await(List<PublicKey> senders) {
+    awaited = senders;
+    connections.values().forEach(this::markIfAwaited);
+  }
+
+  private void markIfAwaited(PeerConnection peer) {
+    peer.standing().awaited(kind, !Collections.disjoint(awaited, peer.memberKeys()));
   }
 
   void closed(PeerConnection connection) {
@@ -79,7 +120,7 @@ final class ConsensusPeers {
   }
 
   /** Returns the connections on which a member would answer this node. */
-  List<PeerConnection> connectionsOf(PublicKey member) {
+  private List<PeerConnection> connectionsOf(PublicKey member) {
     return connections.values().stream()
         .filter(peer -> peer.keys().contains(member) && !says(peer, Verdict.NO_MEMBER))
         .toList();
@@ -130,8 +171,17 @@ final class ConsensusPeers {
    */
   void send(Collection<PeerConnection> to, ConsensusMessage message) {
     PeerConnection.broadcast(
-        to.stream().filter(peer -> !says(peer, Verdict.NO_MEMBER)).toList(),
-        PeerMessage.ConsensusFrame.fitting(kind, message));
+        to.stream().filter(peer -> !says(peer, Verdict.NO_MEMBER)).toList(), frame(message));
+  }
+
+  private SharedFrame frame(ConsensusMessage message) {
+    SharedFrame frame = new SharedFrame(PeerMessage.ConsensusFrame.fitting(kind, message));
+    if (message instanceof ConsensusMessage.ValueResponse block) {
+      var request = new ConsensusMessage.ValueRequest(block.height(), block.value());
+      return new SharedFrame(
+          frame.message(), served.computeIfAbsent(request, first -> frame.bytes()));
+    }
+    return frame;
   }
 
   private static boolean says(PeerConnection peer, Verdict ofThisNode) {

@@ -117,6 +117,7 @@ public record Facts(
    * @param configured the number of configured peers
    * @param foreign for each configured peer that refuses this node's network, what it runs instead
    * @param detoured the validator keys whose connections depend on a third party
+   * @param exhausted the validators that have recently exhausted their share of this node
    */
   public record Peers(
       int connected,
@@ -124,7 +125,8 @@ public record Facts(
       int configured,
       List<String> foreign,
       Set<PublicKey> detoured,
-      Sentries sentries) {}
+      Sentries sentries,
+      List<PublicKey> exhausted) {}
 
   /**
    * The sentries of this node that do not work, by node key.

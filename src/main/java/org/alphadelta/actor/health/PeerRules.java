@@ -37,7 +37,8 @@ final class PeerRules {
             joining(facts),
             contested(facts),
             withoutQuorum(facts).or(() -> unlinked(facts)),
-            sentries(facts))
+            sentries(facts),
+            exhausted(facts))
         .flatMap(Optional::stream);
   }
 
@@ -244,6 +245,20 @@ final class PeerRules {
                 .with("unreached", unreached.size())
                 .with("indirect", indirect.size())
                 .naming(Stream.concat(unreached.stream(), indirect.stream()).toList()));
+  }
+
+  private static Optional<Condition> exhausted(Facts facts) {
+    return Optional.of(facts.peers().exhausted())
+        .filter(keys -> !keys.isEmpty())
+        .map(
+            keys ->
+                ofNode(
+                        facts,
+                        ConditionCode.SHARE_EXHAUSTED,
+                        "this node has closed connections of "
+                            + ConditionRules.addresses(facts, keys)
+                            + " for taking more than a validator's share of memory or connection slots")
+                    .naming(keys));
   }
 
   private static Optional<Condition> sentries(Facts facts) {

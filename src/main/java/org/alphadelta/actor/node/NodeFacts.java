@@ -90,7 +90,8 @@ final class NodeFacts {
             .filter(PeerConnection::isDetour)
             .flatMap(peer -> peer.keys().stream())
             .collect(Collectors.toSet()),
-        isArchive() ? Facts.Sentries.FINE : sentries(connections.all()));
+        isArchive() ? Facts.Sentries.FINE : sentries(connections.all()),
+        connections.exhausted());
   }
 
   private Facts.Sentries sentries(List<PeerConnection> connections) {

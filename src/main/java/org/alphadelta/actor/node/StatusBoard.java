@@ -57,7 +57,7 @@ final class StatusBoard {
 
   private GenesisProgress genesis;
   private Peers.Connections connections =
-      new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of());
+      new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of(), List.of());
   private Optional<GenesisFetcher.Verified> accepted = Optional.empty();
   private Map<GenesisPairId, ServedGenesis> served = Map.of();
   private boolean searching;

@@ -2,7 +2,9 @@ package org.alphadelta.actor.peer;
 
 import akka.util.ByteString;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.wire.ExpectedFrames;
@@ -10,6 +12,7 @@ import org.alphadelta.wire.FrameGate;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.FrameRead;
 import org.alphadelta.wire.FrameReader;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Phase;
 
 /**
@@ -17,25 +20,44 @@ import org.alphadelta.wire.Phase;
  * send now, and reads a large frame only after memory has been reserved for it.
  */
 final class FrameReceiver {
-  /** A frame occupies memory twice: as raw bytes and as a decoded message. */
-  static final int COPIES = 2;
+  /** Decoded transactions and votes take about four times their size on the wire. */
+  static final int DECODED_FACTOR = 4;
 
-  private final PeerMemory memory;
-  private final Supplier<CostOwner> holder;
+  private final PeerMemory.Holder memory;
+  private final Supplier<PeerClass> sender;
+  private final BooleanSupplier awaited;
   private final Runnable memoryGranted;
-  private final FrameReader reader = new FrameReader();
+  private FrameReader reader = new FrameReader();
   private final ExpectedFrames expected = new ExpectedFrames();
   private Optional<PeerMemory.Lease> reserved = Optional.empty();
   private boolean asked;
+  private int chargedBytes;
 
   /**
    * Creates a receiver. {@code memoryGranted} is called on any thread when memory has become
-   * available for a waiting frame.
+   * available for a waiting frame. {@code awaited} says whether consensus is waiting for the
+   * sender's block.
    */
-  FrameReceiver(PeerMemory memory, Supplier<CostOwner> holder, Runnable memoryGranted) {
+  FrameReceiver(
+      PeerMemory.Holder memory,
+      Supplier<PeerClass> sender,
+      BooleanSupplier awaited,
+      Runnable memoryGranted) {
     this.memory = memory;
-    this.holder = holder;
+    this.sender = sender;
+    this.awaited = awaited;
     this.memoryGranted = memoryGranted;
+  }
+
+  /** Returns the bytes to reserve for a large frame. Most kinds are decoded into one more copy. */
+  static long memoryOf(FrameKind kind, long length) {
+    boolean isList = kind == FrameKind.MISSING_RESPONSE || kind == FrameKind.HEIGHT_ANSWER;
+    return (isList ? DECODED_FACTOR : 2) * length;
+  }
+
+  /** Drops the bytes of an unfinished frame, because the connection has closed. */
+  void discard() {
+    reader = new FrameReader();
   }
 
   void feed(ByteString bytes) {
@@ -55,6 +77,11 @@ final class FrameReceiver {
     if (read instanceof FrameRead.Whole whole) {
       asked = expected.isAsked(whole.kind());
       expected.arrived(whole.kind());
+    }
+    int unleased = reserved.isPresent() ? chargedBytes : reader.capacity();
+    if (unleased != chargedBytes) {
+      memory.addBuffered(unleased - chargedBytes);
+      chargedBytes = unleased;
     }
     return read;
   }
@@ -97,14 +124,13 @@ final class FrameReceiver {
       // A frame with reserved memory stays accepted, even if its sender's class has changed.
       return reserved.isPresent()
           ? Optional.empty()
-          : expected.refuse(phase, holder.get().peerClass(), kind, length);
+          : expected.refuse(phase, sender.get(), kind, length);
     }
 
     @Override
     public boolean hasRoom(FrameKind kind, int length) {
       if (reserved.isEmpty()) {
-        reserved =
-            Optional.of(memory.forFrame(holder.get(), (long) COPIES * length, memoryGranted));
+        reserved = Optional.of(memory.forFrame(memoryOf(kind, length), awaited, memoryGranted));
       }
       return reserved.get().isHeld();
     }

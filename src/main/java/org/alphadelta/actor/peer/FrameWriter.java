@@ -1,62 +1,52 @@
 package org.alphadelta.actor.peer;
 
+import akka.util.ByteString;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.actor.peer.socket.IdleDetector;
 import org.alphadelta.actor.peer.socket.SendQueue;
 import org.alphadelta.actor.peer.socket.SharedFrame;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.Limits;
-import org.alphadelta.wire.PeerClass;
 
 /**
  * Writes a connection's outgoing messages. They wait in a {@link SendQueue} until the socket is
  * writable.
  */
 final class FrameWriter {
-  /**
-   * The maximum number of frames queued for an untrusted peer. A limit in bytes is not enough,
-   * because a pong has only 6 bytes but takes about 150 bytes in the queue.
-   */
-  static final int MAX_UNTRUSTED_FRAMES = 512;
-
-  private static final int MAX_FRAMES = 8_192;
+  /** The bytes that a queued frame takes beside its content. A pong has only 6 bytes of content. */
+  static final int FRAME_OVERHEAD_BYTES = 256;
 
   private final PeerSocket socket;
-  private final PeerMemory memory;
-  private final RemotePeer other;
+  private final PeerMemory.Holder memory;
   private final SendQueue queue = new SendQueue();
   private final IdleDetector progress = new IdleDetector();
-  private final Set<PeerMemory.Lease> leases = new HashSet<>();
+
   private List<Runnable> written = new ArrayList<>();
 
-  FrameWriter(PeerSocket socket, PeerMemory memory, RemotePeer other) {
+  FrameWriter(PeerSocket socket, PeerMemory.Holder memory) {
     this.socket = socket;
     this.memory = memory;
-    this.other = other;
   }
 
   /**
-   * Queues a frame, or returns false if the queue is full. {@code then} runs once the frame is
-   * written to the socket.
+   * Queues a frame, or returns false if there is no memory for it. {@code then} runs once the frame
+   * is written to the socket.
    */
   boolean send(SharedFrame frame, Runnable then) {
-    boolean untrusted = other.holder().peerClass() == PeerClass.UNTRUSTED;
-    if (queue.size() >= (untrusted ? MAX_UNTRUSTED_FRAMES : MAX_FRAMES)) {
+    Optional<Runnable> release = charge(frame.message().frameKind(), frame.bytes());
+    if (release.isEmpty() || memory.isClosed()) {
       return false;
     }
-    Optional<PeerMemory.Lease> lease = leaseFor(frame);
-    lease.ifPresent(leases::add);
-    Runnable taken =
+    queue.put(
+        frame,
         () -> {
-          lease.filter(leases::remove).ifPresent(PeerMemory.Lease::release);
+          release.get().run();
           then.run();
-        };
-    if (!queue.put(frame, taken)) {
-      return false;
-    }
+        });
     if (socket.isWritable()) {
       socket.wake(); // frames queued before the wake-up share a TLS record
     }
@@ -64,14 +54,21 @@ final class FrameWriter {
   }
 
   /**
-   * If the frame is a large response, reserves its size in the memory pool for peer messages and
-   * returns the reservation. The reservation is held until the frame has been written to the
-   * socket. Returns empty for all other frames.
+   * Charges a frame to the budget, and returns what frees it. A large response for which {@link
+   * MessageRouter} has reserved nothing may not fit. Its peer asks again.
    */
-  private Optional<PeerMemory.Lease> leaseFor(SharedFrame frame) {
-    int bytes = frame.bytes().length();
-    return frame.message().frameKind().question().isPresent() && bytes > Limits.UNASKED_BYTES
-        ? Optional.of(memory.ofAnswer(other.holder(), bytes))
+  private Optional<Runnable> charge(FrameKind kind, ByteString frame) {
+    int bytes = frame.length();
+    if (bytes <= Frames.LENGTH_BYTES + Limits.UNASKED_BYTES) {
+      memory.addBuffered(bytes + FRAME_OVERHEAD_BYTES);
+      return Optional.of(() -> memory.addBuffered(-bytes - FRAME_OVERHEAD_BYTES));
+    }
+    if (!kind.isAnswer() || kind == FrameKind.VALUE_RESPONSE) {
+      return Optional.of(memory.queueBlock(frame, bytes)::release);
+    }
+    boolean reserved = kind.question().isPresent() && kind != FrameKind.REFUSAL;
+    return reserved || memory.hasRoomForAnswer(bytes)
+        ? Optional.of(memory.queueAnswer(bytes)::release)
         : Optional.empty();
   }
 
@@ -97,13 +94,10 @@ final class FrameWriter {
     return progress.ended() == IdleDetector.Interval.SILENT;
   }
 
-  /**
-   * Releases the memory reserved for queued frames. Called when the connection has closed and the
-   * frames will never be written.
-   */
-  void release() {
-    leases.forEach(PeerMemory.Lease::release);
-    leases.clear();
+  /** Drops the queued frames, because the connection has closed. */
+  void discard() {
+    queue.clear();
+    written.clear();
   }
 
   /** Writes the next bytes from the send queue if the socket is writable. */

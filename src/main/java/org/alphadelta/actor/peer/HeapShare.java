@@ -1,49 +1,65 @@
 package org.alphadelta.actor.peer;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.peer.budget.Handshakes;
+import org.alphadelta.actor.peer.budget.PeerMemory;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.genesis.HeapShortage;
-import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.FrameKind;
 
-/**
- * Divides the part of the Java heap that is set aside for peer messages. Each connection gets a
- * fixed allowance for small messages. The rest is split into two equal pools for large messages:
- * one for committee members and configured peers, and one for untrusted peers.
- */
+/** Divides the part of the Java heap that is set aside for peers, and creates their budget. */
 public record HeapShare(long heapBytes, int percent, int maxPeers) {
-  /**
-   * The memory in bytes that each connection may use for small frames that are being read, waiting
-   * to be handled or queued for sending.
-   */
-  static final int CONNECTION_BYTES = 256 * 1024;
+  /** The average share of an untrusted peer, in bytes. */
+  private static final int UNTRUSTED_BYTES = 128 * 1024;
 
   /** The memory in bytes that a connection may use during its handshake. */
   static final int HANDSHAKE_BYTES = 64 * 1024;
 
   private static final long LARGEST_FRAME =
-      (long) FrameReceiver.COPIES
-          * Math.max(Limits.PARAMETERS_RESPONSE_BYTES, Limits.UPGRADE_CERTIFICATES_BYTES);
+      Stream.of(FrameKind.values())
+          .mapToLong(kind -> FrameReceiver.memoryOf(kind, kind.cap()))
+          .max()
+          .orElseThrow();
 
   private static final int MIB = 1024 * 1024;
 
+  private static final long MIN_SHARES_BYTES = 8 * MIB;
+
   /**
-   * Returns the size in bytes of each of the two shared memory pools, one for untrusted peers and
-   * one for all other peers.
+   * Creates the budget. What exceeds its least size goes to the trusted peers, and to untrusted
+   * peers only on a large heap.
    */
-  public long part() {
-    return (heapBytes * percent / 100 - connections()) / 2;
+  public PeerMemory budget(MonotonicClock clock) {
+    long forUntrusted = Math.max(0, spareBytes() - leastBytes()) / 4;
+    long each = (spareBytes() - 2 * forUntrusted) / 2;
+    return new PeerMemory(
+        new PeerMemory.Size(MIN_SHARES_BYTES + each, LARGEST_FRAME + each),
+        new PeerMemory.Size(untrustedShares() + forUntrusted, LARGEST_FRAME + forUntrusted),
+        clock);
   }
 
-  private long connections() {
-    return (long) maxPeers * CONNECTION_BYTES + (long) Handshakes.MAX * HANDSHAKE_BYTES;
+  private long untrustedShares() {
+    return Math.max(MIN_SHARES_BYTES, (long) maxPeers * UNTRUSTED_BYTES);
+  }
+
+  private long leastBytes() {
+    return (long) Handshakes.MAX * HANDSHAKE_BYTES
+        + untrustedShares()
+        + MIN_SHARES_BYTES
+        + 2 * LARGEST_FRAME;
+  }
+
+  private long spareBytes() {
+    return heapBytes * percent / 100 - leastBytes();
   }
 
   /** Returns an error message for the operator if the heap is too small for the largest frame. */
   public Optional<String> problem() {
-    if (part() >= LARGEST_FRAME) {
+    if (spareBytes() >= 0) {
       return Optional.empty();
     }
-    long least = (connections() + 2 * LARGEST_FRAME) * 100 / percent;
+    long least = leastBytes() * 100 / percent;
     return Optional.of(
         "the Java heap is too small: found "
             + heapBytes / MIB

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
@@ -29,8 +29,7 @@ final class MessageRouter {
   /** A message, its size on the wire, and the memory that is reserved for it. */
   record Arrived(PeerMessage message, int bytes, Optional<PeerMemory.Lease> lease) {}
 
-  private final PeerMemory memory;
-  private final Supplier<CostOwner> holder;
+  private final PeerMemory.Holder memory;
   private final Runnable memoryGranted;
   private final ReadGate gate;
   private final Deque<Arrived> waiting = new ArrayDeque<>();
@@ -47,10 +46,9 @@ final class MessageRouter {
    * When that memory is granted, {@code memoryGranted} is called on any thread, and must cause the
    * connection's actor to call {@link #routeWaiting}.
    */
-  MessageRouter(
-      PeerMemory memory, Supplier<CostOwner> holder, Runnable memoryGranted, ReadGate gate) {
+  MessageRouter(PeerMemory.Holder memory, Runnable memoryGranted, ReadGate gate) {
     this.memory = memory;
-    this.holder = holder;
+
     this.memoryGranted = memoryGranted;
     this.gate = gate;
   }
@@ -89,7 +87,7 @@ final class MessageRouter {
     if (reserved.isEmpty()
         && to(from, question).stream().noneMatch(r -> gate.awaitsAnswer(r.actor()))) {
       int answer = question.frameKind().answerBytes();
-      reserved = Optional.of(memory.forAnswer(holder.get(), answer, memoryGranted));
+      reserved = Optional.of(memory.forAnswer(answer, memoryGranted));
     }
     return reserved.filter(PeerMemory.Lease::isHeld).isPresent();
   }

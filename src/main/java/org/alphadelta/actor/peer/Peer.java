@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.peer.budget.CostOwner;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.actor.peer.socket.IdleDetector;
 import org.alphadelta.actor.peer.socket.RoundTrip;
 import org.alphadelta.actor.peer.socket.SharedFrame;
@@ -23,6 +25,7 @@ import org.alphadelta.actor.peer.socket.TlsRecords;
 import org.alphadelta.actor.tunnel.Tunnels;
 import org.alphadelta.core.Signer;
 import org.alphadelta.metrics.PeerMetrics;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeMessage;
@@ -98,6 +101,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   /** Memory has become available for a waiting frame or response. */
   private record MemoryGranted() implements Command {}
 
+  /** The budget has taken back the memory of this connection. */
+  private record Evicted() implements Command {}
+
   private record RecipientStopped(ActorRef<?> recipient) implements Command {}
 
   /**
@@ -131,6 +137,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final Consumer<PeerReport> reports;
   private final TimerScheduler<Command> timers;
   private final PeerSocket socket;
+  private final PeerMemory.Holder memory;
   private final FrameWriter writer;
   private final PeerReader reader;
   private final Set<ActorRef<?>> watched = new HashSet<>();
@@ -142,6 +149,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   /** Present on a tunnel that this node has opened. */
   private final Optional<RoundTrip> roundTrip;
 
+  private boolean admitted;
   private boolean closing;
   private boolean ended;
 
@@ -177,11 +185,14 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     ActorRef<Command> self = context.getSelf();
     this.other = new RemotePeer(connection.origin(), self);
     this.log = new ConnectionLog(other);
+    this.memory =
+        shared.budgets().memory().connection(other.holder(), () -> self.tell(new Evicted()));
     this.reader =
         new PeerReader(
             other,
             new Read(),
-            shared.budgets(),
+            memory,
+            shared.budgets().work(),
             settings.ticks(),
             () -> self.tell(new MemoryGranted()));
     this.socket =
@@ -190,7 +201,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
             settings.tls(),
             new TlsRecords(reader::spend),
             () -> self.tell(new SocketDue()));
-    this.writer = new FrameWriter(socket, shared.budgets().memory(), other);
+    this.writer = new FrameWriter(socket, memory);
     this.prover =
         new KeyProver(
             shared.handshakes().keys(), KeySigning.of(context.getSystem()), new Prove(self));
@@ -206,7 +217,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       sayStopping();
       prover.close();
       socket.close();
-      writer.release();
+      memory.close();
       reader.giveUp();
     }
     return this;
@@ -232,6 +243,11 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         return unlessOver();
       }
       case MemoryGranted found -> reader.memoryGranted();
+      case Evicted evicted -> {
+        log.slow();
+        departs(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
+        return gone("the peer has exhausted its share of memory");
+      }
       case Send send -> offer(send.frame(), send.written().orElse(() -> {}));
       case Transmit transmit -> send(transmit.frame(), transmit.written());
       case Deliver deliver -> reader.deliver(deliver.message());
@@ -240,6 +256,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
             .map(Recipient::actor)
             .filter(watched::add)
             .forEach(r -> getContext().watchWith(r, new RecipientStopped(r)));
+        admit();
         reader.route(to.recipients());
       }
       case Show(List<Signer> keys) -> prover.show(keys);
@@ -255,7 +272,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         }
       }
       case Quiet quiet -> quiet();
-      case SilenceTick tick -> other.connection().ifPresent(this::countSilence);
+      case SilenceTick tick -> {
+        updateOwner();
+        other.connection().ifPresent(this::countSilence);
+      }
       case HandlingLate late -> {
         log.unhandled(HANDLING_TIME);
         return Behaviors.stopped();
@@ -286,6 +306,27 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       }
     }
     return this;
+  }
+
+  /**
+   * From now on the peer pays for the connection's buffers. Until now, the limit on handshakes
+   * bounded them.
+   */
+  private void admit() {
+    if (!admitted) {
+      admitted = true;
+      updateOwner();
+      memory.addBuffered(PeerMemory.CONNECTION_BYTES);
+    }
+  }
+
+  /** The owner changes when the peer proves a key, or when the committee changes. */
+  private void updateOwner() {
+    if (admitted) {
+      CostOwner owner = other.holder();
+      memory.belongTo(owner);
+      socket.chargeTunnelTo(owner);
+    }
   }
 
   private Behavior<Command> unlessOver() {
@@ -383,15 +424,16 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   }
 
   private void send(SharedFrame frame, Runnable written) {
-    if (closing) {
+    if (closing || memory.isClosed()) {
       return;
     }
-    reader.sending(frame);
     if (writer.send(frame, written)) {
       traffic.sent(frame.message().frameKind(), frame.bytes().length());
-    } else {
-      slow();
+    } else if (frame.message() instanceof CompactMessage.MissingResponse large) {
+      // The peer then asks for the whole block, of which all peers share one copy.
+      send(new CompactMessage.MissingResponse(large.chain(), large.value(), List.of()));
     }
+    reader.sending(frame);
   }
 
   private void slow() {
@@ -482,7 +524,8 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     handshake.closed(reason);
     prover.close();
     socket.close();
-    writer.release();
+    writer.discard();
+    memory.close();
     closing = true;
     reader.stop();
     reader.release();

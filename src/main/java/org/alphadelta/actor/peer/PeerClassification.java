@@ -1,11 +1,15 @@
 package org.alphadelta.actor.peer;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.actor.peer.socket.Silence;
 import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -35,7 +39,9 @@ public final class PeerClassification {
 
   private final Optional<AddressRange> range;
   private final Silence silence = new Silence();
+  private final Set<ChainKind> awaitedOn = ConcurrentHashMap.newKeySet();
   private volatile Rank rank;
+  private volatile Map<PublicKey, PublicKey> aliases = Map.of();
   private volatile boolean configured;
   private volatile boolean wholeBlocks;
   private volatile SentryRole role = new SentryRole(false, false, List.of());
@@ -85,6 +91,31 @@ public final class PeerClassification {
 
   void needWholeBlocks() {
     wholeBlocks = true;
+  }
+
+  /**
+   * Says whether a chain's consensus is waiting for this peer's block, which then has reserved
+   * memory.
+   */
+  public void awaited(ChainKind chain, boolean now) {
+    if (now) {
+      awaitedOn.add(chain);
+    } else {
+      awaitedOn.remove(chain);
+    }
+  }
+
+  public boolean isAwaited() {
+    return !awaitedOn.isEmpty();
+  }
+
+  /** Sets, for the other keys of validators that rotate, the key that owns their quotas. */
+  public void aliases(Map<PublicKey, PublicKey> now) {
+    aliases = now;
+  }
+
+  PublicKey ownerOf(PublicKey key) {
+    return aliases.getOrDefault(key, key);
   }
 
   public void become(Rank next) {

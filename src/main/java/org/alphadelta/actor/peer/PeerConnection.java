@@ -68,6 +68,12 @@ public record PeerConnection(
         : namedBy.stream().filter(routes().guarded()::contains).toList();
   }
 
+  /** A validator has one account also while it has several keys. */
+  @Override
+  public Optional<PublicKey> account() {
+    return Neighbor.super.account().map(standing::ownerOf);
+  }
+
   @Override
   public boolean isOwnSentry() {
     return standing.role().isOwnSentry();
@@ -140,7 +146,10 @@ public record PeerConnection(
 
   /** Sends a message to several peers and encodes it only once. */
   public static void broadcast(Collection<PeerConnection> to, PeerMessage message) {
-    SharedFrame frame = new SharedFrame(message);
+    broadcast(to, new SharedFrame(message));
+  }
+
+  public static void broadcast(Collection<PeerConnection> to, SharedFrame frame) {
     to.forEach(connection -> connection.peer().tell(new Peer.Send(frame, Optional.empty())));
   }
 

@@ -5,6 +5,9 @@ import akka.util.ByteString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.peer.budget.CostOwner;
+import org.alphadelta.actor.peer.budget.PeerMemory;
+import org.alphadelta.actor.peer.budget.WorkBudget;
 import org.alphadelta.actor.peer.socket.IdleDetector;
 import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.core.MonotonicClock;
@@ -18,6 +21,7 @@ import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeMessage;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.WireMessage;
 
 /**
@@ -53,11 +57,11 @@ final class PeerReader {
 
   private final RemotePeer other;
   private final Connection connection;
-  private final PeerBudgets budgets;
+  private final WorkBudget work;
   private final MonotonicClock clock;
   private final FrameReceiver receiver;
   private final MessageRouter router;
-  private final ReadGate gate = new ReadGate();
+  private final ReadGate gate;
   private final IdleDetector idle = new IdleDetector();
   private Optional<Runnable> unread = Optional.empty();
   private boolean stopped;
@@ -77,15 +81,17 @@ final class PeerReader {
   PeerReader(
       RemotePeer other,
       Connection connection,
-      PeerBudgets budgets,
+      PeerMemory.Holder memory,
+      WorkBudget work,
       MonotonicClock clock,
       Runnable memoryGranted) {
     this.other = other;
     this.connection = connection;
-    this.budgets = budgets;
+    this.work = work;
+    this.gate = new ReadGate(memory);
     this.clock = clock;
-    this.receiver = new FrameReceiver(budgets.memory(), other::holder, memoryGranted);
-    this.router = new MessageRouter(budgets.memory(), other::holder, memoryGranted, gate);
+    this.receiver = new FrameReceiver(memory, other::peerClass, other::isAwaited, memoryGranted);
+    this.router = new MessageRouter(memory, memoryGranted, gate);
   }
 
   /** Processes received bytes. {@code more} runs when the reader is ready for further bytes. */
@@ -143,12 +149,10 @@ final class PeerReader {
   void sending(SharedFrame frame) {
     FrameKind kind = frame.message().frameKind();
     receiver.asked(kind);
-    kind.question()
-        .ifPresent(
-            question -> {
-              gate.answered(question);
-              charge(frame.bytes().length() * Cost.BYTE_OF_ANSWER.toNanos());
-            });
+    kind.question().ifPresent(gate::answered);
+    if (kind.isAnswer()) {
+      charge(frame.bytes().length() * Cost.BYTE_OF_ANSWER.toNanos());
+    }
   }
 
   /**
@@ -182,6 +186,7 @@ final class PeerReader {
   /** Releases the memory of undelivered messages after the socket has closed. */
   void release() {
     receiver.takeLease().ifPresent(PeerMemory.Lease::release);
+    receiver.discard();
     router.dropWaiting();
   }
 
@@ -264,6 +269,9 @@ final class PeerReader {
    * send them any number of requests.
    */
   private long price(PeerMessage message, int bytes) {
+    if (message instanceof TunnelMessage.TunnelData && other.isOwnMachine()) {
+      return 0; // its origin has paid there, and must not slow down the other tunnels here
+    }
     if (other.isUntrustedInbound()) {
       return message.costNanos();
     }
@@ -278,7 +286,7 @@ final class PeerReader {
    */
   Duration spend(long workNanos) {
     CostOwner holder = other.holder();
-    return budgets.work().spend(holder.peerClass(), holder.account(), workNanos, clock.nanos());
+    return work.spend(holder.peerClass(), holder.account(), workNanos, clock.nanos());
   }
 
   private void charge(long workNanos) {

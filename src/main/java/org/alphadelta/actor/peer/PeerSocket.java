@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
+import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.actor.peer.socket.SocketLoop;
 import org.alphadelta.actor.peer.socket.TlsChannel;
 import org.alphadelta.actor.peer.socket.TlsRecords;
@@ -117,6 +118,13 @@ public final class PeerSocket {
     return channel.join() instanceof SocketChannel tcp
         ? Optional.ofNullable(tcp.socket().getRemoteSocketAddress())
         : Optional.empty();
+  }
+
+  /** If this is a tunnel, charges its buffered data to the peer instead of the relay. */
+  void chargeTunnelTo(CostOwner peer) {
+    if (channel.join() instanceof TunnelChannel tunnel) {
+      tunnel.belongTo(peer);
+    }
   }
 
   /** Returns whether {@link #write} may be called now. */
@@ -252,6 +260,8 @@ public final class PeerSocket {
     if (!closed) {
       closed = true;
       open.ifPresent(socket -> socket.tls().sendCloseAlert());
+      open = Optional.empty();
+      ahead = ByteString.emptyByteString();
       channel.thenAccept(PeerPort::close);
     }
   }

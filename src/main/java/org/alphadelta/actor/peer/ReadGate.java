@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.Limits;
 
 /**
  * Applies backpressure to a connection. Reading pauses while the peer is over its CPU budget or has
@@ -26,13 +28,29 @@ final class ReadGate {
    */
   static final int WINDOW_MESSAGES = 256;
 
+  /** The window while memory is short. It has room for a few votes and requests. */
+  static final int TIGHT_WINDOW_BYTES = 2 * 1024;
+
   private record Delivery(
-      ActorRef<?> recipient, FrameKind kind, int bytes, Optional<PeerMemory.Lease> lease) {}
+      ActorRef<?> recipient, FrameKind kind, int bytes, Optional<PeerMemory.Lease> lease) {
+    /** Returns the memory that the message takes outside a lease. */
+    long weight() {
+      return FrameWriter.FRAME_OVERHEAD_BYTES
+          + (bytes > Limits.UNASKED_BYTES ? 0 : (long) FrameReceiver.DECODED_FACTOR * bytes);
+    }
+  }
+
+  private final PeerMemory.Holder memory;
 
   private final Map<Long, Delivery> unhandled = new LinkedHashMap<>();
   private boolean paused;
   private long bytes;
   private long last;
+  private long weight;
+
+  ReadGate(PeerMemory.Holder memory) {
+    this.memory = memory;
+  }
 
   void pause() {
     paused = true;
@@ -54,7 +72,10 @@ final class ReadGate {
   long delivered(
       ActorRef<?> recipient, FrameKind kind, int size, Optional<PeerMemory.Lease> lease) {
     last++;
-    unhandled.put(last, new Delivery(recipient, kind, size, lease));
+    Delivery delivery = new Delivery(recipient, kind, size, lease);
+    unhandled.put(last, delivery);
+    weight += delivery.weight();
+    memory.setUnhandled(weight);
     bytes += size;
     return last;
   }
@@ -67,6 +88,8 @@ final class ReadGate {
     Delivery done = unhandled.remove(delivery);
     if (done != null) {
       bytes -= done.bytes();
+      weight -= done.weight();
+      memory.setUnhandled(weight);
       done.lease()
           .filter(
               lease -> unhandled.values().stream().noneMatch(d -> d.lease().equals(done.lease())))
@@ -104,7 +127,11 @@ final class ReadGate {
   }
 
   boolean isOpen() {
-    return !paused && bytes <= WINDOW_BYTES && unhandled.size() <= WINDOW_MESSAGES;
+    return !paused
+        && bytes <= WINDOW_BYTES
+        && unhandled.size() <= WINDOW_MESSAGES
+        && !memory.isClosed()
+        && (bytes <= TIGHT_WINDOW_BYTES || !memory.isTight());
   }
 
   /** Returns whether the receiving actors have handled all delivered messages. */

@@ -3,6 +3,7 @@ package org.alphadelta.actor.peer;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
 import org.alphadelta.actor.peer.budget.CostAccount;
+import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.HandshakeResult;
 import org.alphadelta.wire.PeerClass;
@@ -46,6 +47,16 @@ final class RemotePeer {
     return connection.map(PeerConnection::peerClass).orElse(PeerClass.UNTRUSTED);
   }
 
+  /** Returns whether consensus is waiting for a block from this peer. */
+  boolean isAwaited() {
+    return connection.filter(open -> open.standing().isAwaited()).isPresent();
+  }
+
+  /** Returns whether the peer is this node's sentry, or the validator that this node guards. */
+  boolean isOwnMachine() {
+    return connection.filter(open -> open.isOwnSentry() || open.isPrivatePeer()).isPresent();
+  }
+
   /** Returns whether this is an untrusted inbound peer. */
   boolean isUntrustedInbound() {
     return origin.side() == Side.LISTENER && peerClass() == PeerClass.UNTRUSTED;
@@ -59,12 +70,11 @@ final class RemotePeer {
   CostOwner holder() {
     Optional<PublicKey> account = connection.flatMap(PeerConnection::account);
     if (account.isPresent()) {
-      return new CostOwner(PeerClass.MEMBER, CostAccount.single(account.get()), peer);
+      return CostOwner.validator(account.get());
     }
     return peerClass() == PeerClass.UNTRUSTED
-        ? new CostOwner(PeerClass.UNTRUSTED, origin.account(), peer)
-        : new CostOwner(
-            PeerClass.PINNED, CostAccount.single(connection.orElseThrow().nodeKey()), peer);
+        ? new CostOwner(PeerClass.UNTRUSTED, origin.account())
+        : new CostOwner(PeerClass.PINNED, CostAccount.single(connection.orElseThrow().nodeKey()));
   }
 
   /** Records the completed handshake and returns the established connection. */

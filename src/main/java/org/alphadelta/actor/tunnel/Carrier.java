@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.TunnelMessage;
@@ -87,17 +88,13 @@ final class Carrier {
   /** The half of a tunnel that faces the neighbor. */
   final class Leg extends Half {
     private final long id;
-    private final PublicKey opener;
+    final PeerMemory.Holder memory;
     private int inFlight;
     private int uncredited;
 
     private Leg(long id, PublicKey opener) {
       this.id = id;
-      this.opener = opener;
-    }
-
-    PublicKey opener() {
-      return opener;
+      this.memory = tunnels.memoryOf(this, opener);
     }
 
     void received(Bytes content) {
@@ -105,8 +102,10 @@ final class Carrier {
       if (queuedWeight() + uncredited + weight > TunnelMessage.WINDOW_BYTES) {
         end(Cause.VIOLATION);
       } else {
-        tunnels.countBacklog(weight);
-        enqueue(content);
+        memory.addBuffered(weight);
+        if (!memory.isClosed()) {
+          enqueue(content);
+        }
       }
     }
 
@@ -147,7 +146,7 @@ final class Carrier {
 
     @Override
     void dataTaken(int weight) {
-      tunnels.countBacklog(-weight);
+      memory.addBuffered(-weight);
       uncredited += weight;
       if (uncredited >= TunnelMessage.WINDOW_BYTES / 4) {
         tell(new TunnelCredit(id, uncredited));
@@ -157,7 +156,7 @@ final class Carrier {
 
     @Override
     void ended(Cause cause) {
-      tunnels.countBacklog(-queuedWeight());
+      memory.close();
       ready.remove(this);
       if (legs.remove(id, this)) {
         tell(new TunnelClose(id, cause));

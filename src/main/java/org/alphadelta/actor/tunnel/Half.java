@@ -60,6 +60,10 @@ abstract sealed class Half permits Carrier.Leg, TunnelChannel {
     return content;
   }
 
+  final Half other() {
+    return other;
+  }
+
   final boolean hasEnded() {
     return ended;
   }
@@ -69,6 +73,9 @@ abstract sealed class Half permits Carrier.Leg, TunnelChannel {
     if (!ended) {
       ended = true;
       onEnd.run();
+      if (cause != Cause.ENDED) {
+        queue.clear();
+      }
       ended(cause);
       other.end(cause);
     }

@@ -3,6 +3,8 @@ package org.alphadelta.actor.tunnel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import org.alphadelta.actor.peer.budget.CostOwner;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.wire.TunnelMessage.Cause;
 import org.alphadelta.wire.TunnelMessage.TunnelData;
@@ -15,6 +17,7 @@ public final class TunnelChannel extends Half implements ByteChannel {
   private Runnable onReady = () -> {};
   private boolean wantsToRead;
   private boolean wantsToWrite;
+  private int handshakeBytes;
   private Cause cause = Cause.ENDED;
 
   TunnelChannel(Object lock) {
@@ -32,6 +35,25 @@ public final class TunnelChannel extends Half implements ByteChannel {
       onReady = ready;
       wakeIfReady();
     }
+  }
+
+  /** Charges the buffers of the connection to the relay, until the handshake names their owner. */
+  void chargeHandshake() {
+    handshakeBytes = PeerMemory.CONNECTION_BYTES;
+    memory().addBuffered(handshakeBytes);
+  }
+
+  /** Charges the received data to the peer at the other end, which has completed its handshake. */
+  public void belongTo(CostOwner peer) {
+    synchronized (lock) {
+      memory().addBuffered(-handshakeBytes);
+      handshakeBytes = 0;
+      memory().belongTo(peer);
+    }
+  }
+
+  private PeerMemory.Holder memory() {
+    return ((Carrier.Leg) other()).memory;
   }
 
   private void wakeIfReady() {

@@ -1,14 +1,13 @@
 package org.alphadelta.actor.tunnel;
 
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import org.alphadelta.actor.peer.budget.CostOwner;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.TunnelMessage;
@@ -25,23 +24,22 @@ import org.alphadelta.wire.TunnelMessage.TunnelOpen;
  */
 public final class Tunnels {
 
-  /** The weight of received data that all tunnels together may hold. */
-  static final int MAX_BACKLOG_BYTES = 32 << 20;
-
   private final MonotonicClock clock;
+  private final PeerMemory memory;
   private final BiConsumer<Neighbor, TunnelChannel> accepted;
   private final Map<Neighbor, Carrier> carriers = new HashMap<>();
   private final TunnelQuota quota = new TunnelQuota();
   private Neighbors neighbors = Neighbors.NONE;
-  private long backlogBytes;
 
   /**
    * Creates the tunnels of a node.
    *
    * @param accepted takes each tunnel that ends here, with its last relay; it must not block
    */
-  public Tunnels(MonotonicClock clock, BiConsumer<Neighbor, TunnelChannel> accepted) {
+  public Tunnels(
+      MonotonicClock clock, PeerMemory memory, BiConsumer<Neighbor, TunnelChannel> accepted) {
     this.clock = clock;
+    this.memory = memory;
     this.accepted = accepted;
   }
 
@@ -78,10 +76,7 @@ public final class Tunnels {
       case TunnelOpen open ->
           admit(from, open)
               .ifPresent(cause -> from.send(new TunnelClose(open.id(), cause), () -> {}));
-      case TunnelData data -> {
-        leg(from, data.id()).ifPresent(leg -> leg.received(data.content()));
-        shedBacklog();
-      }
+      case TunnelData data -> leg(from, data.id()).ifPresent(leg -> leg.received(data.content()));
       case TunnelCredit credit ->
           leg(from, credit.id()).ifPresent(leg -> leg.credited(credit.bytes()));
       case TunnelClose close -> leg(from, close.id()).ifPresent(leg -> leg.closed(close.cause()));
@@ -114,6 +109,7 @@ public final class Tunnels {
             : carrier(any(onward)).open(key.account(), key.target(), false);
     Half.join(carrier(from).add(open.id(), key.account()), next, () -> quota.release(key));
     if (next instanceof TunnelChannel channel) {
+      channel.chargeHandshake();
       accepted.accept(from, channel);
     }
     return Optional.empty();
@@ -124,23 +120,13 @@ public final class Tunnels {
     return choices.get(ThreadLocalRandom.current().nextInt(choices.size()));
   }
 
-  void countBacklog(int weight) {
-    backlogBytes += weight;
+  /** Returns the memory for the data that a leg receives. The budget may end the tunnel. */
+  PeerMemory.Holder memoryOf(Carrier.Leg leg, PublicKey opener) {
+    return memory.tunnel(CostOwner.validator(opener), () -> evict(leg));
   }
 
-  /** Ends the fullest tunnels of the opener whose tunnels hold the most, until the rest fits. */
-  private void shedBacklog() {
-    while (backlogBytes > MAX_BACKLOG_BYTES) {
-      Map<PublicKey, List<Carrier.Leg>> byOpener =
-          carriers.values().stream()
-              .flatMap(carrier -> carrier.legs().stream())
-              .collect(Collectors.groupingBy(Carrier.Leg::opener));
-      List<Carrier.Leg> heaviest =
-          Collections.max(
-              byOpener.values(),
-              Comparator.comparingInt(legs -> legs.stream().mapToInt(Half::queuedWeight).sum()));
-      Collections.max(heaviest, Comparator.comparingInt(Half::queuedWeight)).end(Cause.BACKLOG);
-    }
+  private synchronized void evict(Carrier.Leg leg) {
+    leg.end(Cause.BACKLOG);
   }
 
   private Optional<Carrier.Leg> leg(Neighbor neighbor, long id) {

@@ -145,6 +145,13 @@ public enum ConditionCode implements Labeled {
       "This machine's clock differs by more than 10 s from the clocks of most connected"
           + " validators, which are more than a third of the committee.",
       "Synchronize this machine's clock; 'timedatectl' shows its state."),
+  SHARE_EXHAUSTED(
+      WARNING,
+      0,
+      0,
+      "resources",
+      "Within the last minute, a validator has exhausted its share of this node's memory or connection slots.",
+      "Tell that validator's operator: its node floods this one, or its link is too slow."),
   SENTRY_DOWN(
       WARNING,
       10,

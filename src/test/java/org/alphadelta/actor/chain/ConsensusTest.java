@@ -21,6 +21,7 @@ import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.NoPeers;
 import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
@@ -35,6 +36,7 @@ import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -151,6 +153,19 @@ class ConsensusTest extends ActorSystemTest {
     consensus.tell(new Consensus.Start(7, Actors.committee(1, 0)));
 
     assertThat(mempool.expectMessageClass(Mempool.Gather.class).height()).isEqualTo(7);
+  }
+
+  @Test
+  void reservesMemoryOnlyForTheCurrentProposer() {
+    List<PeerConnection> members =
+        Stream.of(2, 3, 4).map(n -> member(n).connects().connection).toList();
+    for (long height = 1; height <= 4; height++) {
+      consensus.tell(new Consensus.Start(height, FOUR));
+      standing();
+      PublicKey proposer = Proposers.ROTATING.proposer(height, 0, FOUR);
+      assertThat(members)
+          .allMatch(peer -> peer.standing().isAwaited() == peer.keys().contains(proposer));
+    }
   }
 
   @Test

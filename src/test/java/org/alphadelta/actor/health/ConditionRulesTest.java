@@ -50,7 +50,8 @@ class ConditionRulesTest {
                 with(
                     observer,
                     "peers",
-                    new Facts.Peers(1, Set.of(), 1, List.of(), Set.of(), Facts.Sentries.FINE))))
+                    new Facts.Peers(
+                        1, Set.of(), 1, List.of(), Set.of(), Facts.Sentries.FINE, List.of()))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
     assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0, 0, Optional.empty())))))

@@ -58,7 +58,8 @@ public final class SampleFacts {
           Optional.empty(),
           Facts.Joining.DONE,
           List.of(ALPHA),
-          new Facts.Peers(3, Set.of(v(2), v(3), v(4)), 3, List.of(), Set.of(), Facts.Sentries.FINE),
+          new Facts.Peers(
+              3, Set.of(v(2), v(3), v(4)), 3, List.of(), Set.of(), Facts.Sentries.FINE, List.of()),
           new Facts.Upgrades(
               100,
               List.of(),
@@ -83,7 +84,7 @@ public final class SampleFacts {
       new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
 
   static final Facts.Peers NO_PEERS =
-      new Facts.Peers(0, Set.of(), 3, List.of(), Set.of(), Facts.Sentries.FINE);
+      new Facts.Peers(0, Set.of(), 3, List.of(), Set.of(), Facts.Sentries.FINE, List.of());
 
   static final AwaitedAccounts AWAITED =
       new AwaitedAccounts(
@@ -180,6 +181,8 @@ public final class SampleFacts {
       case HEAP_LOW -> machine("heap", new Usage(91, 100));
       case FILE_DESCRIPTORS_LOW -> machine("descriptors", new Usage(91, 100));
       case CLOCK_WRONG -> chain("clockAheadMillis", -10_001L);
+      case SHARE_EXHAUSTED ->
+          with(HEALTHY, "peers", with(HEALTHY.peers(), "exhausted", List.of(v(4))));
       case SENTRY_DOWN ->
           with(
               HEALTHY,

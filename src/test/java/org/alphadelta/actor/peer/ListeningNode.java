@@ -175,9 +175,13 @@ public final class ListeningNode implements AutoCloseable {
   }
 
   public List<PeerConnection> connections() {
+    return report().all();
+  }
+
+  public Peers.Connections report() {
     TestProbe<Peers.Connections> answer = kit.createTestProbe();
     peers.tell(new Peers.Connected(answer.getRef()));
-    return answer.receiveMessage(PATIENCE).all();
+    return answer.receiveMessage(PATIENCE);
   }
 
   /** Returns the next event of this type, skipping others. */

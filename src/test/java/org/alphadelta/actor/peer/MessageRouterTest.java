@@ -6,7 +6,6 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.FakePeer;
-import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -33,12 +32,11 @@ class MessageRouterTest {
   private final TestInbox<PeerConnection.Event> mempool = TestInbox.create("mempool");
   private final TestInbox<PeerConnection.Event> search = TestInbox.create("search");
   private final TestInbox<PeerConnection.Event> store = TestInbox.create("genesis-store");
-  private final PeerMemory memory = new PeerMemory(Limits.BLOCKS_RESPONSE_BYTES + 10, () -> 0);
-  private final ReadGate gate = new ReadGate();
+  private final SmallBudget budget = new SmallBudget(Limits.BLOCKS_RESPONSE_BYTES + 10);
+  private final ReadGate gate = new ReadGate(budget.holder);
   private int found;
-  private final CostOwner holder =
-      new CostOwner(PeerClass.UNTRUSTED, CostAccount.single("peer"), connection.peer());
-  private final MessageRouter router = new MessageRouter(memory, () -> holder, () -> found++, gate);
+
+  private final MessageRouter router = new MessageRouter(budget.holder, () -> found++, gate);
   private long last;
 
   private static Recipient<?> recipient(
@@ -98,11 +96,11 @@ class MessageRouterTest {
     PeerMessage chunk = new StateMessage.ChunkRequest(part, part);
     router.route(connection, arrived(chunk));
     assertThat(store.hasMessages()).isFalse();
-    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isZero();
+    assertThat(budget.leased()).isZero();
     gate.handled(1);
     router.routeWaiting(connection);
     store.expectMessage(received(chunk));
-    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isPositive();
+    assertThat(budget.leased()).isPositive();
   }
 
   @Test
@@ -117,7 +115,7 @@ class MessageRouterTest {
     assertThat(mempool.hasMessages()).isTrue();
     router.dropWaiting();
     gate.answered(FrameKind.BLOCKS_REQUEST);
-    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isZero();
+    assertThat(budget.leased()).isZero();
   }
 
   @Test
@@ -147,6 +145,6 @@ class MessageRouterTest {
     router.open(List.of(recipient(Destination.GENESIS_STORE, store)));
     said(ALPHA);
     assertThat(store.hasMessages()).isFalse();
-    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isZero();
+    assertThat(budget.leased()).isZero();
   }
 }

@@ -44,20 +44,20 @@ class PeerHeapTest {
     void write() throws IOException;
   }
 
-  /** The node may hold two pools of 20 MiB, while the peers announce 28 frames of 4 MiB. */
+  /** Members may hold 20 MiB, while they announce 24 full blocks. */
   @Test
   void unfinishedFramesOfMembersTakeNoMoreThanTheirPartAndVotesArrive() throws Exception {
     long before = heldBytes();
-    for (int i = 0; i < 28; i++) {
+    for (int i = 0; i < 24; i++) {
       Dialer member = node.member(1 + i % 3);
       writes(
-          () -> member.begin(FrameKind.PROPOSAL, Limits.PROPOSAL_MESSAGE_BYTES, 3 * 1024 * 1024),
+          () -> member.begin(FrameKind.PROPOSAL, Limits.PROPOSAL_MESSAGE_BYTES, 2 * 1024 * 1024),
           Duration.ofMillis(300));
     }
     Dialer honest = node.member(4);
     honest.send(BLOCKS);
     assertThat(node.next(PeerConnection.Received.class).message()).isEqualTo(BLOCKS);
-    assertThat(heldBytes() - before).isLessThan(2 * ListeningNode.SMALL_HEAP.part());
+    assertThat(heldBytes() - before).isLessThan(20L << 20);
   }
 
   /** The rest stays in the buffers of the senders, which are not this node's. */
@@ -88,8 +88,7 @@ class PeerHeapTest {
         .atMost(ListeningNode.PATIENCE)
         .pollInterval(Duration.ofSeconds(1))
         .until(() -> last.getAndSet(written.get()) == written.get());
-    assertThat(heldBytes() - before)
-        .isLessThan((long) node.dialers.size() * HeapShare.CONNECTION_BYTES);
+    assertThat(heldBytes() - before).isLessThan((long) node.dialers.size() * 256 * 1024);
   }
 
   /** Writes on a thread of its own, because the other side may not read. */

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 class PeerReaderTest {
   private final List<Duration> pauses = new ArrayList<>();
 
-  private final PeerBudgets budgets =
-      new PeerBudgets(new PeerMemory(1 << 30, () -> 0), new WorkBudget());
+  private final WorkBudget work = new WorkBudget();
   private final PeerReader reader = connection();
 
   /** Returns another connection of the same untrusted peer. */
@@ -57,7 +56,8 @@ class PeerReaderTest {
           @Override
           public void close(GoodbyeReason reason, String text) {}
         },
-        budgets,
+        new SmallBudget(1 << 30).holder,
+        work,
         () -> 0,
         () -> {});
   }

@@ -125,19 +125,19 @@ class PeerSocketTest {
 
     awaitRest();
     node.chain.expectNoMessage(Duration.ZERO);
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < 4; i++) {
       member.read(GenesisMessage.ParametersResponse.class);
     }
     node.next(PeerConnection.Received.class);
   }
 
-  /** Sends a file eight times, which is more than the buffers of both sockets hold. */
+  /** Sends a file four times, which is more than the buffers of both sockets hold. */
   private PeerMessage fillTheSockets() {
     byte[] content = new byte[Limits.PARAMETERS_BYTES];
     new Random(1).nextBytes(content);
     PeerMessage file =
         new GenesisMessage.ParametersResponse(Cid.ofContent(Bytes.EMPTY), Bytes.of(content));
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < 4; i++) {
       connection.send(file);
     }
     awaitRest();
@@ -148,7 +148,7 @@ class PeerSocketTest {
   void resumesWritingWhenThePeerReads() throws IOException {
     PeerMessage file = fillTheSockets();
 
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < 4; i++) {
       assertThat(member.read(GenesisMessage.ParametersResponse.class).equals(file)).isTrue();
     }
   }

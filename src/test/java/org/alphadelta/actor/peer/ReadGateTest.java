@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
-import org.alphadelta.actor.peer.budget.CostAccount;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Test;
 
 class ReadGateTest {
   private static final ActorRef<String> ONE = TestInbox.<String>create("one").getRef();
   private static final ActorRef<String> OTHER = TestInbox.<String>create("other").getRef();
 
-  private final PeerMemory memory = new PeerMemory(1_000, () -> 0);
-  private final ReadGate gate = new ReadGate();
+  private final SmallBudget budget = new SmallBudget(1_000);
+  private final ReadGate gate = new ReadGate(budget.holder);
 
   private long delivered(ActorRef<?> recipient, int bytes) {
     return gate.delivered(recipient, FrameKind.VOTE, bytes, Optional.empty());
@@ -65,18 +64,27 @@ class ReadGateTest {
 
   @Test
   void memoryIsReleasedByTheLastRecipient() {
-    CostOwner holder =
-        new CostOwner(
-            PeerClass.UNTRUSTED,
-            CostAccount.single("x"),
-            TestInbox.<Peer.Command>create().getRef());
-    Optional<PeerMemory.Lease> lease = Optional.of(memory.forFrame(holder, 700, () -> {}));
+
+    Optional<PeerMemory.Lease> lease =
+        Optional.of(budget.holder.forFrame(700, () -> false, () -> {}));
     long first = gate.delivered(ONE, FrameKind.ATTESTATIONS, 1, lease);
     long second = gate.delivered(OTHER, FrameKind.ATTESTATIONS, 1, lease);
     gate.handled(first);
-    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isEqualTo(700);
+    assertThat(budget.leased()).isEqualTo(700);
     gate.handled(second);
-    assertThat(memory.used(PeerMemory.Part.UNTRUSTED)).isZero();
+    assertThat(budget.leased()).isZero();
+  }
+
+  @Test
+  void unhandledMessagesAreChargedAndTheWindowShrinksWhileMemoryIsShort() {
+    long delivery = delivered(ONE, 10_000);
+    assertThat(budget.memory.usedBytes()).isGreaterThan(40_000);
+    assertThat(gate.isOpen()).isTrue();
+    budget.holder.addBuffered(3 << 20);
+    assertThat(gate.isOpen()).isFalse();
+    gate.handled(delivery);
+    assertThat(gate.isOpen()).isTrue();
+    assertThat(budget.memory.usedBytes()).isEqualTo(3 << 20);
   }
 
   @Test

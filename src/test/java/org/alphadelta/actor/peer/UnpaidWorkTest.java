@@ -13,6 +13,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -71,15 +72,15 @@ class UnpaidWorkTest {
   }
 
   @Test
-  void pongsThatNobodyReadsDoNotPileUp() throws IOException {
-    for (int i = 0; i < 8; i++) {
-      connection.send(file(Limits.PARAMETERS_BYTES)); // fills the buffers of both sockets
+  void framesThatNobodyReadsDoNotPileUp() throws IOException {
+    connection.send(file(Limits.PARAMETERS_BYTES));
+    // More than the sockets take, in frames that are too small for a lease.
+    for (int i = 0; i < 400; i++) {
+      connection.send(file(50_000));
     }
-    String ping = Frames.encode(new PeerMessage.Ping(1)).hex();
-
-    outsider.write(Bytes.ofHex(ping.repeat(4 * FrameWriter.MAX_UNTRUSTED_FRAMES)).toArray());
-
     node.next(PeerConnection.Closed.class);
+    assertThat(connection.standing().departure())
+        .isEqualTo(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
   }
 
   @ParameterizedTest

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.alphadelta.actor.peer.HeapShare;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.TunnelMessage.Cause;
@@ -30,7 +32,9 @@ class TunnelsTest {
   private final List<FakeNeighbor> all = new ArrayList<>(List.of(liar, honest, target));
   private final Neighbors neighbors = new Neighbors(all, Set.of(v(1)));
   private long nowMillis;
-  private final Tunnels tunnels = new Tunnels(() -> nowMillis * 1_000_000, (relay, channel) -> {});
+  private final PeerMemory memory = new HeapShare(168L << 20, 40, 64).budget(() -> 0);
+  private final Tunnels tunnels =
+      new Tunnels(() -> nowMillis * 1_000_000, memory, (relay, channel) -> {});
   private final TunnelPlan plan = new TunnelPlan(tunnels);
 
   TunnelsTest() {
@@ -178,7 +182,7 @@ class TunnelsTest {
   void aFullRelayDropsTheTunnelsOfTheHeaviestOpener() {
     opens(honest, 1, 1);
     sends(honest, 1, FRAMES_PER_WINDOW);
-    for (int i = 0; i < Tunnels.MAX_BACKLOG_BYTES / (4 * FULL.length()); i++) {
+    for (int i = 0; i < (16 << 20) / (4 * FULL.length()); i++) {
       nowMillis += 100;
       opens(liar, 2L * i + 1, 1);
       sends(liar, 2L * i + 1, 4);

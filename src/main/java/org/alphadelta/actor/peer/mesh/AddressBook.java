@@ -312,9 +312,10 @@ final class AddressBook {
    */
   void classify(PeerConnection peer, Stream<PublicKey> proven) {
     List<PublicKey> keys = served.ranked(proven);
-    List<PublicKey> memberKeys = keys.stream().filter(served::isMember).toList();
+    List<PublicKey> memberKeys = keys.stream().filter(key -> served.isMember(key, peer)).toList();
     PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.UNTRUSTED;
     peer.standing().configured(other == PeerClass.PINNED);
+    peer.standing().aliases(served.aliases());
     classifySentry(peer);
     peer.standing()
         .become(
@@ -344,7 +345,7 @@ final class AddressBook {
                     endpoint.sentries().stream()
                         .anyMatch(sentry -> sentry.nodeKey().equals(peer.nodeKey())))
             .map(Endpoint::validator)
-            .filter(served::isMember)
+            .filter(key -> served.isMember(key, peer))
             .distinct()
             .toList();
     peer.standing()

@@ -24,6 +24,7 @@ import org.alphadelta.wire.Scope;
  *   <li>Committee members, their sentries and configured peers always get a slot, and may evict
  *       untrusted peers. If they need more than three quarters of the slots, the number of slots
  *       grows.
+ *   <li>No validator gets more than {@link #MAX_PER_VALIDATOR} slots for one chain pair.
  *   <li>Some slots are reserved for joiners, which are nodes that still need the genesis.
  *   <li>An IP range or subnet may use only a fraction of the slots.
  *   <li>When all slots are taken, the oldest untrusted connection is evicted after a grace period,
@@ -40,6 +41,9 @@ record ConnectionSlots(PublicKey self, int limit) {
    * limit a single committee member could take every connection slot.
    */
   static final int RESERVED_PER_VALIDATOR = 3;
+
+  /** The most connections of one validator for one chain pair, even if slots are free. */
+  static final int MAX_PER_VALIDATOR = 8;
 
   /**
    * The time after connecting during which an untrusted peer cannot lose its connection slot to
@@ -76,7 +80,7 @@ record ConnectionSlots(PublicKey self, int limit) {
     /** Returns the key for which the connection may use a reserved slot, if any. */
     private Optional<PublicKey> owner() {
       return switch (connection.peerClass()) {
-        case MEMBER -> connection.member();
+        case MEMBER -> connection.account();
         case PINNED -> Optional.of(connection.nodeKey());
         case UNTRUSTED ->
             Optional.of(connection.nodeKey())
@@ -133,6 +137,12 @@ record ConnectionSlots(PublicKey self, int limit) {
     if (newcomer.isUntrusted()) {
       return allocateToUntrusted(newcomer, others, evictions);
     }
+    if (exceedsQuota(newcomer, others)) {
+      Optional<Slot> dead =
+          siblings(newcomer, others).filter(slot -> slot.connection().isLost()).findFirst();
+      return taken(
+          newcomer, dead, evictions, "another connection of this validator needs the slot");
+    }
     if (hasFree(newcomer, others)) {
       return new Allocation(true, evictions);
     }
@@ -148,6 +158,19 @@ record ConnectionSlots(PublicKey self, int limit) {
                         .thenComparing(Slot::sinceMillis))
             : Optional.empty();
     return taken(newcomer, giving, evictions, "a committee member needs the slot");
+  }
+
+  /** Returns whether the owner of a new connection already has all that it may have. */
+  static boolean exceedsQuota(Slot newcomer, Collection<Slot> others) {
+    return !newcomer.isUntrusted() && siblings(newcomer, others).count() >= MAX_PER_VALIDATOR;
+  }
+
+  private static Stream<Slot> siblings(Slot of, Collection<Slot> others) {
+    return others.stream()
+        .filter(
+            slot ->
+                slot.owner().equals(of.owner())
+                    && slot.connection().pair().equals(of.connection().pair()));
   }
 
   private Allocation allocateToUntrusted(

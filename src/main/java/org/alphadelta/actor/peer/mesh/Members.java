@@ -1,8 +1,10 @@
 package org.alphadelta.actor.peer.mesh;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.PublicKey;
@@ -18,16 +20,22 @@ import org.alphadelta.ledger.ChainHead;
  * @param keys that committee, then Delta's, then the incoming key of a scheduled change, then the
  *     keys that have left Alpha and that Delta has yet to reach
  * @param retired the keys that validator changes have taken off both chains
+ * @param aliases for each earlier or scheduled key of a validator, its key in {@code committee}
  */
-public record Members(Committee committee, List<PublicKey> keys, Set<PublicKey> retired) {
+public record Members(
+    Committee committee,
+    List<PublicKey> keys,
+    Set<PublicKey> retired,
+    Map<PublicKey, PublicKey> aliases) {
   public Members {
     keys = List.copyOf(keys);
     retired = Set.copyOf(retired);
+    aliases = Map.copyOf(aliases);
   }
 
   /** Returns the members of chains that both have this committee and no known change. */
   public static Members of(Committee committee) {
-    return new Members(committee, committee.keys(), Set.of());
+    return new Members(committee, committee.keys(), Set.of(), Map.of());
   }
 
   /** Returns the members after these blocks. {@code delta} is empty until that chain is open. */
@@ -41,17 +49,34 @@ public record Members(Committee committee, List<PublicKey> keys, Set<PublicKey> 
         (delta.get().departed(key) ? retired : keys).add(key);
       }
     }
-    return new Members(alpha.lastBeforeSplit(), List.copyOf(keys), retired);
+    return new Members(alpha.lastBeforeSplit(), List.copyOf(keys), retired, aliases(alpha, keys));
+  }
+
+  private static Map<PublicKey, PublicKey> aliases(ChainHead alpha, Set<PublicKey> keys) {
+    Map<PublicKey, PublicKey> aliases = new HashMap<>();
+    for (PublicKey key : keys) {
+      alpha.committees().leftAfter(key).stream()
+          .mapToObj(height -> alpha.committees().at(height).id(key))
+          .flatMap(id -> alpha.lastBeforeSplit().key(id).stream())
+          .filter(current -> !current.equals(key))
+          .forEach(current -> aliases.put(key, current));
+    }
+    application(alpha)
+        .ifPresent(next -> next.rotates().ifPresent(current -> aliases.put(next.key(), current)));
+    return aliases;
   }
 
   /** Returns the key with which Alpha's scheduled change extends the committee, if any. */
   public static Optional<PublicKey> incoming(ChainHead alpha) {
+    return application(alpha).map(Application::key);
+  }
+
+  private static Optional<Application> application(ChainHead alpha) {
     return alpha
         .state()
         .governance()
         .changes()
         .scheduled()
-        .flatMap(scheduled -> scheduled.change().incoming())
-        .map(Application::key);
+        .flatMap(scheduled -> scheduled.change().incoming());
   }
 }

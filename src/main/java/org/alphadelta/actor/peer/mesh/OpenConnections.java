@@ -13,6 +13,8 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.actor.peer.budget.CostOwner;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
@@ -31,6 +33,7 @@ final class OpenConnections {
   private final AddressBook book;
   private final KnownHosts hosts;
   private final PeerRoster roster;
+  private final PeerMemory memory;
   private final Consumer<ActorRef<Peer.Command>> evicted;
   private final ConnectionSlots slots;
   private final Map<ActorRef<Peer.Command>, ConnectionSlots.Slot> connections =
@@ -45,11 +48,13 @@ final class OpenConnections {
       AddressBook book,
       KnownHosts hosts,
       PeerRoster roster,
+      PeerMemory memory,
       Consumer<ActorRef<Peer.Command>> evicted) {
     this.settings = settings;
     this.book = book;
     this.hosts = hosts;
     this.roster = roster;
+    this.memory = memory;
     this.evicted = evicted;
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
   }
@@ -76,7 +81,7 @@ final class OpenConnections {
       return false;
     }
     ConnectionSlots.Slot slot = slot(connection);
-    ConnectionSlots.Allocation allocation = slots.allocate(slot, connections.values());
+    ConnectionSlots.Allocation allocation = allocate(slot);
     if (allocation.stays()) {
       // Before the evictions, so that a peer whose connection is replaced does not leave.
       roster.opened(connection);
@@ -124,8 +129,8 @@ final class OpenConnections {
   }
 
   /**
-   * Classifies an open connection again. A former member must now compete for its slot. Returns
-   * whether the connection stays open.
+   * Classifies an open connection again. It competes for its slot in its new class. Returns whether
+   * the connection stays open.
    */
   private boolean reclassify(PeerConnection connection, Stream<PublicKey> proven) {
     if (!connections.containsKey(connection.peer())) {
@@ -136,18 +141,24 @@ final class OpenConnections {
     if (wasMember == connection.member().isPresent()) {
       return true;
     }
-    if (!wasMember) {
-      return !movesToMembersThread(connection);
+    if (!wasMember && movesToMembersThread(connection)) {
+      return false;
     }
     hosts.renew(now());
     ConnectionSlots.Slot slot = slot(connection);
-    ConnectionSlots.Allocation allocation =
-        slots.allocate(
-            slot,
-            connections.values().stream().filter(s -> !s.connection().equals(connection)).toList());
+    ConnectionSlots.Allocation allocation = allocate(slot);
     connections.put(connection.peer(), slot);
     evict(allocation);
     return allocation.stays();
+  }
+
+  private ConnectionSlots.Allocation allocate(ConnectionSlots.Slot slot) {
+    List<ConnectionSlots.Slot> others =
+        slots().stream().filter(other -> !other.connection().equals(slot.connection())).toList();
+    if (ConnectionSlots.exceedsQuota(slot, others)) {
+      slot.connection().account().map(CostOwner::validator).ifPresent(memory::exhaustedBy);
+    }
+    return slots.allocate(slot, others);
   }
 
   /** Asks a member or a sentry to reconnect if it shares the thread of untrusted peers. */

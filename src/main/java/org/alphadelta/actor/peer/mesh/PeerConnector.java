@@ -21,7 +21,6 @@ import org.alphadelta.actor.peer.Dialing;
 import org.alphadelta.actor.peer.HandshakeFactory;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerBudgets;
-import org.alphadelta.actor.peer.PeerMemory;
 import org.alphadelta.actor.peer.PeerPort;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.PeerSocket;
@@ -29,6 +28,7 @@ import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.actor.peer.budget.Bans;
 import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.actor.peer.budget.Handshakes;
+import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.actor.peer.budget.WorkBudget;
 import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.actor.tunnel.TunnelChannel;
@@ -77,9 +77,11 @@ final class PeerConnector {
       ServedPairs served,
       KnownHosts hosts) {
     ActorRef<Peers.Command> peers = context.getSelf();
+    this.budgets = new PeerBudgets(settings.memory().budget(settings.ticks()), new WorkBudget());
     this.tunnels =
         new Tunnels(
             settings.ticks(),
+            budgets.memory(),
             (relay, channel) -> peers.tell(new Peers.TunnelAccepted(relay, channel)));
     this.context = context;
     this.settings = settings;
@@ -87,9 +89,7 @@ final class PeerConnector {
     this.served = served;
     this.hosts = hosts;
     this.handshakes = new Handshakes<>(settings.ticks().millis());
-    this.budgets =
-        new PeerBudgets(
-            new PeerMemory(settings.memory().part(), settings.ticks()), new WorkBudget());
+
     for (String loop : List.of(MEMBERS_DISPATCHER, UNTRUSTED_DISPATCHER)) {
       // Start the socket loops now, because they need file descriptors that may run out later.
       context
@@ -135,15 +135,7 @@ final class PeerConnector {
         .forEach(
             peer ->
                 peer.tell(new Peer.Close(GoodbyeReason.SLOT_NEEDED, "the handshake is too slow")));
-    budgets
-        .memory()
-        .slowest()
-        .ifPresent(
-            peer ->
-                peer.tell(
-                    new Peer.Close(
-                        GoodbyeReason.MISBEHAVED,
-                        "the transfer is too slow and holds memory that other peers need")));
+    budgets.memory().tick();
     if (alive < slots + 2 * Handshakes.MAX) {
       handshakes.next(now()).ifPresent(connection -> begin(connection, false));
     }
@@ -165,6 +157,10 @@ final class PeerConnector {
             hosts.isKnown(range) ? MEMBERS_DISPATCHER : UNTRUSTED_DISPATCHER,
             Optional.empty());
     handshakes.begun(peer, known, now());
+  }
+
+  PeerMemory memory() {
+    return budgets.memory();
   }
 
   Tunnels tunnels() {

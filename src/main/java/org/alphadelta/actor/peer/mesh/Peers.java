@@ -130,12 +130,15 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    *     runs; empty if the node runs no chains yet
    * @param foreign for each configured peer that has refused this node's network or genesis, what
    *     it claims to run
+   * @param exhausted the validators that have recently exhausted their share of memory or
+   *     connections
    */
   public record Connections(
       List<PeerConnection> all,
       Map<PublicKey, Long> sinceMillis,
       Optional<UpgradeAnnouncements> upgrade,
-      List<String> foreign) {
+      List<String> foreign,
+      List<PublicKey> exhausted) {
     public Connections {
       all = List.copyOf(all);
       sinceMillis = Map.copyOf(sinceMillis);
@@ -215,7 +218,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.tunnels = connector.tunnels();
     this.tunnelPlan = new TunnelPlan(tunnels);
     this.roster = new PeerRoster(settings.clock(), this::changed);
-    this.open = new OpenConnections(settings, book, hosts, roster, this::hungUp);
+    this.open =
+        new OpenConnections(settings, book, hosts, roster, connector.memory(), this::hungUp);
     this.stale = new StaleNodes(settings.nodeKey());
     this.unreachable =
         new UnreachablePeers(settings.peers().keySet(), open::isReached, LogCode::log);
@@ -251,7 +255,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                       open.all(),
                       roster.sinceMillis(),
                       served.announcements(open.all()),
-                      unreachable.foreign()));
+                      unreachable.foreign(),
+                      connector.memory().exhausted().stream().filter(served::isMember).toList()));
       case EndpointsSigned(var signed) -> {
         gossip.own().signed(signed, now());
         AddressGossip.tell(open.all(), signed.results());

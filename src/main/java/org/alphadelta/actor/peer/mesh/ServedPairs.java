@@ -49,6 +49,7 @@ final class ServedPairs {
   private final Map<PublicKey, Integer> ranks = new HashMap<>();
 
   private final Set<PublicKey> retired = new HashSet<>();
+  private Map<PublicKey, PublicKey> aliases = Map.of();
   private final NetworkId pinned;
 
   /**
@@ -79,6 +80,9 @@ final class ServedPairs {
    */
   void follow(GenesisPairId pair, Members now) {
     members.put(pair, now);
+    Map<PublicKey, PublicKey> all = new HashMap<>();
+    members.values().forEach(one -> all.putAll(one.aliases()));
+    aliases = Map.copyOf(all);
     ranks.clear();
     retired.clear();
     members.entrySet().stream()
@@ -195,6 +199,17 @@ final class ServedPairs {
 
   boolean isMember(PublicKey validator) {
     return ranks.containsKey(validator);
+  }
+
+  /** Returns whether a key has a member's rights on the chains for which a peer is connected. */
+  boolean isMember(PublicKey validator, PeerConnection on) {
+    return isMember(validator)
+        && on.pair().map(members::get).map(of -> of.keys().contains(validator)).orElse(true);
+  }
+
+  /** Returns the {@link Members#aliases} of all served chains. */
+  Map<PublicKey, PublicKey> aliases() {
+    return aliases;
   }
 
   /** Returns whether a validator change has taken this key off the newest chains that know it. */

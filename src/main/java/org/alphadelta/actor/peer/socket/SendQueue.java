@@ -12,7 +12,7 @@ import org.alphadelta.wire.Lane;
 
 /**
  * Queues the frames to be sent to one peer. There is a separate queue for each priority ({@link
- * Lane}), and each has a size limit in bytes.
+ * Lane}). The caller charges the frames to the memory budget, which limits them.
  */
 public final class SendQueue {
   /**
@@ -27,37 +27,30 @@ public final class SendQueue {
   private record Entry(ByteString frame, Runnable then) {}
 
   private final Map<Lane, Deque<Entry>> lanes = new EnumMap<>(Lane.class);
-  private final Map<Lane, Integer> held = new EnumMap<>(Lane.class);
 
   /** The rest of a partly written frame, which must be sent before any other frame. */
   private Optional<Entry> started = Optional.empty();
 
   private int size;
 
-  /**
-   * Queues a frame. Returns false if the queue for the frame's priority is full, which means that
-   * the peer is not reading.
-   */
-  public boolean put(SharedFrame frame, Runnable then) {
+  /** Queues a frame. {@code then} is part of the piece with its last byte. */
+  public void put(SharedFrame frame, Runnable then) {
     Lane lane = frame.message().frameKind().lane();
-    int bytes = held.getOrDefault(lane, 0) + frame.bytes().length();
-    if (bytes > lane.capBytes()) {
-      return false;
-    }
-    held.put(lane, bytes);
+
     size++;
     lanes.computeIfAbsent(lane, l -> new ArrayDeque<>()).add(new Entry(frame.bytes(), then));
-    return true;
   }
 
-  /** Returns the number of queued frames. */
-  public int size() {
-    return size;
+  /** Drops all frames. */
+  public void clear() {
+    lanes.clear();
+    started = Optional.empty();
+    size = 0;
   }
 
   /** Returns whether nothing is left to write, not even part of a frame. */
   public boolean isEmpty() {
-    return started.isEmpty() && size() == 0;
+    return started.isEmpty() && size == 0;
   }
 
   /**
@@ -93,7 +86,7 @@ public final class SendQueue {
       if (frames != null && !frames.isEmpty()) {
         Entry next = frames.remove();
         size--;
-        held.merge(lane, -next.frame().length(), Integer::sum);
+
         return Optional.of(next);
       }
     }

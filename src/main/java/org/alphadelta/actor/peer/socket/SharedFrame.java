@@ -14,6 +14,12 @@ public final class SharedFrame {
     this.message = message;
   }
 
+  /** Reuses the frame of an equal message. */
+  public SharedFrame(WireMessage message, ByteString encoded) {
+    this.message = message;
+    this.encoded = encoded;
+  }
+
   public WireMessage message() {
     return message;
   }

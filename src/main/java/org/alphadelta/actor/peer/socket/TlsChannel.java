@@ -82,7 +82,7 @@ public final class TlsChannel {
 
   /** Accepts bytes for {@link #flush}. May be called only while {@link #isFlushed} is true. */
   public void write(ByteString bytes) {
-    unsent = ByteBuffer.wrap(bytes.toArrayUnsafe());
+    unsent = bytes.asByteBuffer();
   }
 
   /** Returns whether all output has been written to the socket. */
@@ -115,6 +115,9 @@ public final class TlsChannel {
       throw new SSLException(e);
     } finally {
       out.flip();
+    }
+    if (!unsent.hasRemaining()) {
+      unsent = ByteBuffer.allocate(0); // it may be a view of a whole block
     }
     follow(result);
     return result.bytesProduced() > 0;

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -216,7 +217,7 @@ class AddressBookTest {
     Committee rest = MEMBERS.without(Set.of(Actors.v(1)));
     GenesisPairId next =
         new GenesisPairId(NetworkId.TESTNET, 1, PAIR.id().alpha(), PAIR.id().delta());
-    served.follow(next, new Members(rest, rest.keys(), Set.of(Actors.v(1))));
+    served.follow(next, new Members(rest, rest.keys(), Set.of(Actors.v(1)), Map.of()));
     own.forgetUnwanted();
     assertThat(served.isMember(Actors.v(1))).isFalse();
     assertThat(own.knownHosts(0)).isEmpty();

@@ -7,21 +7,26 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.Departure;
 import org.alphadelta.actor.peer.Dialer;
 import org.alphadelta.actor.peer.ListeningNode;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerInterceptor;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
@@ -31,6 +36,8 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.PeerMessage.KeyProof;
 import org.alphadelta.wire.PeerMessage.Recognition;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
+import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +114,56 @@ class ChangingMembersTest {
   }
 
   @Test
+  void neitherFreshNodeKeysNorALateProofNorARotationGiveAValidatorMoreConnections()
+      throws IOException {
+    List<PublicKey> keys = List.of(Actors.v(1), Actors.v(2), Actors.v(9));
+    node.peers.tell(
+        new Peers.Follow(
+            ListeningNode.PAIR.id(),
+            new Members(ListeningNode.MEMBERS, keys, Set.of(), Map.of(Actors.v(9), Actors.v(1)))));
+    for (int i = 0; i < ConnectionSlots.MAX_PER_VALIDATOR; i++) {
+      node.member(1).read(Recognition.class);
+    }
+    Dialer late = node.outsider(HERE);
+    late.send(late.proof(Actors.pair(1)));
+    for (Dialer surplus : List.of(late, node.member(1), node.member(9))) {
+      assertThat(surplus.read(PeerMessage.Goodbye.class).reason())
+          .isEqualTo(GoodbyeReason.SLOT_NEEDED);
+    }
+    assertThat(node.member(2).read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
+    assertThat(node.report().exhausted()).containsExactly(Actors.v(1));
+  }
+
+  @Test
+  void aMemberOfOtherChainsHasNoRightsOnThese() throws IOException {
+    GenesisPair other = Pairs.testnet(Actors.committee(5, 0), 1000);
+    node.peers.tell(new Peers.Serve(other.id(), Scope.FULL, false, other.committee(), List.of()));
+    assertThat(node.member(5).read(Recognition.class).verdict()).isEqualTo(Verdict.NO_MEMBER);
+    try (Dialer own =
+        Dialer.established(
+            HERE, node.port, Optional.of(Actors.pair(5)), new Wanted.Pair(other.id()))) {
+      assertThat(own.read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
+    }
+  }
+
+  @Test
+  void aMemberThatReadsNoBlocksIsDisconnectedAndNamed() throws IOException {
+    node.member(1);
+    PeerConnection deaf = node.next(PeerConnection.Opened.class).connection();
+    node.connections();
+    for (int height = 1; height <= 12; height++) {
+      deaf.send(
+          new PeerMessage.ConsensusFrame(
+              ChainKind.ALPHA,
+              new ConsensusMessage.ValueResponse(
+                  height, ListeningNode.PAIR.id().alpha(), Bytes.of(new byte[2 << 20]))));
+    }
+    node.next(PeerConnection.Closed.class);
+    assertThat(deaf.standing().departure()).isEqualTo(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
+    assertThat(node.report().exhausted()).containsExactly(Actors.v(1));
+  }
+
+  @Test
   void aProofForAnotherConnectionEndsTheConnection() throws IOException {
     Dialer thief = node.outsider(HERE);
     thief.send(node.member(1).proof(Actors.pair(1)));
@@ -160,7 +217,7 @@ class ChangingMembersTest {
     List<PublicKey> keys = IntStream.of(members).mapToObj(Actors::v).toList();
     node.peers.tell(
         new Peers.Follow(
-            ListeningNode.PAIR.id(), new Members(ListeningNode.MEMBERS, keys, Set.of())));
+            ListeningNode.PAIR.id(), new Members(ListeningNode.MEMBERS, keys, Set.of(), Map.of())));
   }
 
   private PeerConnection onlyConnection() {

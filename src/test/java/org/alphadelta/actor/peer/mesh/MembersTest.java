@@ -4,6 +4,7 @@ import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -31,10 +32,12 @@ class MembersTest {
       chains.alphaBlock();
     }
     assertThat(members().keys()).hasSize(5).endsWith(v(9));
+    assertThat(members().aliases()).isEqualTo(Map.of(v(9), v(4)));
     while (chains.alpha.committee().contains(v(4))) {
       chains.alphaBlock();
     }
     assertThat(members().keys()).hasSize(5).endsWith(v(4));
+    assertThat(members().aliases()).isEqualTo(Map.of(v(4), v(9)));
     assertThat(members().retired()).isEmpty();
     assertThat(chains.alpha.committees().joinedAfter(v(9))).isEqualTo(chains.alpha.height());
     assertThat(chains.alpha.committees().joinedAfter(v(1))).isZero();

@@ -25,8 +25,8 @@ class SendQueueTest {
 
   private final SendQueue queue = new SendQueue();
 
-  private boolean put(WireMessage message) {
-    return queue.put(new SharedFrame(message), () -> {});
+  private void put(WireMessage message) {
+    queue.put(new SharedFrame(message), () -> {});
   }
 
   private Bytes drain() {
@@ -49,7 +49,7 @@ class SendQueueTest {
   @Test
   void sendsLanesInOrderOfPriority() {
     for (WireMessage message : List.of(BULK, STATUS, URGENT, BULK)) {
-      assertThat(put(message)).isTrue();
+      put(message);
     }
     assertThat(drain()).isEqualTo(frames(List.of(URGENT, STATUS, BULK, BULK)));
   }
@@ -86,25 +86,5 @@ class SendQueueTest {
     }
     pings.forEach(this::put);
     assertThat(drain()).isEqualTo(frames(pings));
-  }
-
-  @Test
-  void aFullLaneRefusesMoreAndTheOthersStillTake() {
-    int taken = 0;
-    while (put(BULK)) {
-      taken++;
-      assertThat(taken).isLessThan(64);
-    }
-    assertThat(taken).isEqualTo(16);
-    assertThat(put(URGENT)).isTrue();
-    assertThat(put(STATUS)).isTrue();
-  }
-
-  @Test
-  void takingFramesFreesCapacity() {
-    while (put(BULK)) {}
-    drain();
-    assertThat(put(BULK)).isTrue();
-    assertThat(drain()).isEqualTo(frames(List.of(BULK)));
   }
 }

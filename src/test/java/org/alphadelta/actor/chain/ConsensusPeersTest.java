@@ -1,0 +1,38 @@
+package org.alphadelta.actor.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.metrics.NodeMetrics;
+import org.junit.jupiter.api.Test;
+
+class ConsensusPeersTest {
+  @Test
+  void allPeersThatRequestABlockShareOneFrame() {
+    GenesisPair pair = Pairs.testnet(Actors.committee(4, 0), 1000);
+    var peers =
+        new ConsensusPeers(
+            ChainKind.ALPHA,
+            new Consensus.Bodies(
+                new HeldBlocks(), new CompactSender(() -> 0), new NodeMetrics().chains()));
+    IntFunction<Object> answer =
+        member -> {
+          TestInbox<Peer.Command> inbox = TestInbox.create();
+          peers.send(
+              List.of(FakePeer.ofMember(inbox.getRef(), member, pair)),
+              new ConsensusMessage.ValueResponse(1, pair.id().alpha(), Bytes.utf8("block")));
+          return ((Peer.Send) inbox.receiveMessage()).frame().bytes();
+        };
+    assertThat(answer.apply(2)).isSameAs(answer.apply(3));
+  }
+}

@@ -1,0 +1,27 @@
+package org.alphadelta.actor.peer;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.peer.budget.CostAccount;
+import org.alphadelta.actor.peer.budget.CostOwner;
+import org.alphadelta.actor.peer.budget.PeerMemory;
+import org.alphadelta.wire.PeerClass;
+
+/** A memory budget with one untrusted connection, and a clock that the test moves. */
+final class SmallBudget {
+  final AtomicLong nowNanos = new AtomicLong();
+  final PeerMemory memory;
+  final PeerMemory.Holder holder;
+
+  SmallBudget(long leaseBytes) {
+    var size = new PeerMemory.Size(8 << 20, leaseBytes);
+    memory = new PeerMemory(size, size, nowNanos::get);
+    holder =
+        memory.connection(new CostOwner(PeerClass.UNTRUSTED, CostAccount.single("peer")), () -> {});
+  }
+
+  /** Returns the bytes of the leases, by dropping those of unhandled messages. */
+  long leased() {
+    holder.setUnhandled(0);
+    return memory.usedBytes();
+  }
+}
