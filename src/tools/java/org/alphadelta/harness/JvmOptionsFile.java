@@ -11,13 +11,13 @@ import java.util.Collections;
 import java.util.List;
 
 /** Reads {@code conf/jvm.options}, whose first lines describe its form. */
-final class JvmOptionsFile {
+public final class JvmOptionsFile {
   private static final String NAME = "jvm.options";
 
   private JvmOptionsFile() {}
 
   /** Returns the options for these kinds of process, on a Java release such as 21. */
-  static List<String> options(int javaFeature, String... kinds) {
+  public static List<String> options(int javaFeature, String... kinds) {
     return lines().stream()
         .map(line -> List.of(line.split(" +")))
         .filter(words -> words.size() > 2 && !words.getFirst().startsWith("#"))

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.app.Main;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
@@ -366,6 +367,11 @@ public final class LiveNetwork implements AutoCloseable {
    */
   public synchronized void start(LiveMember member, Class<?> main, List<String> options) {
     start(member, launch.node(member.home(), main, options), Map.of());
+  }
+
+  /** Starts a node with the heap and the collector that the launcher gives it by default. */
+  public void startWithDefaultHeap(LiveMember member) {
+    start(member, Main.class, JvmOptionsFile.options(Runtime.version().feature(), "node"));
   }
 
   /** Starts a node with these classes first on its class path. */

@@ -168,7 +168,10 @@ class AttacksIT {
           FloodEntry.of(kind).filter(flood -> flood.needs().contains(Need.MEMBER) == ofMembers);
       if (entry.isPresent()) {
         int first = height;
-        height += kind == FloodKind.FULL_BLOCKS ? HEIGHTS_FOR_BLOCKS : HEIGHTS_PER_FLOOD;
+        height +=
+            kind == FloodKind.FULL_BLOCKS || kind == FloodKind.EVERY_FRAME
+                ? HEIGHTS_FOR_BLOCKS
+                : HEIGHTS_PER_FLOOD;
         text.append(
             "{ does = "
                 + entry.get().name()

@@ -80,6 +80,10 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
       case FULL_BLOCKS ->
           member(
               kind, "Proposes a second, valid block of 10,000 transfers whenever it is its turn.");
+      case EVERY_FRAME ->
+          member(
+              kind,
+              "Sends frames of every kind on 30 connections to each node, and reads on only some.");
       case MEMBER_PROPOSALS ->
           member(
               kind,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -125,6 +126,12 @@ final class AttackSession {
         socket(), victim.p2p(), wanted, attacker.nodeKey(), attacker.validator());
   }
 
+  /** Like {@link #handshake}, but as a node that the victim has never met. */
+  WireClient handshakeWithNewKey() throws IOException {
+    return WireClient.dial(
+        socket(), victim.p2p(), wanted, KeyPair.generate(new SecureRandom()), attacker.validator());
+  }
+
   /**
    * Starts a thread that reads frames from the attacked node and responds to its pings. The thread
    * waits {@code pauseMillis} after each frame.
@@ -153,7 +160,7 @@ final class AttackSession {
     }
   }
 
-  private void received(WireClient connection, FrameKind awaited, FrameRead.Whole frame)
+  void received(WireClient connection, FrameKind awaited, FrameRead.Whole frame)
       throws IOException {
     if (frame.kind() == awaited && awaited != FrameKind.PONG) {
       handled(1);

@@ -113,6 +113,8 @@ final class FloodAttacks {
       case MISSING_REQUESTS -> new FloodCompact(target, working).requests();
       case MISSING_RESPONSES -> new FloodCompact(target, working).responses();
       case FULL_BLOCKS -> new FloodBlocks(fullBlocks.get());
+      case EVERY_FRAME ->
+          new FloodEveryFrame(new FrameGenerator(target, working, parameters), fullBlocks.get());
       case SIZE_LIAR -> FloodDeadlines.oversizedFrames();
       case SLOW_LORIS -> FloodDeadlines.endlessFrames();
       case HALF_OPEN -> FloodDeadlines.unfinishedHandshakes(accounts.getFirst());

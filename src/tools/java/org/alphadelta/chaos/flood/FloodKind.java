@@ -176,6 +176,11 @@ public enum FloodKind {
   /** A flood of conflicting, correctly signed votes for the current height. */
   EVIDENCE(Network.WITHOUT_FOURTH, 0, 1, 100),
   /**
+   * A member sends generated frames of every kind on 30 connections, and reads on only some. The
+   * test counts the frames and proposed transfers that were read.
+   */
+  EVERY_FRAME(Network.WITHOUT_FOURTH, 0, 30, 100),
+  /**
    * A mix of the floods {@link #FUTURE_HEIGHT}, {@link #FUTURE_ROUND}, {@link #GARBAGE} and {@link
    * #EVIDENCE}. It runs on a new network, because nodes that already hold evidence from an earlier
    * flood would have less work to do.

@@ -1,10 +1,13 @@
 package org.alphadelta.chaos.flood;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
@@ -24,6 +27,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -51,6 +55,7 @@ final class FullBlocks {
   private ChainHead head;
   private List<SignedTransaction> transfers;
   private Optional<PeerMessage> proposal = Optional.empty();
+  private volatile List<PeerMessage> requests = List.of();
 
   FullBlocks(Genesis genesis, Signer author, Optional<SimulatedValidators> simulated) {
     ChainOrigin origin = GenesisGenerator.origin(genesis);
@@ -113,7 +118,21 @@ final class FullBlocks {
         : Optional.empty();
   }
 
+  /** Returns the requests for the newest proposed block, and for all of its transactions. */
+  List<PeerMessage> requests() {
+    return requests;
+  }
+
   private PeerMessage message(Block block, Signer proposer) {
+    BitSet all = new BitSet();
+    all.set(0, TRANSFERS);
+    requests =
+        List.of(
+            new PeerMessage.ConsensusFrame(
+                ChainKind.ALPHA, new ConsensusMessage.ValueRequest(block.height(), block.hash())),
+            new CompactMessage.MissingRequest(
+                ChainKind.ALPHA, block.hash(), Bytes.of(all.toByteArray())),
+            new PeerMessage.BlocksRequest(ChainKind.ALPHA, block.height(), 1));
     simulated.ifPresent(
         others -> others.proposed(ChainKind.ALPHA, block.hash(), block.canonical()));
     return FloodStatements.proposal(

@@ -1,0 +1,216 @@
+package org.alphadelta.chaos.flood;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.primitives.Primitives;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.wire.Endpoint;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.Frames;
+import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.SignedEndpoint;
+import org.alphadelta.wire.WireMessage;
+
+/**
+ * Generates well-formed frames of any kind from the declarations of their records, so that a new
+ * kind needs no code here. The frames name the real chains, heights and keys, and carry a member's
+ * valid signatures. Their lists and byte strings range up to their limits. Thread-safe.
+ */
+final class FrameGenerator {
+  /** The draws for one record, whose constructor may refuse them. */
+  private static final int MAX_DRAWS = 200;
+
+  private final FloodTarget target;
+  private final ToLongFunction<ChainKind> working;
+  private final Cid file;
+  private final Random random;
+  private final Map<FrameKind, Class<?>> types = new EnumMap<>(FrameKind.class);
+  private ChainKind chain = ChainKind.ALPHA;
+  private long height = 1;
+
+  /** The bytes that the next list or byte string of the current frame may fill. */
+  private int room;
+
+  /** {@code file} is a parameter file that the victims have. */
+  FrameGenerator(FloodTarget target, ToLongFunction<ChainKind> working, Cid file) {
+    this.target = target;
+    this.working = working;
+    this.file = file;
+    this.random = new Random(target.seed());
+    Stream.concat(records(WireMessage.class), records(ConsensusMessage.class))
+        .filter(type -> type != PeerMessage.ConsensusFrame.class)
+        .forEach(type -> types.put(message(type).frameKind(), type));
+  }
+
+  private static Stream<Class<?>> records(Class<?> type) {
+    return type.isRecord()
+        ? Stream.of(type)
+        : Stream.of(type.getPermittedSubclasses()).flatMap(FrameGenerator::records);
+  }
+
+  /** Returns a frame. A {@code large} one is filled as far as its kind allows. */
+  synchronized byte[] frame(FrameKind kind, boolean large) {
+    chain = any(List.of(ChainKind.values()));
+    height = Math.max(1, working.applyAsLong(chain)) + random.nextInt(2);
+    for (int size = large ? Math.max(0, kind.cap() - 2 * Limits.SMALL_BYTES) : 0; ; size /= 2) {
+      room = size;
+      try {
+        return Frames.encode(message(Objects.requireNonNull(types.get(kind)))).toArray();
+      } catch (IllegalStateException tooLarge) {
+        if (size == 0) {
+          throw tooLarge;
+        }
+      }
+    }
+  }
+
+  private WireMessage message(Class<?> type) {
+    Object value = value(type, "");
+    return value instanceof ConsensusMessage inner
+        ? new PeerMessage.ConsensusFrame(chain, inner)
+        : (WireMessage) value;
+  }
+
+  private Object value(Class<?> type, String name) {
+    if (type == long.class || type == Long.class) {
+      return name.equals("height")
+          ? height
+          : name.equals("serial")
+              ? height << 16 | random.nextInt(1 << 16)
+              : 1L + random.nextInt(16);
+    } else if (type == int.class || type == Integer.class) {
+      return any(List.of(0, 0, 1, 2, 50));
+    } else if (type == PublicKey.class) {
+      return name.equals("target")
+          ? any(target.genesis().committee().keys())
+          : target.key().publicKey();
+    } else if (type == Bytes.class) {
+      return bytes(room > 0 ? takeRoom() : any(List.of(0, 8, 16, 32)));
+    }
+    Object[] known = {
+      chain,
+      target.pair(),
+      target.pair().network(),
+      target.pair().chain(chain),
+      file,
+      "flood",
+      FloodStatements.anyHash(random),
+      Signature.of(new byte[Signature.LENGTH]),
+      new ListenAddress("127.0.1.1", 9),
+      random.nextBoolean()
+    };
+    return Stream.of(known)
+        .filter(Primitives.wrap(type)::isInstance)
+        .findFirst()
+        .orElseGet(() -> type.isEnum() ? any(List.of(type.getEnumConstants())) : signed(type));
+  }
+
+  private Object signed(Class<?> type) {
+    Signer key = target.key();
+    ChainId id = target.pair().chain(chain);
+    if (type == SignedTransaction.class) {
+      Payload transfer = new Payload.TransferPublic(target.impersonated(), 1);
+      return SignedTransaction.sign(
+          new Transaction(id, key.publicKey(), random.nextInt(16), transfer), key);
+    } else if (type == SignedEndpoint.class) {
+      return SignedEndpoint.sign(draw(Endpoint.class), key);
+    } else if (type == SignedVote.class) {
+      Vote vote = draw(Vote.class);
+      return new SignedVote(vote, key.sign(vote.signingBytes(id)));
+    } else if (type == SignedProposal.class) {
+      BlockProposal proposal = draw(BlockProposal.class);
+      return new SignedProposal(proposal, key.sign(proposal.signingBytes(id)), Optional.empty());
+    }
+    checkState(type.isRecord() || type.isSealed(), "cannot generate a %s", type);
+    return draw(any(records(type).toList()));
+  }
+
+  private <T> T draw(Class<T> type) {
+    RecordComponent[] components = type.getRecordComponents();
+    int before = room;
+    for (int i = 0; i < MAX_DRAWS; i++) {
+      room = before >> Math.min(i, Integer.SIZE - 1);
+      try {
+        return type.getConstructor(
+                Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
+            .newInstance(Stream.of(components).map(this::component).toArray());
+      } catch (InvocationTargetException refused) {
+        // These values break a rule of the record, so draw others.
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+    throw new IllegalStateException("no generated values fit " + type);
+  }
+
+  private Object component(RecordComponent component) {
+    if (!(component.getGenericType() instanceof ParameterizedType container)) {
+      return value(component.getType(), component.getName());
+    }
+    Class<?> element = (Class<?>) container.getActualTypeArguments()[0];
+    if (component.getType() == Optional.class) {
+      return (element == Bytes.class || element == Hash.class || element == Anchor.class)
+              && random.nextBoolean()
+          ? Optional.of(value(element, ""))
+          : Optional.empty();
+    }
+    int size = element == Bytes.class ? 0 : takeRoom();
+    try {
+      Object one = value(element, "");
+      int each =
+          8 + (one instanceof Canonical encoded ? encoded.canonical().length() : Hash.LENGTH);
+      int count =
+          Math.clamp(size / each, random.nextInt(2), component.getAnnotation(Field.class).max());
+      room += Math.max(0, size - count * each);
+      return Collections.nCopies(count, one);
+    } catch (IllegalStateException tooIntricate) {
+      return List.of();
+    }
+  }
+
+  private int takeRoom() {
+    int all = room;
+    room = 0;
+    return all;
+  }
+
+  private static Bytes bytes(int length) {
+    return Bytes.of(new byte[length]);
+  }
+
+  private <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}
