@@ -59,6 +59,13 @@ class ReleasedHomeIT {
   @MethodSource("releases")
   void aHomeOfAReleaseVerifiesAndContinues(String release, @TempDir Path home) throws IOException {
     PackedHome.unpack(Files.readString(HOMES.resolve(release)), home);
+    if (release.startsWith("0.1.0")) {
+      // Its format is refused. Under a new number, it still shows whether any other bytes have
+      // changed.
+      assertThat(Adn.run(Typed.words("start --home %s", home)).exitCode())
+          .isEqualTo(ExitCode.WRONG_BUILD);
+      Files.writeString(home.resolve("format"), FormatFile.CURRENT + "\n");
+    }
     type("journal verify --home %s", home);
 
     try (SoleValidator sole = SoleValidator.of(home)) {

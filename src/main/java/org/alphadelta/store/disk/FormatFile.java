@@ -20,8 +20,8 @@ import org.alphadelta.core.OperatorError;
  * it.
  */
 public record FormatFile(HomeLayout home) {
-  /** The format that this build reads and writes. The builds before release 0.1.0 had format 1. */
-  public static final int CURRENT = 2;
+  /** The format that this build reads and writes. Release 0.1.0 had format 2. */
+  public static final int CURRENT = 3;
 
   private static final int MAX_BYTES = 4096;
 
