@@ -190,6 +190,21 @@ class SafetyPropertiesTest {
     assertThat(real.verdict("honest-conduct")).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"v1, INVALID", "v2, NOT_CHECKED", "v3, NOT_CHECKED", "j, NOT_CHECKED"})
+  void onlyANodeThatRanForTheWholeMinuteMustHaveAnswered(String node, Verdict verdict) {
+    run.votes(ALPHA, HandMadeRun.prevote(1, 0), null, "v1", "v2", "v3");
+    run.add(new Event.NodeStopped("v2", Event.StopCause.PLANNED, "stopped"));
+    run.add(new Event.NodeStopped("v3", Event.StopCause.PLANNED, "handed over"));
+    run.pass(59_000);
+    run.add(new Event.NodeStarted("v3"));
+    run.votes(ALPHA, HandMadeRun.prevote(1, 0), null, "v3");
+    run.pass(1_000);
+    run.add(new Event.DefenceTested("size-liar", node, false, Event.DefenceTested.UNANSWERED));
+
+    assertThat(run.verdict("defences-hold")).isEqualTo(verdict);
+  }
+
   @Test
   void aDefenceThatGivesWayIsAViolation() {
     run.add(new Event.DefenceTested("half-open", "v1", false, "kept the connection"));

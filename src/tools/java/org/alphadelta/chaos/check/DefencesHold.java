@@ -5,6 +5,8 @@ import org.alphadelta.chaos.history.Event;
 
 /** Judges what attackers have seen of the honest nodes' deadlines and budgets. */
 final class DefencesHold extends NamedProperty.GapTolerant {
+  private static final long MINUTE_MILLIS = 60_000;
+
   DefencesHold() {
     super(
         "defences-hold",
@@ -14,7 +16,8 @@ final class DefencesHold extends NamedProperty.GapTolerant {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.DefenceTested(String rule, String node, boolean held, String detail)
-        && run.isHonest(node)) {
+        && run.isHonest(node)
+        && (!detail.startsWith(Event.DefenceTested.UNANSWERED) || owesAnswer(node, run))) {
       findings.checked();
       if (!held && !mayBeExcused(node, run)) {
         findings.violation(
@@ -22,6 +25,11 @@ final class DefencesHold extends NamedProperty.GapTolerant {
             node);
       }
     }
+  }
+
+  /** A flood also aims at machines that a life has stopped, or has yet to start. */
+  private static boolean owesAnswer(String node, RunFacts run) {
+    return run.readyMillis(node) >= MINUTE_MILLIS;
   }
 
   /** A node that is killed or frozen cannot keep a deadline. */

@@ -49,6 +49,7 @@ public final class RunFacts {
   private final Set<String> down = new HashSet<>();
   private final Set<String> started = new HashSet<>();
   private final Set<String> starting = new HashSet<>();
+  private final Map<String, Long> readySinceMillis = new HashMap<>();
   private final Set<String> damaged = new HashSet<>();
   private final Map<String, Long> fired = new HashMap<>();
   private final Map<PairName, Long> activations = new EnumMap<>(PairName.class);
@@ -208,6 +209,11 @@ public final class RunFacts {
     return started.contains(node) && !down.contains(node);
   }
 
+  /** Returns for how long an honest node has run since its start ended, or 0 if it is down. */
+  long readyMillis(String node) {
+    return millis - readySinceMillis.getOrDefault(node, millis);
+  }
+
   /** Returns whether a fault has ever rolled back or damaged a node's disk. */
   public boolean isDamaged(String node) {
     return damaged.contains(node);
@@ -360,6 +366,7 @@ public final class RunFacts {
   /** A planned stop does not count, because a run may stop all nodes just before it ends. */
   private void stopped(Event.NodeStopped stop) {
     starting.remove(stop.node());
+    readySinceMillis.remove(stop.node());
     if (stop.cause() != Event.StopCause.PLANNED) {
       down.add(stop.node());
     }
@@ -368,6 +375,7 @@ public final class RunFacts {
   private void heardFrom(String node) {
     lastSentMillis = millis;
     if (starting.remove(node)) {
+      readySinceMillis.put(node, millis);
       lastReadyMillis = millis;
     }
   }

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.flood;
 
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.PeerMessage;
 
@@ -18,6 +19,7 @@ final class Bystander implements FloodAttack {
 
   private final BooleanSupplier floodHasBegun;
   private int failures;
+  private int visits;
 
   Bystander(BooleanSupplier floodHasBegun) {
     this.floodHasBegun = floodHasBegun;
@@ -29,25 +31,31 @@ final class Bystander implements FloodAttack {
       session.pause(START_MILLIS);
       return;
     }
-    if (isAnswered(session)) {
+    visits++;
+    try {
+      ping(session);
       failures = 0;
       session.defence(true, "answered a new peer during the flood");
-    } else if (++failures >= MAX_FAILURES) {
-      session.defence(false, "has answered no new peer for a minute of the flood");
+    } catch (IOException failure) {
+      if (++failures >= MAX_FAILURES) {
+        // Equal reports are recorded once, and the checker may excuse an earlier one.
+        session.defence(
+            false,
+            "%s (visit %s: %s)"
+                .formatted(Event.DefenceTested.UNANSWERED, visits, failure.getMessage()));
+      }
     }
     session.pause(PAUSE_MILLIS);
   }
 
-  private static boolean isAnswered(AttackSession session) {
+  private static void ping(AttackSession session) throws IOException {
     try (WireClient connection = session.handshake()) {
       connection.send(new PeerMessage.Ping(1));
       while (true) {
         if (connection.next() instanceof PeerMessage.Pong) {
-          return true;
+          return;
         }
       }
-    } catch (IOException refused) {
-      return false;
     }
   }
 }

@@ -158,7 +158,10 @@ public sealed interface Event {
    * @param node the attacked node
    * @param detail what the node did, such as "closed a connection that never began its handshake"
    */
-  record DefenceTested(String rule, String node, boolean held, String detail) implements Event {}
+  record DefenceTested(String rule, String node, boolean held, String detail) implements Event {
+    /** Begins the detail of a node that was silent. The attacker cannot know whether it ran. */
+    public static final String UNANSWERED = "has answered no new peer for a minute of the flood";
+  }
 
   /** All behaviours and faults have ended for good, except those marked {@code through-calm}. */
   record CalmStarted() implements Event {}
