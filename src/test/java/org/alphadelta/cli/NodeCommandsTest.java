@@ -402,6 +402,17 @@ class NodeCommandsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"proposal vote ID no", "account history ADDRESS"})
+  void aCopyOfAHomeDoesNotReachTheNodeOfTheOriginal(String command) throws Exception {
+    Path copy = directory.resolve("copy");
+    Directories.copy(home, copy);
+
+    refused(run(command + " --home " + copy), 5, "adn start --home " + copy);
+    Files.delete(copy.resolve("run/admin.json"));
+    refused(run(command + " --home " + copy), 5, "adn start --home " + copy);
+  }
+
+  @ParameterizedTest
   @CsvSource({"expired, 4", "chain-left, 4", "sequence-used, 3"})
   void aDroppedVoteEndsTheWait(String reason, int exitCode) {
     node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}")

@@ -175,6 +175,28 @@ class TestnetCommandTest {
   }
 
   @Test
+  void stopLeavesTheOriginalOfACopyAloneAndFollowsARenamedFolder() throws Exception {
+    var now = java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5);
+    MissionDirectory original = MissionDirectory.create(directory.resolve("original"), now);
+    Path copy = directory.resolve("copy");
+    Process node = new ProcessBuilder("cat").start();
+    try {
+      StartedProcess.write(original.processes(), List.of(StartedProcess.of("v1", node.toHandle())));
+      Files.copy(original.processes(), MissionDirectory.create(copy, now).processes());
+
+      assertThat(terminal.type("testnet", "stop", "--dir", copy).exitCode()).isZero();
+      assertThat(terminal.type("testnet", "clean", "--yes", "--dir", copy).exitCode()).isZero();
+      assertThat(node.toHandle().isAlive()).isTrue();
+
+      Path renamed = Files.move(directory.resolve("original"), directory.resolve("renamed"));
+      assertThat(terminal.type("testnet", "stop", "--dir", renamed).exitCode()).isZero();
+      assertThat(node.toHandle().isAlive()).isFalse();
+    } finally {
+      node.destroyForcibly();
+    }
+  }
+
+  @Test
   void aSecondRunIsRefusedWhileTheFirstOneRuns() throws Exception {
     MissionDirectory run =
         MissionDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));

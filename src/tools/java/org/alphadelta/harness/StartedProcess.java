@@ -1,5 +1,6 @@
 package org.alphadelta.harness;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.client.FolderId;
 
 /**
  * A process that was started for a test network, as recorded in {@code processes.json}. The record
@@ -19,6 +21,9 @@ public record StartedProcess(
     String name, @Json.Numeric long pid, @Json.Numeric long startedMillis) {
   /** The amount by which two readings of one process's start time may differ. */
   private static final Duration TOLERANCE = Duration.ofSeconds(2);
+
+  /** The content of the file. */
+  record Listing(FolderId folder, List<StartedProcess> processes) {}
 
   public static StartedProcess of(String name, ProcessHandle handle) {
     Instant start = handle.info().startInstant().orElse(Instant.EPOCH);
@@ -38,17 +43,24 @@ public record StartedProcess(
   public static void write(Path file, List<StartedProcess> all) throws IOException {
 
     Path next = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(next, Json.tree(all).toPrettyString() + "\n");
+    Files.writeString(
+        next, Json.tree(new Listing(FolderId.around(file), all)).toPrettyString() + "\n");
     Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /**
    * Reads the list of started processes from a file. Returns an empty list if the file does not
-   * exist.
+   * exist, or was written in another folder.
    */
   public static List<StartedProcess> read(Path file) throws IOException {
-    return Files.exists(file)
-        ? List.of(Json.read(new JsonMapper().readTree(file.toFile()), StartedProcess[].class))
-        : List.of();
+    if (!Files.exists(file)) {
+      return List.of();
+    }
+    JsonNode json = new JsonMapper().readTree(file.toFile());
+    if (!json.has("folder")) {
+      return List.of();
+    }
+    Listing listing = Json.read(json, Listing.class);
+    return listing.folder().isSame(FolderId.around(file)) ? listing.processes() : List.of();
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.HomeFiles;
@@ -26,13 +27,15 @@ import org.alphadelta.core.OperatorError;
  * @param pid the node's process id
  * @param rest the URL of the public port
  * @param certificate the SHA-256 hash of the public port's certificate, if the port uses TLS
+ * @param home the home in which the node runs
  */
 public record AdminFile(
     int port,
     String token,
     @Json.Numeric long pid,
     Optional<String> rest,
-    Optional<Hash> certificate) {
+    Optional<Hash> certificate,
+    Optional<FolderId> home) {
   private static final long MAX_BYTES = 4096;
 
   /**
@@ -43,7 +46,12 @@ public record AdminFile(
       throws IOException {
     AdminFile content =
         new AdminFile(
-            port, token, ProcessHandle.current().pid(), Optional.of(rest.toString()), certificate);
+            port,
+            token,
+            ProcessHandle.current().pid(),
+            Optional.of(rest.toString()),
+            certificate,
+            Optional.of(homeOf(file)));
     Path next = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(next);
     HomeFiles.write(next, Json.write(content).utf8() + "\n", true);
@@ -52,12 +60,19 @@ public record AdminFile(
 
   /**
    * Reads {@code run/admin.json}, in which a running node publishes its admin port and token.
-   * Returns empty if the file is missing or the node's process has exited.
+   * Returns empty if the file is missing or was copied from another home, or if the node's process
+   * has exited.
    */
   public static Optional<AdminFile> ofRunning(Home home) throws IOException {
+    return of(home).filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
+  }
+
+  /** Like {@link #ofRunning}, but also for a process that has exited or is in a container. */
+  static Optional<AdminFile> of(Home home) throws IOException {
     try {
-      return Optional.of(read(home.adminFile()))
-          .filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
+      AdminFile admin = read(home.adminFile());
+      FolderId here = homeOf(home.adminFile());
+      return admin.home.stream().allMatch(here::isSame) ? Optional.of(admin) : Optional.empty();
     } catch (NoSuchFileException stopped) {
       return Optional.empty();
     }
@@ -88,6 +103,10 @@ public record AdminFile(
         lenientFormat(
             "node unreachable: no node is running in %s. Start it with 'adn start --home %s'.",
             home, home));
+  }
+
+  private static FolderId homeOf(Path file) throws IOException {
+    return FolderId.around(Objects.requireNonNull(file.getParent()));
   }
 
   private static AdminFile read(Path file) throws IOException {

@@ -62,11 +62,17 @@ public final class NodeOption implements KnownNames.Node {
     Home existing = HomeFiles.existing(home);
     NodeConfig config = HomeFiles.config(existing, context);
     int port = config.rest().port();
-    if (port == 0 || Files.isReadable(existing.adminFile())) {
+    if (port == 0
+        || Files.isReadable(existing.adminFile())
+        || Files.notExists(existing.adminFile())) {
       Optional<NodeHttpClient> running =
           AdminFile.ofRunning(existing).flatMap(AdminFile::publicPort);
       if (running.isPresent()) {
         return running.get();
+      }
+      if (AdminFile.of(existing).isEmpty()) {
+        // Whatever answers on the configured port is another home's node.
+        throw AdminFile.notRunning(existing);
       }
     }
     if (port < 1) {
