@@ -38,7 +38,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     super(PersistenceId.ofUniqueId(empty.chain().stream()));
     this.empty = empty;
     this.journaling = journaling;
-    this.anchored = journaling.states().anchored(empty.chain().stream());
+    this.anchored = journaling.states().open(empty.chain().stream());
   }
 
   /** Handles a command. Side effects must run only after the resulting events are persisted. */

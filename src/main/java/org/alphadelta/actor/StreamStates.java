@@ -3,23 +3,37 @@ package org.alphadelta.actor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
 
 /** Holds the state of every event-sourced actor as of its newest durable event. Thread-safe. */
 public final class StreamStates {
   private final Map<String, Journaled<?, ?>> newest = new ConcurrentHashMap<>();
+  private final Set<String> streams = new ConcurrentSkipListSet<>();
   private final JournalAnchor atStart;
 
   /** Creates the states for a journal that must contain the records that {@code atStart} names. */
   public StreamStates(JournalAnchor atStart) {
     this.atStart = atStart;
+    atStart.newest().forEach(end -> streams.add(end.stream()));
   }
 
-  /** Returns the position that the replay of a stream must reach. */
-  LinkChain anchored(String stream) {
+  /** Notes that an actor writes a stream, and returns the position that its replay must reach. */
+  LinkChain open(String stream) {
+    streams.add(stream);
+    return anchored(stream);
+  }
+
+  /** Returns the names of all streams that have records or an actor, sorted. */
+  public List<String> streams() {
+    return List.copyOf(streams);
+  }
+
+  private LinkChain anchored(String stream) {
     return atStart.of(stream).orElseGet(() -> LinkChain.start(stream));
   }
 

@@ -45,8 +45,8 @@ public final class SharedJournal implements RecordSource {
     values.put("jdbc-journal.use-shared-db", "slick");
     // The driver's timeouts must fire first. Only their errors show that the database is at fault.
     values.put("jdbc-journal.circuit-breaker.call-timeout", "60s");
-    values.put("jdbc-read-journal.use-shared-db", "slick");
-    values.put("adn-read-journal", "jdbc-read-journal");
+    // Failed reads for HTTP clients must not make the plugin refuse a later write.
+    values.put("jdbc-journal.circuit-breaker.max-failures", Integer.MAX_VALUE);
     String slick = "akka-persistence-jdbc.shared-databases.slick.";
     values.put(slick + "profile", "slick.jdbc.PostgresProfile$");
     String pool = slick + "db.";

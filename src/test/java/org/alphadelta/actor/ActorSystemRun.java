@@ -8,9 +8,6 @@ import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Adapter;
-import akka.persistence.query.PersistenceQuery;
-import akka.persistence.query.journal.leveldb.javadsl.LeveldbReadJournal;
-import akka.stream.javadsl.Sink;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
@@ -114,14 +111,10 @@ public final class ActorSystemRun implements AutoCloseable {
 
   /** Returns the journaled events of a stream. */
   public List<Object> journal(String stream) {
-    LeveldbReadJournal journal =
-        PersistenceQuery.get(kit.system())
-            .getReadJournalFor(LeveldbReadJournal.class, LeveldbReadJournal.Identifier());
     try {
-      return journal
-          .currentEventsByPersistenceId(stream, 1, Long.MAX_VALUE)
-          .map(envelope -> (Object) ((Linked<?>) envelope.event()).event())
-          .runWith(Sink.seq(), kit.system())
+      return new JournalReplay(kit.system(), PATIENCE)
+          .read(stream, 1, Long.MAX_VALUE, Integer.MAX_VALUE)
+          .thenApply(events -> events.stream().<Object>map(Linked::event).toList())
           .toCompletableFuture()
           .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {

@@ -1,22 +1,20 @@
 package org.alphadelta.actor.governance;
 
-import akka.actor.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.dispatch.Futures;
 import akka.persistence.SelectedSnapshot;
 import akka.persistence.SnapshotMetadata;
 import akka.persistence.SnapshotSelectionCriteria;
-import akka.persistence.query.PersistenceQuery;
-import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import akka.persistence.snapshot.japi.SnapshotStore;
-import akka.stream.javadsl.Sink;
 import com.typesafe.config.Config;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.alphadelta.actor.JournalReplay;
 import org.alphadelta.journal.GovernorSnapshot;
 import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.DiskFailure;
@@ -35,7 +33,8 @@ import scala.jdk.javaapi.FutureConverters;
  */
 public final class GovernorSnapshotStore extends SnapshotStore {
 
-  private final ActorSystem system = context().system();
+  private final JournalReplay journal =
+      new JournalReplay(Adapter.toTyped(context().system()), Duration.ofSeconds(20));
   private final ListFile file;
 
   /** Called by Akka, on a thread that may block on the disk. */
@@ -63,23 +62,13 @@ public final class GovernorSnapshotStore extends SnapshotStore {
   private CompletionStage<Optional<SelectedSnapshot>> confirmed(GovernorSnapshot snapshot) {
     LinkChain at = snapshot.position();
     SnapshotMetadata place = new SnapshotMetadata(Streams.GOVERNOR, at.sequence(), 0);
-    return PersistenceQuery.get(system)
-        .getReadJournalFor(
-            CurrentEventsByPersistenceIdQuery.class,
-            system.settings().config().getString("adn-read-journal"))
-        .currentEventsByPersistenceId(Streams.GOVERNOR, at.sequence(), at.sequence())
-        .filter(
-            found ->
-                found.event() instanceof Linked<?> linked
-                    && linked.record().link().equals(at.link()))
-        .map(found -> SelectedSnapshot.create(place, snapshot))
-        .runWith(Sink.headOption(), system)
+    return journal
+        .read(Streams.GOVERNOR, at.sequence(), at.sequence(), 1)
         .thenApply(
             found ->
-                found.or(
-                    () ->
-                        dropped(
-                            "the journal does not contain the matching record " + at.sequence())));
+                found.stream().anyMatch(event -> event.record().link().equals(at.link()))
+                    ? Optional.of(SelectedSnapshot.create(place, snapshot))
+                    : dropped("the journal does not contain the matching record " + at.sequence()));
   }
 
   private <T> Optional<T> dropped(String why) {

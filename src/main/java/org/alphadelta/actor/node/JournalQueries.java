@@ -1,16 +1,13 @@
 package org.alphadelta.actor.node;
 
 import akka.actor.typed.ActorSystem;
-import akka.persistence.query.PersistenceQuery;
-import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
-import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
-import akka.stream.javadsl.Sink;
 import com.google.common.base.Throwables;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.alphadelta.actor.JournalReplay;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalRecord;
@@ -18,8 +15,8 @@ import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 
 /**
- * Reads the journal of a running node through Akka Persistence Query, and checks every record
- * before it returns any.
+ * Reads the journal of a running node through {@link JournalReplay}, and checks every record before
+ * it returns any.
  *
  * <p>The database's checksums are not enough. The pure Java LevelDB never verifies them, and a
  * compaction by either engine gives damaged bytes a correct checksum or drops them. So each record
@@ -27,29 +24,22 @@ import org.alphadelta.journal.Linked;
  * that the node remembers.
  */
 final class JournalQueries {
-  /** Akka's LevelDB query asks for missing records for ever, unless it is stopped. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private final ActorSystem<?> system;
+  private final JournalReplay replay;
   private final StreamStates states;
-  private final CurrentPersistenceIdsQuery streams;
-  private final CurrentEventsByPersistenceIdQuery events;
 
   JournalQueries(ActorSystem<?> system, StreamStates states) {
-    this.system = system;
+    this.replay = new JournalReplay(system, TIMEOUT);
     this.states = states;
-    String journal = system.settings().config().getString("adn-read-journal");
-    PersistenceQuery queries = PersistenceQuery.get(system);
-    this.streams = queries.getReadJournalFor(CurrentPersistenceIdsQuery.class, journal);
-    this.events = queries.getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, journal);
   }
 
-  /** Returns the names of all streams, sorted. */
+  /** Returns the names of all streams, sorted. Fails if the journal does not answer. */
   CompletionStage<List<String>> streams() {
-    return streams
-        .currentPersistenceIds()
-        .runWith(Sink.seq(), system)
-        .thenApply(names -> names.stream().sorted().toList());
+    List<String> names = states.streams();
+    return names.isEmpty()
+        ? CompletableFuture.completedStage(names)
+        : replay.read(names.getFirst(), 1, 0, 0).thenApply(none -> names);
   }
 
   /**
@@ -120,18 +110,9 @@ final class JournalQueries {
   }
 
   private CompletionStage<List<JournalRecord>> read(String stream, long from, long to, int limit) {
-    return events
-        .currentEventsByPersistenceId(stream, from, to)
-        .take(limit)
-        .map(
-            envelope -> {
-              if (envelope.event() instanceof Linked<?> linked) {
-                return linked.record();
-              }
-              throw missing(stream, envelope.sequenceNr());
-            })
-        .completionTimeout(TIMEOUT)
-        .runWith(Sink.seq(), system)
+    return replay
+        .read(stream, from, to, limit)
+        .thenApply(events -> events.stream().map(Linked::record).toList())
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(

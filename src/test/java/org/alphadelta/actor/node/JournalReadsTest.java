@@ -10,10 +10,12 @@ import akka.actor.typed.ChildFailed;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.javadsl.Effect;
 import com.google.common.base.Throwables;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,6 +38,7 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -115,6 +118,35 @@ class JournalReadsTest {
         }
       }
     }
+  }
+
+  /** No timer fires in this actor system, so a read that had to poll would not end. */
+  @Test
+  void servesManyReadersEveryPageOfALongStream() throws IOException {
+    List<JournalRecord> all =
+        Histories.stream("long", Collections.nCopies(600, Histories.governor().getFirst()));
+    Forgery.write(home.resolve("journal"), all);
+    var end = new LinkChain("long", all.size(), all.getLast().link());
+    JournalQueries queries;
+    try (ActorSystemRun run = new ActorSystemRun(home)) {
+      queries =
+          new JournalQueries(
+              run.kit.system(), new StreamStates(JournalAnchor.of(Optional.empty(), List.of(end))));
+      var pages =
+          Maps.toMap(
+              List.of(0, 1, 99, 100, 101, 500, 599, 600),
+              skipped -> queries.records("long", skipped + 1L, 500));
+
+      pages.forEach(
+          (skipped, page) ->
+              assertThat(page)
+                  .succeedsWithin(ActorSystemRun.PATIENCE)
+                  .isEqualTo(all.stream().skip(skipped).limit(500).toList()));
+      assertThat(queries.streams())
+          .succeedsWithin(ActorSystemRun.PATIENCE)
+          .isEqualTo(List.of("long"));
+    }
+    assertThat(queries.streams()).isCompletedExceptionally();
   }
 
   private JournalAnchor writeJournal() throws IOException {
