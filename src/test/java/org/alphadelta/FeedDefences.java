@@ -45,19 +45,19 @@ final class FeedDefences {
           row(
               "HISTORY_REBUILDS",
               HISTORY + "refusesFalseEntries",
-              edit(CHECK, "claimed.equals(", "true || claimed.equals(")),
+              edit(CHECK, "facts(claimed).equals(facts(rebuilt))", "true")),
           row(
               "HISTORY_BALANCE_PROOF",
               HISTORY + "refusesABalanceOfAnotherHeight",
               edit(CHECK, "proof.verify(root)", "true")),
           row(
               "HISTORY_NO_REPEAT",
-              HISTORY + "refusesARepeatAndACursorThatGoesBack",
-              edit(CHECK, "scope.awaits(before.on(kind), at)", "true")),
+              HISTORY + "refusesARepeatAndAnotherOrder",
+              edit(CHECK, "scope.awaits(position(chain), at)", "true")),
           row(
               "HISTORY_FORWARDS",
-              HISTORY + "refusesARepeatAndACursorThatGoesBack",
-              edit(CHECK, "before.leadsTo(next.orElseThrow(), scope)", "true")),
+              HISTORY + "refusesANodeThatStartsAnywhereButAtTheCursor",
+              edit(CHECK, "at.equals(position(chain))", "true")),
           row(
               "HISTORY_SPLIT",
               HISTORY + "refusesACertifiedTransferAfterTheSplit",

@@ -30,6 +30,9 @@ public record FeedCursor(
   /** Starts a feed with the balances at the genesis of the running generation. */
   public static final String GENESIS = "genesis";
 
+  /** Begins a part that a client has added to a cursor, and that a node ignores. */
+  public static final String SUFFIX = "_";
+
   private static final Pattern FORM =
       Pattern.compile(
           "([a-z]+)\\.(\\d+)\\.(\\p{XDigit}+)\\.(\\d+)-(\\d+)\\.(\\d+)-(\\d+)\\.\\p{XDigit}+");
@@ -59,14 +62,14 @@ public record FeedCursor(
   /** The place of an entry in one chain. In a cursor, it is the gap just below that entry. */
   public record Position(long height, int index) {
     /** Lies above every block. */
-    static final Position END = new Position(Long.MAX_VALUE, 0);
+    public static final Position END = new Position(Long.MAX_VALUE, 0);
 
     /** Returns the place of the balance after a block, which follows all its transactions. */
     public static Position balance(long height) {
       return new Position(height, BlockLimits.MAX_TRANSACTIONS + 1);
     }
 
-    static Position after(long height) {
+    public static Position after(long height) {
       return new Position(height + 1, 0);
     }
 
@@ -82,7 +85,7 @@ public record FeedCursor(
   /**
    * Returns the cursor with the same position on both chains of the generation of {@code alpha}.
    */
-  static FeedCursor of(ChainId alpha, Position both) {
+  public static FeedCursor of(ChainId alpha, Position both) {
     return new FeedCursor(alpha.network(), alpha.generation(), alpha.genesis().brief(), both, both);
   }
 
@@ -110,14 +113,6 @@ public record FeedCursor(
     return network == chain.network() && generation == chain.generation();
   }
 
-  /** Returns whether {@code next} is in the same generation, and goes back on neither chain. */
-  public boolean leadsTo(FeedCursor next, Scope scope) {
-    return with(ChainKind.ALPHA, next.alpha).with(ChainKind.DELTA, next.delta).equals(next)
-        && scope.kinds().stream()
-            .allMatch(
-                kind -> next.on(kind).equals(on(kind)) || scope.awaits(on(kind), next.on(kind)));
-  }
-
   /** Returns the form that clients see. It ends in a checksum of itself and the scope. */
   public String text(Scope scope) {
     String place =
@@ -131,7 +126,8 @@ public record FeedCursor(
   }
 
   /** Parses {@link #text}. Returns empty if the text is damaged or of another scope. */
-  public static Optional<FeedCursor> parse(String text, Scope scope) {
+  public static Optional<FeedCursor> parse(String whole, Scope scope) {
+    String text = whole.split(SUFFIX, 2)[0];
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
       return Optional.empty();

@@ -2,12 +2,15 @@ package org.alphadelta.cli.wallet;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.io.FileBackedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +29,6 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.TimeInput;
-import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
@@ -49,7 +51,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "List the transfers of an address on Alpha and Delta, across upgrades.",
       "With -o json, print one object on each line, each with the cursor that continues after it. "
-          + "Exits with 3 if the node lacks a part or sends a false entry, and with 5 if it is "
+          + "Exits with 3 if the node lacks a part or sends a false feed, and with 5 if it is "
           + "behind or has not followed an upgrade."
     },
     footer = {
@@ -61,6 +63,9 @@ import picocli.CommandLine.Parameters;
     })
 final class AccountHistory extends ContextCommand {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /** Lines that await their reconciliation move to a temporary file above this size. */
+  private static final int MAX_HELD_BYTES = 4 << 20;
 
   @Parameters(paramLabel = "ADDRESS", arity = "1", description = "Address of the account.")
   private Optional<Address> address = Optional.empty();
@@ -90,8 +95,8 @@ final class AccountHistory extends ContextCommand {
       names = "--pins",
       paramLabel = "FILE",
       description =
-          "Verify each entry from this pin file, which must be of the oldest listed generation or "
-              + "earlier. A node can still leave an entry out.")
+          "Verify the entries and their order, and reconcile them with proven balances. The pin file "
+              + "must be of the oldest listed generation or earlier.")
   private Optional<Path> pins = Optional.empty();
 
   @Option(
@@ -107,6 +112,7 @@ final class AccountHistory extends ContextCommand {
   private boolean hasAnswered;
   private boolean isOutputOpen = true;
   private String trouble = "";
+  private final Set<String> doubts = new HashSet<>();
 
   /** A line that moves the cursor past blocks without an entry. */
   record PositionLine(String type, String cursor) {}
@@ -152,17 +158,27 @@ final class AccountHistory extends ContextCommand {
       throw OperatorError.usage(
           "--newest-first cannot be used with --follow, or with the cursors 'now' and 'genesis'.");
     }
-    if (start.isPresent() && !isWord && FeedCursor.parse(start.get(), scope()).isEmpty()) {
+    if (start.isPresent() && !isWord && !isCursor(start.get())) {
       throw OperatorError.usage(
           "--cursor: this is not a cursor of this feed. Copy all of it, and keep the address, --chain and --newest-first as they were.");
     }
   }
 
-  /** Prints a page, or reports why a follower must wait. Returns whether to go on at once. */
-  private boolean step(NodeLink link) throws ConfigException {
+  private boolean isCursor(String text) {
+    return text.contains(FeedCursor.SUFFIX)
+        ? CountedCursor.parse(text, scope()).isPresent()
+        : FeedCursor.parse(text, scope()).isPresent();
+  }
+
+  /** Prints some entries, or reports why a follower must wait. Returns whether to go on at once. */
+  private boolean step(NodeLink link) throws ConfigException, IOException {
     try {
-      FeedJson page = link.ask(client -> client.get(path(), FeedJson.class));
-      show(pins.isPresent() ? verified(page, link) : page.entries(), page.cursor());
+      if (pins.isPresent()) {
+        return showVerified(link);
+      }
+      FeedJson page = page(link, cursor);
+      page.entries().forEach(this::show);
+      moveTo(page.cursor());
       return page.more();
     } catch (OperatorError failure) {
       if (!follows || !isTemporary(failure)) {
@@ -192,7 +208,11 @@ final class AccountHistory extends ContextCommand {
                 .contains(failure.exitCode()));
   }
 
-  private String path() {
+  private FeedJson page(NodeLink link, Optional<String> from) {
+    return link.ask(client -> client.get(path(from), FeedJson.class));
+  }
+
+  private String path(Optional<String> from) {
     return "/network/account/"
         + address.orElseThrow()
         + "/transfers?limit=1000&order="
@@ -200,10 +220,10 @@ final class AccountHistory extends ContextCommand {
         + "&proof="
         + pins.isPresent()
         + chain.map(kind -> "&chain=" + kind.label()).orElse("")
-        + cursor.map(at -> "&cursor=" + URLEncoder.encode(at, StandardCharsets.UTF_8)).orElse("");
+        + from.map(at -> "&cursor=" + URLEncoder.encode(at, StandardCharsets.UTF_8)).orElse("");
   }
 
-  private List<FeedEntryJson> verified(FeedJson page, NodeLink link) throws ConfigException {
+  private boolean showVerified(NodeLink link) throws ConfigException, IOException {
     if (chains.isEmpty()) {
       chains = Optional.of(new ProvenChains(link, pins));
     }
@@ -211,34 +231,65 @@ final class AccountHistory extends ContextCommand {
     trusted.refresh();
     GenesisPairId pair = trusted.pair().id();
     try {
-      return new FeedCheck(
-              trusted,
-              scope(),
-              cursor.flatMap(at -> FeedCursor.parse(at, scope())),
-              new Deadline(timeoutSeconds))
-          .verified(page);
+      return showReconciled(new FeedCheck(trusted, scope(), timeoutSeconds), link);
     } catch (OperatorError failure) {
       trusted.refresh();
       if (pair.equals(trusted.pair().id())) {
         throw failure;
       }
       // The node switched to new chains between two requests.
-      return verified(page, link);
+      return true;
     }
   }
 
-  private void show(List<FeedEntryJson> entries, String next) {
+  /**
+   * Holds the lines back until they add up, so that no printed cursor lies beyond a hidden entry. A
+   * list that runs backwards cannot wait, because a pruned node never reaches its end.
+   */
+  private boolean showReconciled(FeedCheck check, NodeLink link) throws IOException {
+    FileBackedOutputStream held = new FileBackedOutputStream(MAX_HELD_BYTES);
+    try {
+      boolean more =
+          check.read(
+              cursor,
+              at -> page(link, Optional.of(at)),
+              newestFirst ? this::show : entry -> hold(entry, held));
+      held.asByteSource()
+          .asCharSource(StandardCharsets.UTF_8)
+          .forEachLine(line -> show(Json.read(line, FeedEntryJson.class)));
+      moveTo(check.cursor());
+      check.doubts().stream().filter(doubts::add).forEach(doubt -> shell().say("note: " + doubt));
+      return more;
+    } finally {
+      held.reset();
+    }
+  }
+
+  private static void hold(FeedEntryJson entry, OutputStream held) {
+    try {
+      held.write((Json.tree(entry) + "\n").getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void show(FeedEntryJson entry) {
+    reach(entry.cursor());
+    isOutputOpen &=
+        printLine(format() == OutputFormat.JSON ? Json.tree(entry).toString() : line(entry));
+  }
+
+  private void moveTo(String next) {
+    if (format() == OutputFormat.JSON && (!hasAnswered || !cursor.equals(Optional.of(next)))) {
+      isOutputOpen &= printLine(Json.tree(new PositionLine("position", next)).toString());
+    }
+    reach(next);
+  }
+
+  private void reach(String next) {
     if (!trouble.isEmpty()) {
       trouble = "";
       shell().say("The feed continues.");
-    }
-    boolean isJson = format() == OutputFormat.JSON;
-    for (FeedEntryJson entry : entries) {
-      isOutputOpen &= printLine(isJson ? Json.tree(entry).toString() : line(entry));
-      cursor = Optional.of(entry.cursor());
-    }
-    if (isJson && (!cursor.equals(Optional.of(next)) || (!hasAnswered && entries.isEmpty()))) {
-      isOutputOpen &= printLine(Json.tree(new PositionLine("position", next)).toString());
     }
     cursor = Optional.of(next);
     hasAnswered = true;

@@ -100,7 +100,8 @@ function checkFits(claim, header, split) {
     + 'in which an upgrade changed the committee.');
 }
 
-function checkTrees(header, trees) {
+/** Verifies the roots of the state trees after a block. */
+export function checkTrees(header, trees) {
   const names = header.chain.kind === ALPHA ? ALPHA_MAPPINGS : ['account'];
   const matches = trees.length === names.length
     && merkleRoot(names.map((name, i) => utf8(name) + trees[i])) === header.stateRoot;

@@ -39,6 +39,20 @@ export const Header = message({
   && (header.anchor !== null) === (header.chain.kind === DELTA)
   && (header.inherited === null || header.height === 1n));
 
+const Genesis = message({ header: GenesisHeader, parameters: opaque });
+export const GenesisPair = message({ alpha: Genesis, delta: Genesis });
+export const GenesisParameters = message({
+  network, generation, kind,
+  chain: message({
+    blockIntervalMillis: uint64, votingPeriod: uint64, notice: uint64, freeze: uint64,
+    horizon: uint64, resubmissionPause: uint64, transferFee: uint64,
+    minBlockIntervalMillis: uint64, memoByteFee: uint64, newAccountFee: uint64,
+  }),
+  deltaMinAlphaBlocks: uint64, committee: Committee,
+  accounts: list(message({ owner: key, balance: uint64 }), Infinity),
+  stored: optional(opaque), inherits: flag,
+});
+
 export const Vote = message({
   type: uint32, height: uint64, round: uint32, value: hash, validator: key,
 });

@@ -1,9 +1,14 @@
 // One chain of an untrusted node, for programs such as wallets. It adds older blocks, transfers
 // and receipts to what verify.js proves. Every method throws a Refusal instead of returning data
 // that is unproven, or that comes after the split of an upgrade and so does not count.
-import { checkInclusion, checkTransactions, verifyHeader } from './chain.js';
+import {
+  checkInclusion, checkTransactions, checkTrees, verifyAccount, verifyHeader,
+} from './chain.js';
 import { check } from './encoding.js';
-import { Commit, Header, SignedTransaction, blockHash, transactionId } from './messages.js';
+import {
+  Commit, Header, SignedTransaction, StateProof, blockHash, transactionId,
+} from './messages.js';
+import { addressOf } from './pins.js';
 import {
   KINDS, UNDECIDED, chainRoute, fetchBlock, findChains, findGenesis, parseNode, request,
 } from './verify.js';
@@ -48,6 +53,22 @@ export class VerifiedChain {
     return finding;
   }
 
+  /** Returns the header of the newest block that counts. */
+  async head() {
+    return (await this.#newest({ owner: this.#trust.pins.governors[0] })).lastCounting;
+  }
+
+  /** Returns the account of a key after a verified header, or null. Nodes prune old states. */
+  async account(owner, header) {
+    const { pair } = this.genesis;
+    const route = `mapping/account/${addressOf(pair.network, owner)}`;
+    const json = await request(this.node, chainRoute(pair, `program/credits.${this.kind}`, route,
+      { proof: true, height: header.height }));
+    const proof = StateProof.decode(json.proof.canonical);
+    checkTrees(header, proof.trees);
+    return verifyAccount(owner, proof);
+  }
+
   /** Returns the {header, transactions} of a height. */
   async block(height) {
     const { block, commit } = await fetchBlock(this.node, this.genesis.pair, this.kind, height);
@@ -60,8 +81,8 @@ export class VerifiedChain {
   }
 
   /**
-   * Verifies a transaction's status, or a transfer in an account's feed, that was requested with
-   * ?proof=true. Returns the proven {id, transaction, header}. Compare them with what you expect.
+   * Verifies a transaction's status that was requested with ?proof=true. Returns the proven
+   * {id, transaction, header}. Compare them with what you expect. For deposits, use feed.js.
    */
   async proven({ transaction: json, index, proof }) {
     check(json && proof, 'no-proof', 'The node has no proof of the transaction. Ask another node.');

@@ -101,10 +101,13 @@ function verifyGenesis({ pair, founders }, trust, upgrades, attestations) {
   return equal.length;
 }
 
-/** Returns the verified genesis, with the `upgrades` before it and the `next` one, if any. */
-export async function findGenesis(node, trust) {
+/**
+ * Returns the verified genesis, with the `upgrades` before it and the `next` one, if any. It is the
+ * running one, unless `wanted` names a network and a generation.
+ */
+export async function findGenesis(node, trust, wanted) {
   const served = await request(node, 'network/genesis/certificate');
-  const { network, generation } = served.pair;
+  const { network, generation } = wanted ?? served.pair;
   const query = new URLSearchParams({ network, generation });
   const genesis = claimedGenesis(await request(node, `network/genesis?${query}`));
   const decoded = (type, items, most) =>
@@ -115,15 +118,17 @@ export async function findGenesis(node, trust) {
     upgrades.push(upgrade);
     await new Promise((resume) => setTimeout(resume)); // Keeps the page responsive.
   }
-  const attestations = decoded(SignedAttestation, served.attestations, MAX_ATTESTATIONS);
+  const isFrom = (id) => (upgrade) => nameOf(upgrade.from) === nameOf(id);
+  const next = upgrades.find(isFrom(genesis.pair));
+  const attestations = wanted && next ? next.certificate.attestations
+    : decoded(SignedAttestation, served.attestations, MAX_ATTESTATIONS);
   const attested = verifyGenesis(genesis, trust, upgrades, attestations);
   trust.checkUndisputed(genesis.pair);
-  const isFrom = (id) => (upgrade) => nameOf(upgrade.from) === nameOf(id);
   return {
     ...genesis,
     upgrades,
     attested,
-    next: upgrades.find(isFrom(genesis.pair)),
+    next,
     unchecked: certificates.filter((one) => !upgrades.some(isFrom(one.source))).length,
   };
 }
@@ -133,11 +138,14 @@ export function chainRoute({ network, generation }, prefix, route, query) {
   return `${NETWORKS[network]}/${prefix}/${route}?${new URLSearchParams({ generation, ...query })}`;
 }
 
+/** Returns the bytes of a route's body. */
+export const requestBytes = (node, path) => request(node, path,
+  { read: async (response) => toHex(new Uint8Array(await response.arrayBuffer())) });
+
 /** Returns a CertifiedBlock, unverified. */
 export async function fetchBlock(node, pair, kind, height) {
-  const read = async (response) => toHex(new Uint8Array(await response.arrayBuffer()));
   const path = chainRoute(pair, kind, `block/${height}`, { canonical: true });
-  return CertifiedBlock.decode(await request(node, path, { read }));
+  return CertifiedBlock.decode(await requestBytes(node, path));
 }
 
 /** Extends a chain's claim by pages of validator changes, until `count` changes are verified. */
@@ -172,6 +180,7 @@ async function findChain(node, trust, genesis, kind, { owner, nonce }) {
   return {
     history,
     header,
+    lastCounting: split && split.header.height < header.height ? split.header : header,
     transactions: transactions.length,
     signers: certified.commit.signatures.length,
     members: committee.members.length,
