@@ -2,9 +2,11 @@ package org.alphadelta.ledger;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -22,8 +24,11 @@ public final class BlockExecutor {
   /** The maximum amount by which a new block's timestamp may be ahead of the local clock. */
   public static final long MAX_DRIFT_MILLIS = 10_000;
 
-  private static final int MAX_WAITING = 8;
-  private static final int MAX_CHECKED = 64;
+  /**
+   * The most blocks that are being validated, postponed or cached. Consensus asks again for one
+   * that it still needs.
+   */
+  public static final int MAX_BLOCKS = 2;
 
   /**
    * A proposed block, still encoded.
@@ -54,12 +59,26 @@ public final class BlockExecutor {
 
   private final AlphaView alpha;
   private final SignatureVerifier verifier;
+  private final SequencedSet<Hash> newest = new LinkedHashSet<>();
   private final Map<Hash, Checked> checked = new LinkedHashMap<>();
   private final List<Postponed> waiting = new ArrayList<>();
 
   public BlockExecutor(AlphaView alpha, SignatureVerifier verifier) {
     this.alpha = alpha;
     this.verifier = verifier;
+  }
+
+  /** Makes room for a block, by giving up the oldest. */
+  public void admit(Hash id) {
+    if (newest.add(id) && newest.size() > MAX_BLOCKS) {
+      Hash oldest = newest.removeFirst();
+      checked.remove(oldest);
+      waiting.removeIf(held -> held.candidate().id().equals(oldest));
+    }
+  }
+
+  public boolean isAdmitted(Hash id) {
+    return newest.contains(id);
   }
 
   /** Decodes and validates a block proposed for the height after {@code head}. */
@@ -73,6 +92,7 @@ public final class BlockExecutor {
   /** Validates a proposed block whose body is already decoded as {@code block}. */
   public Verdict judge(Candidate candidate, Block block, ChainHead head, long nowMillis) {
     waiting.removeIf(held -> held.candidate().id().equals(candidate.id()));
+    admit(candidate.id());
     long least = head.timeMillis() + 1; // always accepted, whatever the clock shows
     if (candidate.fresh()
         && block.header().timeMillis() != least
@@ -92,17 +112,14 @@ public final class BlockExecutor {
   }
 
   private Verdict later(Candidate candidate, Block block) {
-    if (waiting.size() >= MAX_WAITING) {
-      waiting.removeFirst(); // consensus requests it again when it is needed
-    }
+
     waiting.add(new Postponed(candidate, block));
     return new Verdict.Later();
   }
 
   private void remember(Hash id, Checked one) {
-    if (checked.size() < MAX_CHECKED) {
-      checked.put(id, one);
-    }
+    admit(id);
+    checked.put(id, one);
   }
 
   /**

@@ -22,7 +22,7 @@ class BlockExecutorTest {
   private final BlockExecutor executor = new BlockExecutor(chains.view, TestChains.VERIFIER);
 
   @Test
-  void dropsTheOldestOfMoreThanEightPostponedBlocks() {
+  void dropsTheOldestOfMoreThanTwoPostponedBlocks() {
     List<Candidate> all = new ArrayList<>();
     for (int i = 1; i <= 11; i++) {
       Candidate future = candidate(NOW + DRIFT + i);
@@ -31,7 +31,7 @@ class BlockExecutorTest {
     }
     assertThat(executor.held())
         .map(Postponed::candidate)
-        .containsExactlyElementsOf(all.subList(3, 11));
+        .containsExactlyElementsOf(all.subList(9, 11));
   }
 
   @Test
@@ -112,16 +112,16 @@ class BlockExecutorTest {
 
   /** Blocks beyond the cache limit are still validated, and executed again if they are decided. */
   @Test
-  void sixtyFourExecutedBlocksAreRemembered() {
+  void theTwoNewestExecutedBlocksAreRemembered() {
     List<Block> blocks = new ArrayList<>();
-    for (int i = 0; i < 70; i++) {
+    for (int i = 0; i < 5; i++) {
       Block block = built(NOW + i);
       blocks.add(block);
       assertThat(judge(candidate(block), NOW)).isInstanceOf(Verdict.Valid.class);
     }
     assertThat(
             blocks.stream().filter(b -> executor.known(chains.alpha, certificate(b)).isPresent()))
-        .hasSize(64);
+        .containsExactlyElementsOf(blocks.subList(3, 5));
   }
 
   @Test

@@ -1,9 +1,9 @@
 package org.alphadelta.actor.chain;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +28,15 @@ import org.alphadelta.metrics.ChainMetrics.Rebuild;
  * </pre>
  */
 final class BlockRebuilder {
-  /** The effects of rebuilding. */
+  /** The most short ids that are kept for a member whose proposal is not due. */
+  static final int MAX_UNDUE_IDS = 2_000;
+
+  /** The effects of rebuilding, and its questions to the engine. */
   interface Output {
+    List<PublicKey> dueProposers(long height);
+
+    boolean lacks(Hash value);
+
     /** Searches the mempool, and later calls {@link BlockRebuilder#matched}. */
     void match(CompactBlock compact);
 
@@ -61,9 +68,18 @@ final class BlockRebuilder {
     }
   }
 
-  private record Slot(PublicKey member, long height) {}
-
   private record Offer(Hash value, CompactBlock compact, List<PublicKey> senderKeys) {
+    long height() {
+      return compact.header().height();
+    }
+
+    Offer withoutAttached() {
+      return new Offer(
+          value,
+          new CompactBlock(compact.header(), compact.salt(), compact.ids(), List.of()),
+          senderKeys);
+    }
+
     /** Other members know the header too, and could spoil the rebuild with wrong ids. */
     boolean isFromBuilderOr(PublicKey holder) {
       return senderKeys.contains(holder) || senderKeys.contains(compact.header().proposer());
@@ -73,7 +89,7 @@ final class BlockRebuilder {
   private final Output output;
 
   /** Each member's newest compact block for this height, and for the next. */
-  private final Map<Slot, Offer> offers = new LinkedHashMap<>();
+  private final List<Offer> offers = new ArrayList<>();
 
   private final Map<Hash, Need> needs = new HashMap<>();
   private long height;
@@ -85,7 +101,7 @@ final class BlockRebuilder {
   void start(long next) {
     height = next;
     needs.clear();
-    offers.keySet().removeIf(slot -> slot.height() < next);
+    offers.removeIf(offer -> offer.height() < next);
   }
 
   /** Takes a compact block from the member with these keys, of which there is at least one. */
@@ -95,12 +111,23 @@ final class BlockRebuilder {
       return;
     }
     Hash value = compact.header().hash();
-    offers.put(new Slot(senderKeys.getFirst(), named), new Offer(value, compact, senderKeys));
+    offers.removeIf(
+        old -> old.height() == named && !Collections.disjoint(old.senderKeys(), senderKeys));
+    offers.add(new Offer(value, compact, senderKeys));
     Optional.ofNullable(needs.get(value)).ifPresent(need -> begin(value, need));
+    offers.removeIf(offer -> offer.compact().count() > MAX_UNDUE_IDS && !isDue(offer));
+    offers.replaceAll(
+        offer ->
+            offer.compact().attached().isEmpty() || isDue(offer) ? offer : offer.withoutAttached());
+  }
+
+  private boolean isDue(Offer offer) {
+    return !Collections.disjoint(offer.senderKeys(), output.dueProposers(offer.height()));
   }
 
   /** The engine asks a holder for a body. */
   void request(Hash value, PublicKey holder) {
+    needs.keySet().removeIf(old -> !output.lacks(old));
     Need need = needs.computeIfAbsent(value, key -> new Need(holder));
     need.holder = holder;
     begin(value, need);
@@ -110,7 +137,7 @@ final class BlockRebuilder {
   }
 
   private void begin(Hash value, Need need) {
-    for (Offer offer : offers.values()) {
+    for (Offer offer : offers) {
       if (need.phase == Phase.UNOFFERED
           && offer.value().equals(value)
           && offer.isFromBuilderOr(need.holder)) {

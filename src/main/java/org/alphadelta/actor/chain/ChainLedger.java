@@ -220,6 +220,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     switch (command) {
       case Validate judge -> {
         consensus = Optional.of(judge.replyTo());
+        executor.admit(judge.candidate().id());
         check(new ProposedBlock(judge.candidate(), judge.decoded()));
       }
       case CheckDue(ProposedBlock block) -> check(block);
@@ -243,7 +244,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    * actor messages, so that other work can run in between.
    */
   private void check(ProposedBlock block) {
-    if (block.candidate().height() != head.nextHeight()) {
+    if (block.candidate().height() != head.nextHeight()
+        || !executor.isAdmitted(block.candidate().id())) {
       return;
     }
     if (block.follows(head) && block.checkSome(verifier)) {

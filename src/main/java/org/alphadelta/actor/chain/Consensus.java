@@ -321,6 +321,16 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     private static final PeerIdentity NO_PEER = new PeerIdentity("mempool", Optional.empty());
 
     @Override
+    public List<PublicKey> dueProposers(long height) {
+      return engine.dueProposers(height);
+    }
+
+    @Override
+    public boolean lacks(Hash value) {
+      return engine.lacks(value);
+    }
+
+    @Override
     public void match(CompactBlock compact) {
       blocks.mempool().tell(new Mempool.Match(compact, matched));
     }
@@ -338,6 +348,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
     @Override
     public void rebuilt(Block block) {
+      if (!engine.lacks(block.hash())) {
+        return;
+      }
       Bytes body = block.canonical();
       bodies.held().keep(block, body);
       run(
@@ -430,6 +443,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
         new BlockExecutor.Candidate(block.height(), block.value(), block.body(), block.fresh());
     blocks
         .ledger()
-        .tell(new ChainLedger.Validate(candidate, bodies.held().get(block.value()), answers));
+        .tell(
+            new ChainLedger.Validate(
+                candidate, bodies.held().decode(block.value(), block.body()), answers));
   }
 }

@@ -11,6 +11,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
@@ -19,8 +20,8 @@ import org.alphadelta.ledger.SignedTransaction;
  * because a quorum does not wait for such a member. Not thread-safe.
  */
 final class HeldBlocks implements ValueIdCheck {
-  /** The next round's proposer can add two blocks, which must not push out the current one. */
-  static final int MAX_BLOCKS = 3;
+  /** The ledger keeps the same objects. */
+  static final int MAX_BLOCKS = BlockExecutor.MAX_BLOCKS;
 
   private record Held(Block block, Bytes body, Set<PublicKey> served) {}
 
@@ -43,6 +44,16 @@ final class HeldBlocks implements ValueIdCheck {
     Optional<Block> block = Block.named(value, body);
     block.ifPresent(named -> keep(named, body));
     return block.isPresent();
+  }
+
+  @Override
+  public boolean namesSpare(Hash value, Bytes body) {
+    return Block.isNamed(value, body);
+  }
+
+  /** Returns a block that the engine has accepted, and keeps it. */
+  Optional<Block> decode(Hash value, Bytes body) {
+    return names(value, body) ? get(value) : Optional.empty();
   }
 
   /** Starts a height, and keeps only the blocks of the height before it. */

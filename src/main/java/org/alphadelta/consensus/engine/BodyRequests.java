@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -23,16 +24,24 @@ final class BodyRequests {
 
   private static final class Search {
     final Hash value;
+    final int timer;
     final SortedSet<PublicKey> holders = new TreeSet<>();
     final SortedSet<PublicKey> asked = new TreeSet<>();
     boolean waiting;
 
-    Search(Hash value) {
+    Search(Hash value, int timer) {
+      this.timer = timer;
       this.value = value;
     }
   }
 
   private final List<Search> searches = new ArrayList<>();
+  private int started;
+
+  /** Ends the searches for all other blocks. */
+  void retain(Predicate<Hash> needed) {
+    searches.removeIf(search -> !needed.test(search.value));
+  }
 
   /** Notes that consensus needs a body. Returns a request unless one is outstanding. */
   Optional<Request> need(Hash value, List<PublicKey> holders, Driver driver) {
@@ -50,7 +59,10 @@ final class BodyRequests {
 
   /** Gives up on a request, and returns the request to the next holder if there is one. */
   Optional<Request> elapsed(int timer, Driver driver) {
-    return timer < searches.size() ? next(searches.get(timer), driver) : Optional.empty();
+    return searches.stream()
+        .filter(search -> search.timer == timer)
+        .findFirst()
+        .flatMap(search -> next(search, driver));
   }
 
   private Search searchFor(Hash value) {
@@ -59,7 +71,7 @@ final class BodyRequests {
         return search;
       }
     }
-    searches.add(new Search(value));
+    searches.add(new Search(value, started++));
     return searches.getLast();
   }
 
@@ -73,6 +85,6 @@ final class BodyRequests {
                 Comparator.comparing(key -> Sha256.plain(self, search.value.bytes(), key.bytes())));
     holder.ifPresent(search.asked::add);
     search.waiting = holder.isPresent();
-    return holder.map(key -> new Request(search.value, key, searches.indexOf(search)));
+    return holder.map(key -> new Request(search.value, key, search.timer));
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.consensus.engine;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,11 @@ public interface ConsensusLog {
    * #sync()}.
    */
   void startHeight(long height) throws IOException;
+
+  /**
+   * Replaces the entries of the height, durably. A crash leaves either the old or the new entries.
+   */
+  void replace(List<LogEntry> entries) throws IOException;
 
   /** Appends an entry. It may stay in a buffer until {@link #sync()}. */
   void append(LogEntry entry) throws IOException;

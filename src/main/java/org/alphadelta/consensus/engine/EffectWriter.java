@@ -16,11 +16,13 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.consensus.round.DriverInput;
 import org.alphadelta.consensus.round.DriverOutput;
+import org.alphadelta.consensus.round.RecentRounds;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.consensus.signing.SigningOwner;
+import org.alphadelta.core.Hash;
 
 /**
  * Runs the consensus state machine of a height (the {@link Driver}) and turns its outputs into log
@@ -28,6 +30,14 @@ import org.alphadelta.consensus.signing.SigningOwner;
  * sends the message (consensus rule 19).
  */
 final class EffectWriter {
+  /** A checkpoint is due when the log has grown by this many bytes. */
+  static final int CHECKPOINT_BYTES = 8 * 1024 * 1024;
+
+  /** More than an entry takes in the log, apart from a body or a certificate. */
+  private static final int ENTRY_BYTES = 256;
+
+  private static final int SIGNATURE_BYTES = 128;
+
   private final EngineConfig config;
   private final ConsensusLog log;
   private final Optional<SigningOwner> signer;
@@ -37,6 +47,7 @@ final class EffectWriter {
   private boolean unsynced;
   private boolean unsyncedOwn;
   private boolean unsyncedBody;
+  private long bytesSinceCheckpoint;
 
   /**
    * True if one of the collected effects sends a message to peers. The write-ahead log must then be
@@ -108,10 +119,14 @@ final class EffectWriter {
     }
     switch (output) {
       case DriverOutput.Propose o -> {
+        height.unsigned.add(o);
         armForOldValue(height, o);
         propose(height, o);
       }
-      case DriverOutput.Cast o -> cast(height, o);
+      case DriverOutput.Cast o -> {
+        height.unsigned.add(o);
+        cast(height, o);
+      }
       case DriverOutput.GetValue o ->
           emit(
               new Effect.BuildBlock(
@@ -319,7 +334,7 @@ final class EffectWriter {
    * the consensus state machine. The resulting outputs go to the end of the output queue.
    */
   void own(HeightState height, OwnMessage message) throws IOException {
-    height.own.add(message);
+    height.signed(message);
     append(new LogEntry.Own(message));
     unsyncedOwn = true;
     enqueue(height, new DriverInput.OwnSigned(message));
@@ -331,13 +346,63 @@ final class EffectWriter {
    */
   void startHeight(long height) throws IOException {
     log.startHeight(height);
+    bytesSinceCheckpoint = 0;
     unsyncedOwn = false;
   }
 
   void append(LogEntry entry) throws IOException {
     log.append(entry);
+    count(entry);
     unsynced = true;
     unsyncedBody |= entry instanceof LogEntry.BodyReceived || entry instanceof LogEntry.Built;
+  }
+
+  /** Counts an appended or replayed entry towards the next checkpoint. */
+  void count(LogEntry entry) {
+    bytesSinceCheckpoint += ENTRY_BYTES;
+    if (entry instanceof LogEntry.BodyReceived received) {
+      bytesSinceCheckpoint += received.body().length();
+    } else if (entry instanceof LogEntry.Built built) {
+      bytesSinceCheckpoint += built.body().length();
+    } else if (entry instanceof LogEntry.ProposalReceived received) {
+      received.proposal().polka().map(LogEntry.PolkaReceived::new).ifPresent(this::count);
+    } else if (entry instanceof LogEntry.PolkaReceived received) {
+      bytesSinceCheckpoint += (long) SIGNATURE_BYTES * received.certificate().signatures().size();
+    } else if (entry instanceof LogEntry.RoundCheckpoint) {
+      bytesSinceCheckpoint = 0;
+    }
+  }
+
+  /** Keeps an open height within its bounds, between two inputs (consensus rules 33 to 35). */
+  void prune(HeightState height) throws IOException {
+    if (height.bodies.size() > 1) {
+      for (Hash value : BlockRoom.surplus(height, height.bodies)) {
+        drop(height, value);
+      }
+    }
+    if (bytesSinceCheckpoint >= CHECKPOINT_BYTES
+        || height.timedRound() - height.driver.votes.firstRound() >= 2 * RecentRounds.KEPT) {
+      checkpoint(height);
+    }
+  }
+
+  void drop(HeightState height, Hash value) throws IOException {
+    append(new LogEntry.BodyDropped(value));
+    height.drop(value);
+  }
+
+  /** The height continues from the checkpoint, so a replay reaches the same state. */
+  private void checkpoint(HeightState height) throws IOException {
+    LogEntry.RoundCheckpoint checkpoint = height.checkpoint();
+    height.restore(checkpoint);
+    List<LogEntry> entries = new ArrayList<>();
+    height.bodies.forEach((value, body) -> entries.add(new LogEntry.BodyReceived(value, body)));
+    for (Hash value : height.driver.validity.keySet()) {
+      entries.add(new LogEntry.Judged(value, height.driver.isValid(value)));
+    }
+    entries.add(checkpoint);
+    log.replace(entries);
+    count(checkpoint);
   }
 
   private void sync() throws IOException {
@@ -360,15 +425,14 @@ final class EffectWriter {
 
   /** Asks a holder for a block body that is still missing, and starts the wait for it. */
   void request(HeightState height, BodyRequests.Request request) {
-    if (!height.bodies.containsKey(request.value())) {
-      emit(
-          new Effect.RequestBody(
-              request.holder(), new ConsensusMessage.ValueRequest(height.number, request.value())));
-      emit(
-          new Effect.Schedule(
-              new Timeout(height.number, request.timer(), TimeoutKind.FETCH),
-              config.timeouts().millis(TimeoutKind.FETCH, height.timedRound())));
-    }
+
+    emit(
+        new Effect.RequestBody(
+            request.holder(), new ConsensusMessage.ValueRequest(height.number, request.value())));
+    emit(
+        new Effect.Schedule(
+            new Timeout(height.number, request.timer(), TimeoutKind.FETCH),
+            config.timeouts().millis(TimeoutKind.FETCH, height.timedRound())));
   }
 
   private static boolean leaves(Effect effect) {

@@ -3,6 +3,7 @@ package org.alphadelta.consensus.engine;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
@@ -57,7 +58,7 @@ public final class Engine {
   private final EffectWriter writer;
   private final Replay replay;
   private final MessageValidator validator;
-  private final NextHeightBuffer nextHeight = new NextHeightBuffer();
+  private final NextHeightBuffer nextHeight;
   private final DepartedKeys departed;
   private final SilentMembers silent;
   private Optional<HeightState> current = Optional.empty();
@@ -76,6 +77,7 @@ public final class Engine {
       ValueIdCheck names,
       Optional<ValidatorKeys> keys) {
     this.config = config;
+    this.nextHeight = new NextHeightBuffer(config.proposers());
     this.signer =
         keys.map(
             held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
@@ -99,6 +101,9 @@ public final class Engine {
       take(input);
       collect();
       current.ifPresent(this::decideRecalled);
+      if (current.isPresent() && !current.get().isClosed()) {
+        writer.prune(current.get());
+      }
       askForMissing();
       return writer.end();
     } catch (SafetyViolation e) {
@@ -123,6 +128,27 @@ public final class Engine {
                 height.driver.round().step(),
                 height.is(HeightState.Phase.EXCHANGING),
                 height.decision.isPresent()));
+  }
+
+  /** Returns whether consensus needs this block and does not have its body. */
+  public boolean lacks(Hash value) {
+    return current.filter(height -> height.lacks(value)).isPresent();
+  }
+
+  /**
+   * Returns the proposers whose blocks are due: of this round and the next, or of a later height's
+   * first round.
+   */
+  public List<PublicKey> dueProposers(long at) {
+    return current
+        .map(
+            height ->
+                at == height.number
+                    ? List.of(
+                        height.driver.proposer(height.timedRound()),
+                        height.driver.proposer(height.timedRound() + 1))
+                    : List.of(config.proposers().proposer(at, 0, height.committee)))
+        .orElse(List.of());
   }
 
   /** Returns the validators whose votes the current round lacks; none if no round is running. */
@@ -303,12 +329,18 @@ public final class Engine {
   }
 
   /**
-   * After a restart, requests validation of every block whose body is in the write-ahead log but
-   * whose validation result is not.
+   * After a restart, requests validation of the logged blocks that are not known to be valid. A
+   * fixed release may accept a block that was refused before.
    */
-  private void validateAgain(HeightState height) {
-    for (Hash value : height.bodies.keySet()) {
-      if (!height.driver.validated(value)) {
+  private void validateAgain(HeightState height) throws IOException {
+    for (var body : new TreeMap<>(height.bodies).entrySet()) {
+      Hash value = body.getKey();
+      if (height.driver.validated(value) && !height.driver.isValid(value)) {
+        writer.drop(height, value);
+        writer.append(new LogEntry.BodyReceived(value, body.getValue()));
+        height.bodies.put(value, body.getValue());
+      }
+      if (!height.driver.validated(value) && BlockRoom.reserved(height).contains(value)) {
         writer.emit(height.validation(value));
       }
     }
@@ -332,12 +364,17 @@ public final class Engine {
   }
 
   private void elapse(Timeout timeout) throws IOException, SafetyViolation {
+    if (timeout.kind() == TimeoutKind.QUOTA) {
+      answerWaiting(timeout.height());
+      return;
+    }
     Optional<HeightState> open = open(timeout.height());
     if (open.isEmpty()) {
       return;
     }
     HeightState height = open.get();
     if (timeout.kind() == TimeoutKind.FETCH) {
+      height.requests.retain(height::lacks);
       height
           .requests
           .elapsed(timeout.round(), height.driver)
@@ -357,6 +394,22 @@ public final class Engine {
     } else if (height.is(HeightState.Phase.ACTING) && height.driver.awaits(timeout)) {
       writer.append(new LogEntry.Elapsed(timeout));
       writer.drive(height, new DriverInput.Elapsed(timeout));
+    }
+  }
+
+  /**
+   * A validator that restarts often must not wait for the end of a long round (consensus rule 36).
+   */
+  private void answerWaiting(long number) throws IOException, SafetyViolation {
+    if (current.isPresent() && current.get().number == number) {
+      HeightState height = current.get();
+      List<EngineInput.Receive> queries = List.copyOf(height.waitingQueries.values());
+      height.waitingQueries.clear();
+      height.quotaTimerRuns = false;
+      height.limits.reset();
+      for (EngineInput.Receive query : queries) {
+        receive(query);
+      }
     }
   }
 
@@ -437,7 +490,11 @@ public final class Engine {
   private void askForMissing(HeightState height) {
     height.missing.forEach(
         (Hash value, List<PublicKey> holders) -> {
+          if (!BlockRoom.reserved(height).contains(value)) {
+            return;
+          }
           if (!height.bodies.containsKey(value)) {
+            height.requests.retain(height::lacks);
             height
                 .requests
                 .need(value, holders, height.driver)

@@ -4,7 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -13,10 +15,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.consensus.round.DriverOutput;
+import org.alphadelta.consensus.round.RecentRounds;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -106,7 +110,7 @@ final class HeightState {
 
   /**
    * The proposals and votes that are due but not signed, oldest first and at most three per round.
-   * They wait for the end of a replay.
+   * They wait for the end of a replay, or for a remote signer.
    */
   final List<DriverOutput> unsigned = new ArrayList<>();
 
@@ -115,6 +119,10 @@ final class HeightState {
   final SortedSet<Accusation> accused = new TreeSet<>();
   final BodyRequests requests = new BodyRequests();
   final PeerLimits limits;
+
+  /** The newest height query of each connection whose validator is over its quota. */
+  final Map<String, EngineInput.Receive> waitingQueries = new LinkedHashMap<>();
+
   private final SortedSet<PublicKey> answered = new TreeSet<>();
   private final SortedMap<Hash, ValidationRequest> validating = new TreeMap<>();
   Driver driver;
@@ -122,6 +130,9 @@ final class HeightState {
   private boolean pauseElapsed;
   private Optional<SortedSet<String>> answering = Optional.empty();
   Optional<CommitCertificate> decision = Optional.empty();
+
+  /** The number of signed messages that checkpoints have removed from {@link #own}. */
+  long forgottenOwn;
 
   /** The certificate of this height, if the remote signer has verified one. */
   Optional<CommitCertificate> recalledCommit = Optional.empty();
@@ -131,6 +142,8 @@ final class HeightState {
 
   /** Whether the repair timer still allows for a proposer that waits for transactions. */
   boolean repairDeferred;
+
+  boolean quotaTimerRuns;
 
   HeightState(long height, Committee committee, Driver driver) {
     this.number = height;
@@ -144,10 +157,50 @@ final class HeightState {
     return driver.setup.self().orElseThrow();
   }
 
-  /** Returns whether the body of this block is worth storing. */
-  boolean wants(Hash value) {
-    return driver.wants(value)
-        || recalledCommit.filter(commit -> commit.value().equals(value)).isPresent();
+  /** Returns whether consensus needs this block and does not have its body. */
+  boolean lacks(Hash value) {
+    return !bodies.containsKey(value) && BlockRoom.reserved(this).contains(value);
+  }
+
+  void drop(Hash value) {
+    bodies.remove(value);
+    validating.remove(value);
+    driver = driver.without(value);
+  }
+
+  /** Notes a message that this validator has signed. */
+  void signed(OwnMessage message) {
+    own.add(message);
+    unsigned.removeIf(due -> OwnMessages.says(due, message));
+  }
+
+  /** Returns this state without its old rounds. No output may be queued. */
+  LogEntry.RoundCheckpoint checkpoint() {
+    RecentRounds rounds = RecentRounds.of(driver);
+    int first = rounds.firstRound();
+    List<OwnMessage> recent =
+        own.stream()
+            .filter(one -> one.position().round() >= first || one.equals(own.getLast()))
+            .toList();
+    // A remote signer demands the votes of the round before a message.
+    List<LogEntry.DueMessage> provable =
+        unsigned.stream()
+            .map(LogEntry.DueMessage::of)
+            .filter(due -> first == 0 || due.round() > first)
+            .toList();
+    return new LogEntry.RoundCheckpoint(
+        rounds, recent, forgottenOwn + own.size() - recent.size(), provable);
+  }
+
+  void restore(LogEntry.RoundCheckpoint checkpoint) {
+    driver = checkpoint.rounds().restore(driver);
+    own.clear();
+    own.addAll(checkpoint.own());
+    forgottenOwn = checkpoint.forgottenOwn();
+    unsigned.clear();
+    checkpoint.unsigned().stream()
+        .filter(due -> due.step() != SigningStep.PROPOSAL || driver.setup.self().isPresent())
+        .forEach(due -> unsigned.add(due.output()));
   }
 
   /** Notes that consensus waits for a block, and adds to its known holders. */
@@ -235,13 +288,14 @@ final class HeightState {
    * false if no such request was sent or the peer has already answered.
    */
   boolean firstAnswer(PeerIdentity peer) {
-    return answering.filter(peers -> peers.add(peer.name())).isPresent();
+    return answering.filter(peers -> peers.add(peer.name())).isPresent()
+        && limits.takesAnswer(peer);
   }
 
   /** Drops the state kept for a disconnected peer. */
   void forget(String peer) {
     answering.ifPresent(peers -> peers.remove(peer));
-    limits.forget(peer);
+    waitingQueries.remove(peer);
   }
 
   /**
@@ -277,8 +331,8 @@ final class HeightState {
 
   /**
    * Returns whether a peer's message for round {@code of} should be verified. Messages for future
-   * rounds count against a per-peer quota and are dropped beyond it. Other messages have no quota
-   * (consensus rule 13).
+   * rounds count against a quota and are dropped beyond it. Other messages have no quota (consensus
+   * rule 13).
    */
   boolean hasRoomFor(PeerIdentity peer, PublicKey author, int of) {
     return !driver.round().isLater(of) || limits.hasRoomFor(peer, author);

@@ -1,11 +1,18 @@
 package org.alphadelta.consensus.engine;
 
+import java.util.List;
+import java.util.Optional;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.DriverOutput;
+import org.alphadelta.consensus.round.RecentRounds;
+import org.alphadelta.consensus.round.RoundValue;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -47,6 +54,16 @@ public sealed interface LogEntry extends Canonical {
         .with(7, "elapsed", Elapsed.class, Timeout.CODEC.as(Elapsed::new, Elapsed::timeout))
         .with(8, "built", Built.class, built())
         .with(9, "own", Own.class, OwnMessage.CODEC.as(Own::new, Own::message))
+        .with(
+            10,
+            "dropped",
+            BodyDropped.class,
+            Codec.of(BodyDropped.class, "body dropped", Codec.SMALL_BYTES))
+        .with(
+            11,
+            "checkpoint",
+            RoundCheckpoint.class,
+            Codec.of(RoundCheckpoint.class, "round checkpoint", MAX_BYTES))
         .complete();
   }
 
@@ -81,6 +98,68 @@ public sealed interface LogEntry extends Canonical {
       implements LogEntry {}
 
   record Own(OwnMessage message) implements LogEntry {}
+
+  /** Records that a block's body and validation result were dropped. */
+  record BodyDropped(@Field(1) Hash value) implements LogEntry {}
+
+  /**
+   * Stands for all earlier entries, except bodies and validation results (consensus rule 35).
+   *
+   * @param own this validator's recent messages, which end with its last
+   * @param forgottenOwn how many more it has signed at this height
+   */
+  record RoundCheckpoint(
+      @Field(1) RecentRounds rounds,
+      @Field(value = 2, max = RecentRounds.MAX_ENTRIES) List<OwnMessage> own,
+      @Field(3) long forgottenOwn,
+      @Field(value = 4, max = RecentRounds.MAX_ENTRIES) List<DueMessage> unsigned)
+      implements LogEntry {
+    public RoundCheckpoint {
+      own = List.copyOf(own);
+      unsigned = List.copyOf(unsigned);
+    }
+  }
+
+  /**
+   * A vote or proposal that is not signed yet.
+   *
+   * @param valid the polka on which a re-proposal relies
+   */
+  record DueMessage(
+      @Field(1) int round,
+      @Field(2) SigningStep step,
+      @Field(3) Optional<Hash> value,
+      @Field(4) Optional<RoundValue> valid)
+      implements Canonical {
+    public static final Codec<DueMessage> CODEC =
+        Codec.of(DueMessage.class, "due message", Codec.SMALL_BYTES);
+
+    static DueMessage of(DriverOutput due) {
+      if (due instanceof DriverOutput.Propose o) {
+        return new DueMessage(
+            o.round(),
+            SigningStep.PROPOSAL,
+            Optional.of(o.value()),
+            o.validRound().map(round -> new RoundValue(round, o.value())));
+      }
+      DriverOutput.Cast vote = (DriverOutput.Cast) due;
+      return new DueMessage(
+          vote.round(), SigningStep.of(vote.type()), vote.value(), Optional.empty());
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+
+    DriverOutput output() {
+      return step == SigningStep.PROPOSAL
+          ? new DriverOutput.Propose(
+              round, value.orElseThrow(), valid.map(RoundValue::round), Optional.empty())
+          : new DriverOutput.Cast(
+              step == SigningStep.PREVOTE ? VoteType.PREVOTE : VoteType.PRECOMMIT, round, value);
+    }
+  }
 
   private static Codec<Acting> acting() {
     return Codec.of(Acting.class, "acting", Codec.SMALL_BYTES);

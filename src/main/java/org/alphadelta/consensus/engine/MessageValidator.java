@@ -15,6 +15,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.round.DriverInput;
+import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.consensus.signing.SigningOwner;
 import org.alphadelta.core.Bytes;
@@ -105,7 +106,7 @@ final class MessageValidator {
       return;
     }
     boolean mine = mine(vote.validator());
-    if (!mine && !needs(height, peer, vote)) {
+    if (mine ? isForgottenOwn(height, vote) : !needs(height, peer, vote)) {
       return;
     }
     if (!proofs.genuine(signed)) {
@@ -115,7 +116,9 @@ final class MessageValidator {
     if (mine) {
       signer.orElseThrow().compare(new OwnMessage.OfVote(signed));
       // A vote from before a lost disk cannot be signed again, but a quorum may need it.
-      if (!signer.orElseThrow().mayLackOwn(height.number) || height.alreadyAccused(vote)) {
+      if (!signer.orElseThrow().mayLackOwn(height.number)
+          || height.alreadyAccused(vote)
+          || !height.driver.votes.keeps(vote)) {
         return;
       }
     }
@@ -134,6 +137,13 @@ final class MessageValidator {
         && height.hasRoomFor(peer, vote.validator(), vote.round());
   }
 
+  /** A vote before this validator's last round cannot contradict its signing state. */
+  private static boolean isForgottenOwn(HeightState height, Vote vote) {
+    return !height.driver.votes.keeps(vote)
+        && !height.own.isEmpty()
+        && vote.round() < height.own.getLast().position().round();
+  }
+
   private void onProposal(
       HeightState height, PeerIdentity peer, SignedProposal signed, Optional<Bytes> body)
       throws IOException, SafetyViolation {
@@ -145,7 +155,10 @@ final class MessageValidator {
     }
     boolean mine = mine(proposal.proposer());
     boolean held = height.driver.holds(proposal);
-    if (!held && !mine && !height.hasRoomFor(peer, proposal.proposer(), proposal.round())) {
+    if (!held
+        && !mine
+        && height.driver.round().isLater(proposal.round())
+        && !height.limits.takesFutureProposal(peer)) {
       return;
     }
     if (!held && (mine || height.driver.keeps(proposal))) {
@@ -163,6 +176,9 @@ final class MessageValidator {
       SignedProposal proven = proofs.proven(height, signed);
       writer.append(new LogEntry.ProposalReceived(proven));
       writer.drive(height, new DriverInput.ProposalSeen(proven));
+    } else if (held && signed.polka().isPresent()) {
+      // The first copy may have come from a member that had removed the polka.
+      onPolka(height, peer, signed.polka().get());
     }
     if (body.isPresent()) {
       onBody(height, peer, proposal.value(), body.get());
@@ -171,8 +187,8 @@ final class MessageValidator {
 
   private void onPolka(HeightState height, PeerIdentity peer, PolkaCertificate certificate)
       throws IOException, SafetyViolation {
-    if (height.driver.knowsPolka(certificate.round(), certificate.value())
-        || !height.limits.firstShown(peer, certificate.round(), certificate.value())) {
+    if (!height.driver.wantsPolka(certificate.round(), certificate.value())
+        || !height.limits.takesPolka(peer)) {
       return;
     }
     Optional<Rejection> unproven = proofs.unproven(height, certificate);
@@ -195,16 +211,19 @@ final class MessageValidator {
 
   private void onBody(HeightState height, PeerIdentity peer, Hash value, Bytes body)
       throws IOException, SafetyViolation {
-    if (height.bodies.containsKey(value) || !height.wants(value)) {
+    if (height.bodies.containsKey(value) || !BlockRoom.admits(height, value, body)) {
       return;
     }
-    if (!names.names(value, body)) {
+    boolean needed = height.lacks(value);
+    if (!(needed ? names.names(value, body) : names.namesSpare(value, body))) {
       refuse(peer, ConsensusRejections.bodyMismatch(value));
       return;
     }
     writer.append(new LogEntry.BodyReceived(value, body));
     height.bodies.put(value, body);
-    writer.emit(height.validation(value));
+    if (needed) {
+      writer.emit(height.validation(value));
+    }
   }
 
   private void onValueRequest(HeightState height, PeerIdentity peer, Hash value) {
@@ -230,7 +249,16 @@ final class MessageValidator {
    */
   private void onHeightQuery(
       HeightState height, PeerIdentity peer, long asked, NextHeightBuffer next) {
-    if (asked < height.number || !height.limits.servesHeight(peer)) {
+    if (asked < height.number) {
+      return;
+    }
+    if (!height.limits.servesHeight(peer)) {
+      height.waitingQueries.put(
+          peer.name(), new EngineInput.Receive(peer, new ConsensusMessage.HeightQuery(asked)));
+      if (!height.quotaTimerRuns) {
+        height.quotaTimerRuns = true;
+        writer.schedule(height, TimeoutKind.QUOTA, 0);
+      }
       return;
     }
     ConsensusMessage.HeightAnswer answer =

@@ -1,6 +1,7 @@
 package org.alphadelta.consensus.engine;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -9,20 +10,33 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Buffers unverified messages for the next height until this node reaches it, with a limit per peer
- * (consensus rule 13). Messages for later heights are dropped.
+ * Buffers unverified messages for the next height until this node reaches it, with a limit per
+ * validator (consensus rule 13). Messages for later heights are dropped.
  */
 final class NextHeightBuffer {
-  static final int MAX_PER_PEER = 64;
-  static final int MAX_BODIES_PER_PEER = 1;
+  static final int MAX_MESSAGES = 64;
 
-  private final SortedMap<String, List<EngineInput.Receive>> kept = new TreeMap<>();
+  /**
+   * A validator may leave one body. Only that of the first proposer may have more bytes than this.
+   */
+  static final int SMALL_BODY_BYTES = 16 * 1024;
+
+  /** A validator's certificates may have this many signatures for each member of the committee. */
+  static final int MAX_POLKAS = 2;
+
+  private final Proposers proposers;
+  private final SortedMap<PublicKey, List<EngineInput.Receive>> kept = new TreeMap<>();
 
   private SortedSet<PublicKey> joining = new TreeSet<>();
+
+  NextHeightBuffer(Proposers proposers) {
+    this.proposers = proposers;
+  }
 
   /** Names the keys outside the current committee that may be members at the next height. */
   void expect(SortedSet<PublicKey> keys) {
@@ -40,11 +54,34 @@ final class NextHeightBuffer {
         || !worthKeeping(in.message())) {
       return;
     }
-    List<EngineInput.Receive> here = kept.computeIfAbsent(in.peer().name(), n -> new ArrayList<>());
-    long bodies = here.stream().filter(NextHeightBuffer::hasBody).count();
-    if (here.size() < MAX_PER_PEER && (!hasBody(in) || bodies < MAX_BODIES_PER_PEER)) {
-      here.add(in);
+    PublicKey sender = in.peer().validator().orElseThrow();
+    List<EngineInput.Receive> here = kept.computeIfAbsent(sender, key -> new ArrayList<>());
+    if (here.size() >= MAX_MESSAGES
+        || signatures(in) + here.stream().mapToInt(NextHeightBuffer::signatures).sum()
+            > MAX_POLKAS * committee.size()) {
+      return;
     }
+    if (in.message() instanceof ConsensusMessage.ProposalMessage whole
+        && whole.body().isPresent()) {
+      int room =
+          sender.equals(proposers.proposer(whole.height(), 0, committee))
+              ? BlockRoom.BLOCK_BYTES
+              : SMALL_BODY_BYTES;
+      if (whole.body().get().length() > room || here.stream().anyMatch(NextHeightBuffer::hasBody)) {
+        here.add(new EngineInput.Receive(in.peer(), whole.withoutBody()));
+        return;
+      }
+    }
+    here.add(in);
+  }
+
+  private static int signatures(EngineInput.Receive in) {
+    if (in.message() instanceof ConsensusMessage.ProposalMessage m) {
+      return m.proposal().polka().map(polka -> polka.signatures().size()).orElse(0);
+    }
+    return in.message() instanceof ConsensusMessage.PolkaMessage m
+        ? m.certificate().signatures().size()
+        : 0;
   }
 
   /**
@@ -56,6 +93,7 @@ final class NextHeightBuffer {
     kept.values().forEach(taken::addAll);
     kept.clear();
     taken.removeIf(in -> in.message().height() != height);
+    taken.sort(Comparator.comparing(EngineInput.Receive::peer));
     return taken;
   }
 
@@ -78,7 +116,7 @@ final class NextHeightBuffer {
   }
 
   void forget(String peer) {
-    kept.remove(peer);
+    kept.values().forEach(here -> here.removeIf(in -> in.peer().name().equals(peer)));
   }
 
   private static boolean worthKeeping(ConsensusMessage message) {

@@ -6,7 +6,9 @@ import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.round.DriverInput;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.round.Validity;
@@ -45,13 +47,17 @@ final class Replay {
     } else {
       ConsensusLog.Entries entries = log.entries();
       for (Optional<LogEntry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {
+        writer.count(entry.get());
         replay(height, entry.get());
       }
     }
     if (signer.isPresent()) {
-      Optional<OwnMessage> missing = signer.get().startHeight(height.number, height.own);
+      Optional<OwnMessage> missing =
+          signer
+              .get()
+              .startHeight(height.number, height.own, height.forgottenOwn + height.own.size());
       if (missing.isPresent()) {
-        height.unsigned.removeIf(o -> OwnMessages.says(o, missing.get()));
+
         writer.own(height, missing.get());
         writer.pump(height);
       }
@@ -84,9 +90,10 @@ final class Replay {
         height.bodies.put(e.value(), e.body());
         writer.drive(height, new DriverInput.Built(e.round(), e.value()));
       }
+      case LogEntry.BodyDropped e -> height.drop(e.value());
+      case LogEntry.RoundCheckpoint e -> height.restore(e);
       case LogEntry.Own e -> {
-        height.own.add(e.message());
-        height.unsigned.removeIf(o -> OwnMessages.says(o, e.message()));
+        height.signed(e.message());
         writer.drive(height, new DriverInput.OwnSigned(e.message()));
       }
     }
@@ -108,7 +115,7 @@ final class Replay {
     }
     boolean skipsRounds = false;
     for (OwnMessage own : memory.messages()) {
-      if (height.own.contains(own) || lacksPolka(height, own)) {
+      if (height.own.contains(own) || isForgotten(height, own) || lacksPolka(height, own)) {
         continue;
       }
       if (own.position().height() == height.number && !height.isClosed()) {
@@ -130,6 +137,17 @@ final class Replay {
       // The timer of the earlier round is void, and a lost query must still be repeated.
       writer.schedule(height, TimeoutKind.REPAIR, height.timedRound());
     }
+  }
+
+  /** Of a forgotten round, only a precommit that restores a newer lock still matters. */
+  private static boolean isForgotten(HeightState height, OwnMessage own) {
+    Position at = own.position();
+    boolean locks =
+        at.step() == SigningStep.PRECOMMIT
+            && own instanceof OwnMessage.OfVote(SignedVote signed)
+            && signed.vote().value().isPresent()
+            && height.driver.round().locked().filter(lock -> lock.round() >= at.round()).isEmpty();
+    return at.height() == height.number && at.round() < height.driver.votes.firstRound() && !locks;
   }
 
   /** A re-proposal must carry its polka, and the signer keeps only that of the lock. */

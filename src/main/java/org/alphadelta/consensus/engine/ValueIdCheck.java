@@ -11,4 +11,11 @@ import org.alphadelta.core.Hash;
 @FunctionalInterface
 public interface ValueIdCheck {
   boolean names(Hash value, Bytes body);
+
+  /**
+   * Like {@link #names}, for a block that is not validated now, so that nothing is worth caching.
+   */
+  default boolean namesSpare(Hash value, Bytes body) {
+    return names(value, body);
+  }
 }

@@ -28,7 +28,7 @@ public enum SigningStep implements Numbered, Labeled {
     return number;
   }
 
-  static SigningStep of(VoteType type) {
+  public static SigningStep of(VoteType type) {
     return switch (type) {
       case PREVOTE -> PREVOTE;
       case PRECOMMIT -> PRECOMMIT;

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
@@ -130,7 +131,7 @@ public final class Driver {
       case PROPOSE -> round.step() == Step.PROPOSE;
       case PREVOTE -> round.step() == Step.PREVOTE;
       case PRECOMMIT -> round.step() != Step.DECIDED;
-      case REPAIR, PAUSE, FETCH -> false;
+      case REPAIR, PAUSE, FETCH, QUOTA -> false;
     };
   }
 
@@ -147,7 +148,7 @@ public final class Driver {
    * the same type of vote for the same block (or nil) in that round.
    */
   public boolean useful(Vote vote) {
-    return !votes.quorum(vote.type(), vote.round(), vote.value());
+    return votes.keeps(vote) && !votes.quorum(vote.type(), vote.round(), vote.value());
   }
 
   public boolean holds(BlockProposal proposal) {
@@ -171,7 +172,8 @@ public final class Driver {
   }
 
   public boolean keeps(BlockProposal proposal) {
-    return proposals.keeps(proposal, quorumBehind(proposal.round(), proposal.value()));
+    return proposal.round() >= votes.firstRound()
+        && proposals.keeps(proposal, quorumBehind(proposal.round(), proposal.value()));
   }
 
   public boolean knowsPolka(int of, Hash value) {
@@ -190,25 +192,39 @@ public final class Driver {
                     .flatMap(quorum -> polka(quorum.round(), quorum.value())));
   }
 
-  /**
-   * Returns whether the body of the block with this hash is worth storing. It is if the block was
-   * proposed in a round up to the current round + 1, or if a quorum voted for it.
-   */
-  public boolean wants(Hash value) {
-    return proposals.rounds().entrySet().stream()
-            .anyMatch(
-                e ->
-                    e.getValue().stream().anyMatch(p -> p.proposal().value().equals(value))
-                        && (isDue(e.getKey()) || quorumBehind(e.getKey(), value)))
-        || backed(value);
+  /** Returns the round and block of every known polka, some of them twice. */
+  Stream<RoundValue> knownPolkas() {
+    return Stream.concat(
+        polkas.values().stream()
+            .flatMap(List::stream)
+            .map(polka -> new RoundValue(polka.round(), polka.value())),
+        votes.quorums(VoteType.PREVOTE).stream());
+  }
+
+  /** Returns the round and block of the polka with the highest round. */
+  public Optional<RoundValue> lastPolka() {
+    return knownPolkas().max(Comparator.comparingInt(RoundValue::round));
   }
 
   /**
-   * Returns whether round {@code of} is at most one round ahead of the current round. Blocks
-   * proposed in such a round are worth storing.
+   * Returns whether a polka is news. In a forgotten round, it must be the last, or a proposal must
+   * rely on it.
    */
-  private boolean isDue(int of) {
-    return of == 0 || !round.isLater(of - 1);
+  public boolean wantsPolka(int of, Hash value) {
+    return !knowsPolka(of, value)
+        && (of >= votes.firstRound()
+            || knownPolkas().allMatch(known -> known.round() < of)
+            || proposals
+                .all()
+                .map(ProposalKeeper::claimedPolka)
+                .anyMatch(Optional.of(new RoundValue(of, value))::equals));
+  }
+
+  /** Returns this state without the validation result of a block. */
+  public Driver without(Hash value) {
+    SortedMap<Hash, Validity> fewer = new TreeMap<>(validity);
+    fewer.remove(value);
+    return new Driver(setup, round, new Messages(votes, proposals, polkas), fewer, participation);
   }
 
   /**
@@ -224,6 +240,15 @@ public final class Driver {
         }
       }
     }
+    polkas.headMap(votes.firstRound()).values().stream()
+        .flatMap(List::stream)
+        .filter(polka -> !validated(polka.value()))
+        .forEach(
+            polka ->
+                found.add(
+                    new DriverOutput.MissingValue(
+                        polka.value(),
+                        polka.signatures().stream().map(VoteSignature::validator).toList())));
     List<SignedProposal> current = round.round().map(proposals::of).orElse(List.of());
     for (SignedProposal proposal : current) {
       if (!validated(proposal.proposal().value())) {
@@ -241,13 +266,14 @@ public final class Driver {
   }
 
   /**
-   * Builds the response for a peer that asked for this height's messages. It holds all proposals,
-   * all polka certificates and at most {@code limit} votes, taken from the latest rounds first.
+   * Builds the response for a peer that asked for this height's messages. It holds the earliest
+   * proposals, all polka certificates and at most {@code limit} votes, taken from the latest rounds
+   * first.
    */
   public ConsensusMessage.HeightAnswer answer(int limit) {
     return new ConsensusMessage.HeightAnswer(
         setup.height(),
-        proposals.rounds().values().stream().flatMap(List::stream).toList(),
+        proposals.all().limit(ConsensusMessage.HeightAnswer.MAX_PROPOSALS).toList(),
         votes.latest(limit),
         polkas.values().stream().flatMap(List::stream).toList());
   }

@@ -35,7 +35,8 @@ import org.alphadelta.core.Rejection;
  * </pre>
  *
  * While the node only listens, and between two rounds, only the first row applies. A timer is armed
- * once per round (consensus rule 8). A polka is known from its votes or from a certificate.
+ * once per round (consensus rule 8). A polka is known from its votes or from a certificate. A
+ * forgotten round is decided without its proposal.
  */
 public final class Multiplexer {
   /**
@@ -87,7 +88,8 @@ public final class Multiplexer {
       if (driver.validity.get(quorum.value()) instanceof Validity.Invalid(Rejection reason)) {
         invalid.add(new DriverOutput.QuorumForInvalid(quorum.round(), quorum.value(), reason));
       } else if (driver.isValid(quorum.value())
-          && proposals.names(quorum.round(), quorum.value())) {
+          && (quorum.round() < votes.firstRound()
+              || proposals.names(quorum.round(), quorum.value()))) {
         return new Result(
             Optional.of(new RoundInput.ProposalAndPrecommitQuorum(quorum.round(), quorum.value())),
             invalid);

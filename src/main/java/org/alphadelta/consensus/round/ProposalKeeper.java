@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.SignedProposal;
@@ -25,6 +26,19 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
 
   public List<SignedProposal> of(int round) {
     return rounds.getOrDefault(round, List.of());
+  }
+
+  /** Returns all proposals, ordered by round. */
+  Stream<SignedProposal> all() {
+    return rounds.values().stream().flatMap(List::stream);
+  }
+
+  /** Returns the round and block of the polka on which a re-proposal relies. */
+  static Optional<RoundValue> claimedPolka(SignedProposal signed) {
+    return signed
+        .proposal()
+        .validRound()
+        .map(round -> new RoundValue(round, signed.proposal().value()));
   }
 
   public boolean names(int round, Hash value) {

@@ -15,7 +15,9 @@ public enum TimeoutKind implements Numbered {
   REPAIR,
   PAUSE,
   /** Ends the wait for one holder of a block body. Its "round" numbers the missing block. */
-  FETCH;
+  FETCH,
+  /** Renews the quotas of validators whose height queries are waiting. Its round is 0. */
+  QUOTA;
 
   /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<TimeoutKind> TYPE =

@@ -70,6 +70,7 @@ public record Timeouts(
   public long millis(TimeoutKind kind, int round) {
     return switch (kind) {
       case PAUSE -> pauseMillis;
+      case QUOTA -> repairMillis;
       case PROPOSE -> grown(round == 0 ? proposeMillis - pauseMillis : proposeMillis, round);
       case FETCH -> prevoteMillis; // constant, so that a late round outlasts f silent holders
       case PREVOTE -> grown(prevoteMillis, round);

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
@@ -69,8 +71,15 @@ public final class VoteKeeper {
   private final long total;
   private final SortedMap<Integer, RoundVotes> rounds;
 
+  /** The rounds before this one are forgotten, except for a few votes (consensus rule 34). */
+  private final int firstRound;
+
   private VoteKeeper(
-      SortedMap<PublicKey, Long> weights, long total, SortedMap<Integer, RoundVotes> rounds) {
+      SortedMap<PublicKey, Long> weights,
+      long total,
+      SortedMap<Integer, RoundVotes> rounds,
+      int firstRound) {
+    this.firstRound = firstRound;
     this.weights = weights;
     this.total = total;
     this.rounds = rounds;
@@ -85,7 +94,7 @@ public final class VoteKeeper {
 
   public static VoteKeeper weighted(SortedMap<PublicKey, Long> weights) {
     long total = weights.values().stream().mapToLong(Long::longValue).sum();
-    return new VoteKeeper(weights, total, Collections.emptySortedMap());
+    return new VoteKeeper(weights, total, Collections.emptySortedMap(), 0);
   }
 
   /**
@@ -95,7 +104,7 @@ public final class VoteKeeper {
   public Added add(SignedVote signed, Optional<Integer> currentRound) {
     Vote vote = signed.vote();
     Long weight = weights.get(vote.validator());
-    if (weight == null) {
+    if (weight == null || !keeps(vote)) {
       return new Added(this, false, Optional.empty(), Optional.empty());
     }
     RoundVotes before = rounds.getOrDefault(vote.round(), RoundVotes.EMPTY);
@@ -115,8 +124,73 @@ public final class VoteKeeper {
     more.put(vote.round(), crossed.map(counted::having).orElse(counted));
     if (isLater(vote.round(), currentRound)) {
       dropLowestFuture(more, vote.validator(), weight, currentRound);
+    } else if (vote.round() < firstRound) {
+      lastForgottenLock(vote.validator())
+          .filter(old -> !quorum(old.type(), old.round(), old.value()))
+          .ifPresent(old -> drop(more, old.round(), old.validator(), weight));
     }
-    return new Added(new VoteKeeper(weights, total, more), true, crossed, Optional.empty());
+    return new Added(
+        new VoteKeeper(weights, total, more, firstRound), true, crossed, Optional.empty());
+  }
+
+  /** Returns the first round that is not forgotten. */
+  public int firstRound() {
+    return firstRound;
+  }
+
+  /**
+   * Returns false for a vote of a forgotten round, unless it shows a newer lock of its validator.
+   */
+  public boolean keeps(Vote vote) {
+    return vote.round() >= firstRound
+        || (locks(vote)
+            && lastForgottenLock(vote.validator())
+                .filter(last -> last.round() > vote.round())
+                .isEmpty());
+  }
+
+  private Optional<Vote> lastForgottenLock(PublicKey validator) {
+    return rounds.headMap(firstRound).values().stream()
+        .flatMap(votes -> votes.precommits().of(validator).stream())
+        .map(SignedVote::vote)
+        .filter(VoteKeeper::locks)
+        .reduce((earlier, later) -> later);
+  }
+
+  private static boolean locks(Vote vote) {
+    return vote.type() == VoteType.PRECOMMIT && vote.value().isPresent();
+  }
+
+  /**
+   * Returns the votes from round {@code first} on. Of earlier rounds, it adds each validator's last
+   * vote (consensus rule 25), its last precommit for a block, and the last quorum of those
+   * (consensus rule 9).
+   */
+  List<SignedVote> since(int first) {
+    List<RoundValue> commits = quorums(VoteType.PRECOMMIT);
+    int committed = commits.isEmpty() ? -1 : commits.getLast().round();
+    Set<PublicKey> voted = new TreeSet<>();
+    Set<PublicKey> locked = new TreeSet<>();
+    List<SignedVote> kept = new ArrayList<>();
+    for (SignedVote signed : latest(Integer.MAX_VALUE)) {
+      Vote vote = signed.vote();
+      boolean last = voted.add(vote.validator());
+      if (vote.round() >= first
+          || (locks(vote) && (locked.add(vote.validator()) || vote.round() == committed))
+          || last) {
+        kept.add(signed);
+      }
+    }
+    return kept;
+  }
+
+  /** Returns a counter with only these votes, which {@link #since} has selected. */
+  VoteKeeper restored(List<SignedVote> kept, int first, Optional<Integer> currentRound) {
+    VoteKeeper keeper = weighted(weights);
+    for (SignedVote vote : kept) {
+      keeper = keeper.add(vote, currentRound).keeper();
+    }
+    return new VoteKeeper(weights, total, keeper.rounds, first);
   }
 
   /** Returns whether a quorum voted for the value in this round. An empty value means nil. */
@@ -292,20 +366,23 @@ public final class VoteKeeper {
                 future.add(round);
               }
             });
-    if (future.size() <= MAX_FUTURE_ROUNDS) {
-      return;
+    if (future.size() > MAX_FUTURE_ROUNDS) {
+      drop(rounds, future.getFirst(), validator, weight);
     }
-    int lowest = future.getFirst();
-    RoundVotes votes = rounds.getOrDefault(lowest, RoundVotes.EMPTY);
+  }
+
+  private static void drop(
+      SortedMap<Integer, RoundVotes> rounds, int round, PublicKey validator, long weight) {
+    RoundVotes votes = rounds.getOrDefault(round, RoundVotes.EMPTY);
     RoundVotes fewer =
         new RoundVotes(
             votes.prevotes().without(validator, weight),
             votes.precommits().without(validator, weight),
             votes.fired());
     if (fewer.prevotes().votes().isEmpty() && fewer.precommits().votes().isEmpty()) {
-      rounds.remove(lowest);
+      rounds.remove(round);
     } else {
-      rounds.put(lowest, fewer);
+      rounds.put(round, fewer);
     }
   }
 

@@ -160,7 +160,7 @@ public final class MessageSigner implements SigningOwner {
    * @return the last signed message if the log lacks it, or empty if nothing needs restoring
    */
   @Override
-  public Optional<OwnMessage> startHeight(long height, List<OwnMessage> logged)
+  public Optional<OwnMessage> startHeight(long height, List<OwnMessage> logged, long count)
       throws IOException, SafetyViolation {
     SignRecord here = open();
     if (here.isAtSigner()) {
@@ -174,7 +174,7 @@ public final class MessageSigner implements SigningOwner {
       // Nothing has been signed yet, or the operator has forbidden signing up to some position.
       // There is no message to restore, even if the log lacked its last message at that time.
       if (here.watermark().height() == height) {
-        record = Optional.of(here.counting(logged.size()));
+        record = Optional.of(here.counting(count));
       }
       return Optional.empty();
     }
@@ -190,11 +190,11 @@ public final class MessageSigner implements SigningOwner {
       return agreed(logged.isEmpty(), Optional.empty(), end, here);
     }
     Optional<OwnMessage> last = here.last();
-    if (here.ordinal() == logged.size() + 1L && end.compareTo(here.watermark()) < 0) {
+    if (here.ordinal() == count + 1 && end.compareTo(here.watermark()) < 0) {
       return last;
     }
     boolean same =
-        here.ordinal() == logged.size()
+        here.ordinal() == count
             && last.filter(l -> !logged.isEmpty() && l.saysTheSameAs(logged.getLast())).isPresent();
     return agreed(same, Optional.empty(), end, here);
   }

@@ -26,6 +26,9 @@ final class RemoteSigning implements SigningOwner {
   /** The most requests that await their answer. A distant signer can be many heights behind. */
   static final int MAX_OPEN = 60;
 
+  /** A request is given up when the node is more than this many rounds ahead of it. */
+  private static final int MAX_ROUNDS_LATE = 8;
+
   private record Open(SignRequest request, SignerChannel.Reply<Signature> reply) {}
 
   private record Recall(Optional<OwnMessage> shown, SignerChannel.Reply<SignRecord> reply) {}
@@ -73,7 +76,7 @@ final class RemoteSigning implements SigningOwner {
   }
 
   @Override
-  public Optional<OwnMessage> startHeight(long next, List<OwnMessage> logged)
+  public Optional<OwnMessage> startHeight(long next, List<OwnMessage> logged, long count)
       throws IOException, SafetyViolation {
     stub.open().last().ifPresent(this::compare); // from the time before the signer
     stub.change(SignRecord::atSigner);
@@ -87,6 +90,7 @@ final class RemoteSigning implements SigningOwner {
   @Override
   public Outcome sign(SignRequest request) {
     due.putIfAbsent(request.position(), request);
+    due.keySet().removeIf(old -> request.position().round() - old.round() > MAX_ROUNDS_LATE);
     return new Outcome.Queued();
   }
 

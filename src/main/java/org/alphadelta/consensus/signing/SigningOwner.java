@@ -49,10 +49,11 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
   /**
    * Starts a height, for which the write-ahead log holds these messages of the validator.
    *
+   * @param count their number, including those that a checkpoint has forgotten
    * @return the last signed message, if the owner has it at hand and the log lacks it
    * @throws SafetyViolation if the log lacks more than the owner can supply
    */
-  Optional<OwnMessage> startHeight(long height, List<OwnMessage> logged)
+  Optional<OwnMessage> startHeight(long height, List<OwnMessage> logged, long count)
       throws IOException, SafetyViolation;
 
   /** Signs a message of the current height. Requests must come in signing order. */

@@ -21,7 +21,7 @@ public record AtomicFile(Disk disk, Path path) {
   }
 
   /** Writes the new content to the temporary file. */
-  interface Content {
+  public interface Content {
     void writeTo(DiskFile file);
   }
 
@@ -39,7 +39,7 @@ public record AtomicFile(Disk disk, Path path) {
   }
 
   /** Like {@link #replace}, for content that is streamed instead of held in memory. */
-  void replaceBy(Content content) {
+  public void replaceBy(Content content) {
     Path directory = directory(path);
     disk.mkdirs(directory);
     Path beside = beside();

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
@@ -12,7 +13,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskCall;
-import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FailureLatch;
 import org.alphadelta.store.disk.StoreDamage;
@@ -38,12 +38,6 @@ public final class FileConsensusLog implements ConsensusLog {
    * several minutes of consensus and can be read in milliseconds.
    */
   public static final long COMPACT_BYTES = 256L * 1024;
-
-  /**
-   * The maximum number of bytes that the log may hold for one height (512 MiB). A write beyond this
-   * limit fails, and the validator stops signing.
-   */
-  public static final long MAX_BYTES = 512L * 1024 * 1024;
 
   private static final byte START = 1;
   private static final byte ENTRY = 2;
@@ -175,12 +169,21 @@ public final class FileConsensusLog implements ConsensusLog {
     use.guarded(
         () -> {
           if (end >= COMPACT_BYTES || !records.isSalted()) {
-            startNewFile(next);
+            startNewFile(next, List.of());
           } else {
             write(START, content(next));
           }
           height = next;
           heightStart = end;
+          return true;
+        });
+  }
+
+  @Override
+  public void replace(List<LogEntry> entries) throws IOException {
+    use.guarded(
+        () -> {
+          startNewFile(height, entries);
           return true;
         });
   }
@@ -212,22 +215,29 @@ public final class FileConsensusLog implements ConsensusLog {
 
   private void write(byte kind, Bytes content) {
     Bytes record = records.form(synced, kind, content);
-    if (end - heightStart + record.length() > MAX_BYTES) {
-      throw new DiskFailure(
-          "append", path, "the log of one height has more than " + MAX_BYTES + " bytes");
-    }
+
     file.write(end, record);
     end += record.length();
   }
 
-  private void startNewFile(long next) {
+  private void startNewFile(long next, List<LogEntry> entries) {
     Bytes salt = LogRecords.newSalt();
     Bytes start = firstRecord(next, salt);
-    new AtomicFile(disk, path).replace(start);
+    LogRecords salted = records.salted(salt);
+    new AtomicFile(disk, path)
+        .replaceBy(
+            fresh -> {
+              fresh.append(start);
+              // The file appears only when it is synced, so each record vouches for those before
+              // it.
+              entries.forEach(
+                  entry -> fresh.append(salted.form(fresh.size(), ENTRY, entry.canonical())));
+            });
     file.close();
     file = disk.open(path);
     records = LogRecords.unsalted(path, file).salted(salt);
-    end = start.length();
+    heightStart = start.length();
+    end = file.size();
     synced = end;
   }
 

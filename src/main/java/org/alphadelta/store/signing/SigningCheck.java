@@ -248,7 +248,8 @@ public final class SigningCheck {
     FileConsensusLog log = FileConsensusLog.opened(disk, path);
     try {
       log.torn().ifPresent(tail -> torn.add(new LevelFiles.Torn(path, tail.offset())));
-      List<OwnMessage> own = own(log);
+      List<OwnMessage> own = new ArrayList<>();
+      long count = readOwn(log, own);
       signed.forEach(record -> requireOwn(path, record, own));
       signed.forEach(record -> requireNewest(record, own));
       long begun =
@@ -259,7 +260,7 @@ public final class SigningCheck {
       requireBlocks(blocks, stored, begun);
       signed.stream()
           .filter(record -> record.watermark().height() > stored)
-          .forEach(record -> requireAll(path, record, log.height(), own.size()));
+          .forEach(record -> requireAll(path, record, log.height(), count));
     } catch (IOException e) {
       throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
     } finally {
@@ -284,16 +285,22 @@ public final class SigningCheck {
     }
   }
 
-  /** Returns the messages that this validator signed at the last height in its consensus log. */
-  private static List<OwnMessage> own(FileConsensusLog log) throws IOException {
-    List<OwnMessage> own = new ArrayList<>();
+  /**
+   * Collects this validator's messages at the log's last height. Returns their number, including
+   * forgotten ones.
+   */
+  private static long readOwn(FileConsensusLog log, List<OwnMessage> own) throws IOException {
+    long forgotten = 0;
     ConsensusLog.Entries entries = log.entries();
     for (Optional<LogEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
       if (next.get() instanceof LogEntry.Own(OwnMessage message)) {
         own.add(message);
+      } else if (next.get() instanceof LogEntry.RoundCheckpoint checkpoint) {
+        own.addAll(checkpoint.own());
+        forgotten = checkpoint.forgottenOwn();
       }
     }
-    return own;
+    return forgotten + own.size();
   }
 
   private void requireOwn(Path path, SignRecord record, List<OwnMessage> own) {
@@ -338,8 +345,8 @@ public final class SigningCheck {
    * signed height. The last message may be missing, because the node can crash between signing a
    * message and logging it.
    */
-  private static void requireAll(Path path, SignRecord record, long height, int own) {
-    int found = record.watermark().height() == height ? own : 0;
+  private static void requireAll(Path path, SignRecord record, long height, long own) {
+    long found = record.watermark().height() == height ? own : 0;
     if (found + 1 < record.ordinal()) {
       throw new StoreDamage(
           path,

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.governance.Actors;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class BlockRebuilderTest {
   private final List<SignedTransaction> all = transfers(3);
   private final Block block = block(1, Actors.v(1), all);
+  private final List<Hash> givenUp = new ArrayList<>();
   private final List<String> effects = new ArrayList<>();
   private final List<CompactBlock> matching = new ArrayList<>();
   private final BlockRebuilder rebuilder = new BlockRebuilder(new Recorder());
@@ -92,6 +94,32 @@ class BlockRebuilderTest {
     assertThat(matching).containsExactly(compact(next));
   }
 
+  @Test
+  void onlyADueProposerMayLeaveTransactionsOrManyIds() {
+    Bytes salt = compact(block).salt();
+    CompactBlock attached = CompactBlock.of(block, salt, signed -> true);
+    Bytes ids = Bytes.of(new byte[(BlockRebuilder.MAX_UNDUE_IDS + 1) * CompactBlock.ID_BYTES]);
+    CompactBlock many = new CompactBlock(block.header(), salt, ids, List.of());
+    for (int member : List.of(2, 1)) {
+      for (CompactBlock offer : List.of(attached, many)) {
+        rebuilder.start(1);
+        rebuilder.offered(keys(member), offer);
+        rebuilder.request(block.hash(), Actors.v(member));
+      }
+    }
+    assertThat(matching)
+        .containsExactly(CompactBlock.of(block, salt, signed -> false), attached, many);
+  }
+
+  @Test
+  void forgetsAPartialBlockThatTheEngineHasGivenUp() {
+    lackTheLast();
+    givenUp.add(block.hash());
+    rebuilder.request(block(1, Actors.v(2), all).hash(), Actors.v(2));
+    rebuilder.supplied(keys(1), block.hash(), all);
+    assertThat(effects).containsExactly("{2} from 1", "whole from 2");
+  }
+
   private void lackTheLast() {
     rebuilder.offered(keys(1), compact(block));
     rebuilder.request(block.hash(), Actors.v(1));
@@ -112,6 +140,16 @@ class BlockRebuilderTest {
   }
 
   private final class Recorder implements BlockRebuilder.Output {
+    @Override
+    public List<PublicKey> dueProposers(long height) {
+      return keys(1);
+    }
+
+    @Override
+    public boolean lacks(Hash value) {
+      return !givenUp.contains(value);
+    }
+
     @Override
     public void match(CompactBlock compact) {
       matching.add(compact);

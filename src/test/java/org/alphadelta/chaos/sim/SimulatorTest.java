@@ -74,6 +74,25 @@ class SimulatorTest {
   }
 
   @Test
+  void aHeightThatForgetsRoundsSurvivesCrashesAndHiddenLocks() {
+    Run.of(
+"""
+network { governors = 4, remote-signers = v1, clustered = v2, delta-starts-at = never }
+load.transfers-per-second = 0
+byzantine.v4 = [{ does = hidden-lock, heights = "3-4" }]
+faults = [
+  { does = drop, kind = proposal, heights = "3", rounds = "1-17" }
+  { does = drop, kind = prevote, to = [v1, v2], from = v3, heights = "3-4", rounds = "0-17" }
+  { does = power-loss, node = v3, at { height = 3, round = 8 }, for = 1s }
+  { does = lost-disk, node = v1, at { height = 3, round = 12 }, for = 1s }
+]
+calm.at-latest = 20m
+end { height = 12, at-most = 60m }
+""")
+        .valid();
+  }
+
+  @Test
   void aLaterRuleChangesNothingBeforeItStarts() {
     List<Entry> without = withFault("does = drop, chance = 0.1").entries();
     List<Entry> with =

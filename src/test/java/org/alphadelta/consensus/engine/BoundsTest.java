@@ -1,7 +1,6 @@
 package org.alphadelta.consensus.engine;
 
 import static org.alphadelta.consensus.engine.EngineStage.BODY_A;
-import static org.alphadelta.consensus.engine.EngineStage.BODY_B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -12,12 +11,16 @@ import java.util.stream.IntStream;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.DriverStage;
 import org.alphadelta.consensus.message.KeeperTraces;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.consensus.round.ProposalKeeper;
 import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
+import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.consensus.round.VoteKeeper;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -102,19 +105,32 @@ class BoundsTest {
   }
 
   @Test
-  void buffersOneNextHeightBodyPerMember() {
-    EngineStage stage = new EngineStage(4, 3).ready();
-    NextHeightBuffer next = new NextHeightBuffer();
-    for (int i = 0; i < MANY; i++) {
-      next.keep(proposalWithBody(stage, i % 2 == 0 ? BODY_A : BODY_B), stage.committee);
+  void buffersOneLargeBodyForTheNextHeightAndLittleElse() {
+    EngineStage stage = new EngineStage(4, 3);
+    NextHeightBuffer next = new NextHeightBuffer(Proposers.ROTATING);
+    Bytes large = Bytes.of(new byte[NextHeightBuffer.SMALL_BODY_BYTES + 1]);
+    for (ConsensusMessage message :
+        List.of(forgedPolka(stage), proposalWithBody(stage, large).message())) {
+      for (int i = 0; i < MANY; i++) {
+        next.keep(new EngineInput.Receive(member(stage.committee, i), message), stage.committee);
+      }
     }
-    assertThat(next.take(1)).hasSize(NextHeightBuffer.MAX_BODIES_PER_PEER);
+    assertThat(next.messages())
+        .hasSize(4 * NextHeightBuffer.MAX_MESSAGES)
+        .filteredOn(ConsensusMessage.PolkaMessage.class::isInstance)
+        .hasSize(4 * NextHeightBuffer.MAX_POLKAS);
+    assertThat(next.take(1))
+        .filteredOn(
+            in ->
+                in.message() instanceof ConsensusMessage.ProposalMessage m && m.body().isPresent())
+        .extracting(EngineInput.Receive::peer)
+        .containsExactly(member(stage.committee, 1));
   }
 
   @Test
   void aClosedConnectionLeavesNothingOfTheNextHeight() {
     EngineStage stage = new EngineStage(4, 3).ready();
-    NextHeightBuffer next = new NextHeightBuffer();
+    NextHeightBuffer next = new NextHeightBuffer(Proposers.ROTATING);
     EngineInput.Receive kept = proposalWithBody(stage, BODY_A);
     next.keep(kept, stage.committee);
     next.forget(kept.peer().name());
@@ -122,20 +138,72 @@ class BoundsTest {
   }
 
   @Test
-  void aPeerShowsALimitedNumberOfCertificates() {
-    PeerLimits limits = new PeerLimits(DriverStage.committee(4));
-    long verified =
-        IntStream.range(0, MANY).filter(i -> limits.firstShown(outsider(0), i, value(i))).count();
-    assertThat(verified).isEqualTo(PeerLimits.MAX_SHOWN);
-    assertThat(limits.shown).hasSize(PeerLimits.MAX_SHOWN);
+  void aValidatorShowsAFewCertificatesInEachRound() {
+    EngineStage stage = new EngineStage(4, 3).ready();
+    for (int round = 0; round < 2; round++) {
+      assertThat(reconnecting(stage, forgedPolka(stage)))
+          .hasSize(PeerLimits.MAX_SHOWN)
+          .allMatch(
+              e ->
+                  e instanceof Effect.PeerRefused refused
+                      && refused.reason().code().equals("certificate-bad-signature"));
+      stage.elapses(TimeoutKind.PRECOMMIT, round);
+    }
   }
 
   @Test
-  void aPeerGetsAFewAnswersOfAKind() {
-    PeerLimits limits = new PeerLimits(DriverStage.committee(4));
-    long answers = IntStream.range(0, MANY).filter(i -> limits.servesHeight(outsider(0))).count();
-    assertThat(answers).isEqualTo(PeerLimits.MAX_ANSWERS);
-    assertThat(limits.served).hasSize(1);
+  void newConnectionsBringAValidatorNoNewQuota() {
+    EngineStage stage =
+        new EngineStage(4, 3).ready().hearsProposal(0, BODY_A).elapses(TimeoutKind.REPAIR, 0);
+    assertThat(reconnecting(stage, new ConsensusMessage.ValueRequest(1, EngineStage.A)))
+        .hasSize(PeerLimits.MAX_ANSWERS);
+    SignedVote foreign = stage.vote(VoteType.PREVOTE, 1, 0, Optional.empty(), 4);
+    assertThat(
+            reconnecting(
+                stage,
+                new ConsensusMessage.HeightAnswer(1, List.of(), List.of(foreign), List.of())))
+        .hasSize(PeerLimits.MAX_ANSWERS);
+    var forged =
+        new SignedProposal(
+            stage.proposal(4, EngineStage.B, 0).proposal(), foreign.signature(), Optional.empty());
+    assertThat(reconnecting(stage, new ConsensusMessage.ProposalMessage(forged, Optional.empty())))
+        .hasSize(PeerLimits.MAX_FUTURE_MESSAGES);
+  }
+
+  /** Validator 0 sends a message on many connections, one after the other. */
+  private static List<Effect> reconnecting(EngineStage stage, ConsensusMessage message) {
+    List<Effect> effects = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      PeerIdentity peer = member(stage.committee, 4 * i);
+      effects.addAll(stage.on(new EngineInput.Receive(peer, message)).effects());
+      stage.on(new EngineInput.ForgetPeer(peer.name()));
+    }
+    return effects;
+  }
+
+  private static ConsensusMessage forgedPolka(EngineStage stage) {
+    List<SignedVote> nil =
+        IntStream.range(0, 3)
+            .mapToObj(i -> stage.vote(VoteType.PREVOTE, 1, 0, Optional.empty(), i))
+            .toList();
+    return new ConsensusMessage.PolkaMessage(
+        PolkaCertificate.of(1, 0, EngineStage.A, Driver.signatures(nil)));
+  }
+
+  @Test
+  void aValidatorThatRestartsOftenIsAnsweredALittleLater() {
+    EngineStage stage =
+        new EngineStage(4, 3).ready().hearsVotes(VoteType.PREVOTE, MANY, Optional.empty(), 1, 2);
+    var query = new ConsensusMessage.HeightQuery(1);
+    assertThat(reconnecting(stage, query))
+        .hasSize(PeerLimits.MAX_ANSWERS + 1)
+        .endsWith(
+            new Effect.Schedule(
+                new Timeout(1, 0, TimeoutKind.QUOTA), Timeouts.STANDARD.repairMillis()));
+    assertThat(stage.hears(0, query).effects()).isEmpty();
+    assertThat(stage.hears(1, query).effects()).hasSize(1);
+    assertThat(stage.elapses(TimeoutKind.QUOTA, 0).effects())
+        .containsExactly(new Effect.Send(stage.peer(0), Said.answer(stage)));
   }
 
   @Test
@@ -148,19 +216,16 @@ class BoundsTest {
         limits.hasRoomFor(member(committee, i), author);
       }
     }
-    assertThat(limits.later).hasSize(committee.size() * committee.size());
+    assertThat(limits.used).hasSize(committee.size() * committee.size());
   }
 
   @Test
-  void disconnectedPeersLeaveNoState() {
+  void outsidersShareOneQuota() {
     PeerLimits limits = new PeerLimits(DriverStage.committee(4));
     for (int i = 0; i < MANY; i++) {
       limits.servesHeight(outsider(i));
-      limits.firstShown(outsider(i), 0, value(0));
-      limits.forget(outsider(i).name());
     }
-    assertThat(limits.served).isEmpty();
-    assertThat(limits.shown).isEmpty();
+    assertThat(limits.used).hasSize(1);
   }
 
   @Test

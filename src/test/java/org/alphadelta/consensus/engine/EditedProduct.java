@@ -7,6 +7,8 @@ import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +54,16 @@ public final class EditedProduct extends ClassLoader {
       sources.put(edit.in(), edit.applied(before));
     }
     return new EditedProduct(sources.isEmpty() ? Map.of() : compiled(sources));
+  }
+
+  /** Writes the edited classes into a folder, for the class path of a process. */
+  public Path writeTo(Path folder) throws IOException {
+    for (var code : edited.entrySet()) {
+      Path file = folder.resolve(code.getKey().replace('.', '/') + ".class");
+      Files.createDirectories(file.getParent());
+      Files.write(file, code.getValue());
+    }
+    return folder;
   }
 
   @Override

@@ -334,6 +334,13 @@ public final class EngineStage {
     }
 
     @Override
+    public void replace(List<LogEntry> entries) throws IOException {
+      startHeight(logHeight);
+      order.add("replace");
+      durable.addAll(entries);
+    }
+
+    @Override
     public void sync() throws IOException {
       check();
       order.add("sync");

@@ -32,6 +32,7 @@ import org.alphadelta.core.SignerUnavailable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stories about a remote signer that owns the signing state (consensus rule 31). */
 class RemoteSigningTest {
@@ -247,5 +248,35 @@ class RemoteSigningTest {
     stage.hearsVotes(PREVOTE, 0, VALUE, 3).doesNotStop();
     answered();
     stage.hearsVotes(PRECOMMIT, 0, VALUE, 3).stops("not signed here");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSignerThatReturnsAfterManyRoundsGetsOnlyRecentProvenRequests(boolean restart) {
+    startedWhile(Mood.AWAY);
+    for (int round = 0; round < 40; round++) {
+      stage
+          .elapses(TimeoutKind.PROPOSE, round)
+          .hearsVotes(PRECOMMIT, round, NIL, 0, 1, 2)
+          .elapses(TimeoutKind.PRECOMMIT, round);
+    }
+    if (restart) {
+      stage.powerLoss().ready();
+    }
+    assertThat(answered()).extracting(Vote::round).endsWith(37, 38, 39);
+    assertThat(asked)
+        .hasSize(restart ? 3 : 9)
+        .allMatch(request -> request.roundVotes().size() == 3);
+  }
+
+  @Test
+  void aRebuiltNodeRecallsOnlyItsLockFromAForgottenRound() {
+    lockOnA();
+    rebuiltWhile(Mood.AWAY).hearsVotes(PREVOTE, 100, NIL, 0, 1);
+    assertThat(answered()).containsExactly(own(PRECOMMIT));
+    assertThat(
+            stage.hearsVotes(PREVOTE, 200, NIL, 0, 1).elapses(TimeoutKind.REPAIR, 200).broadcasts())
+        .contains(new ConsensusMessage.PolkaMessage(state.memory().lock().orElseThrow()));
+    assertThat(answered()).isEmpty();
   }
 }

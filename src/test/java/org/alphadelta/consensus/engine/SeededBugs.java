@@ -91,8 +91,8 @@ public enum SeededBugs {
       "only the current round can be decided",
       edit(
           Multiplexer.class,
-          "proposals.names(quorum.round(), quorum.value())) {",
-          "proposals.names(quorum.round(), quorum.value()) && state.isCurrent(quorum.round())) {")),
+          "proposals.names(quorum.round(), quorum.value()))) {",
+          "proposals.names(quorum.round(), quorum.value())) && state.isCurrent(quorum.round())) {")),
   NOT_EVALUATED_AGAIN(
       "10",
       "stored votes and proposals are not looked at after a step change",

@@ -116,10 +116,25 @@ public class HeightStories {
   }
 
   @Test
-  void L50_aQuorumForAValueRefusedBeforeTheRestartStops() {
+  void L50_aQuorumForAValueRefusedAgainAfterTheRestartStops() {
     EngineStage stage = refusedA();
     stage.restart().ready().hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 1);
-    stage.doesNotStop().hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 2).stops("refused-before");
+    stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 2).doesNotStop();
+    stage
+        .on(
+            new EngineInput.ValueValidated(
+                1, A, Optional.of(ConsensusRejections.foreignCertificate())))
+        .stops("foreign-certificate");
+  }
+
+  @Test
+  void L50_aFixedReleaseDecidesTheValueThatStoppedTheNode() {
+    EngineStage stage = refusedA().hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 1, 2);
+    assertThat(stage.restart().ready().doesNotStop().effects())
+        .contains(new Effect.ValidateBlock(1, A, BODY_A, false));
+    assertThat(decisions(stage.on(new EngineInput.ValueValidated(1, A, Optional.empty()))))
+        .containsExactly(A);
+    assertThat(decisions(stage.restart().start(1))).containsExactly(A);
   }
 
   @Test

@@ -191,7 +191,7 @@ public class LineStories {
   @Test
   void rule11_timersGrowWithTheRoundUpToABound() {
     for (TimeoutKind kind :
-        EnumSet.complementOf(EnumSet.of(TimeoutKind.PAUSE, TimeoutKind.FETCH))) {
+        EnumSet.complementOf(EnumSet.of(TimeoutKind.PAUSE, TimeoutKind.FETCH, TimeoutKind.QUOTA))) {
       long before = 0;
       for (int round = 0; round < 100; round++) {
         assertThat(Timeouts.STANDARD.millis(kind, round)).isGreaterThan(before);

@@ -333,7 +333,7 @@ public final class RoundTraces {
       case PRECOMMIT -> "PrecommitTimeout";
       case REPAIR -> "repair";
       case PAUSE -> "pause";
-      case FETCH -> "fetch";
+      case FETCH, QUOTA -> "fetch";
     };
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
@@ -109,6 +110,30 @@ class FileConsensusLogTest {
               assertThat(entries(open(disk))).as(how).containsExactly(entry(3, 0));
             });
     assertThat(checks).isGreaterThan(300);
+  }
+
+  @Test
+  void aCrashDuringAReplacementLeavesTheOldOrTheNewEntries() throws IOException {
+    List<LogEntry> fresh = List.of(entry(1, 7), entry(1, 8), entry(1, 9));
+    AtomicBoolean replaced = new AtomicBoolean();
+    Faults.everywhere(
+        disk -> withOneEntry(disk).sync(),
+        disk -> {
+          replaced.set(false);
+          FileConsensusLog log = open(disk);
+          log.replace(fresh.subList(0, 2));
+          replaced.set(true);
+          log.append(fresh.getLast());
+          log.sync();
+          assertThat(entries(log)).isEqualTo(fresh);
+        },
+        (how, disk) -> {
+          FileConsensusLog log = open(disk);
+          assertThat(log.height()).as(how).isEqualTo(1);
+          assertThat(entries(log))
+              .as(how)
+              .isIn(fresh.subList(0, 2), replaced.get() ? fresh : List.of(entry(1, 0)));
+        });
   }
 
   @Test

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.engine.LogEntry;
+import org.alphadelta.consensus.message.DriverStage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.RecentRounds;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -136,6 +138,29 @@ class SigningCheckTest {
     hasSigned(logged, vote(VoteType.PRECOMMIT, 5, Optional.empty()));
     logs(5, logged);
     assertThat(damages()).isEmpty();
+  }
+
+  @Test
+  void countsTheMessagesThatACheckpointHasForgotten() throws IOException {
+    OwnMessage last = vote(VoteType.PREVOTE, 5, Optional.empty());
+    signState(ChainKind.ALPHA)
+        .store(
+            new SignRecord(
+                ALPHA,
+                new ValidatorId(KEY),
+                last.position(),
+                Optional.of(last),
+                100,
+                Optional.empty()));
+    RecentRounds rounds = RecentRounds.of(DriverStage.ofFour().driver());
+    FileConsensusLog log =
+        FileConsensusLog.open(disk, home.consensusLog(PAIR.id(), ChainKind.ALPHA));
+    log.startHeight(5);
+    log.replace(List.of(new LogEntry.RoundCheckpoint(rounds, List.of(last), 98, List.of())));
+    assertThat(damages()).isEmpty();
+    log.replace(List.of(new LogEntry.RoundCheckpoint(rounds, List.of(last), 97, List.of())));
+    log.close();
+    assertDamage("98 of the 100");
   }
 
   @Test

@@ -51,6 +51,12 @@ final class MemoryPorts implements ConsensusLog, SignState {
   public void sync() {}
 
   @Override
+  public void replace(List<LogEntry> kept) {
+    entries.clear();
+    entries.addAll(kept);
+  }
+
+  @Override
   public Optional<SignRecord> load() {
     return Optional.of(record);
   }

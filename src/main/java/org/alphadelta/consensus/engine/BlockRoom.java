@@ -1,0 +1,101 @@
+package org.alphadelta.consensus.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.Driver;
+import org.alphadelta.consensus.round.DriverOutput;
+import org.alphadelta.consensus.round.RecentRounds;
+import org.alphadelta.consensus.round.RoundValue;
+import org.alphadelta.consensus.round.VoteKeeper;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+
+/** Chooses the block bodies that a height keeps (consensus rule 33). */
+final class BlockRoom {
+  /** No valid block has more bytes. The blocks without reserved room share this many. */
+  static final int BLOCK_BYTES = (2048 + 64) * 1024;
+
+  private BlockRoom() {}
+
+  /**
+   * Returns the blocks that have reserved room, at most four. Only they are requested and
+   * validated.
+   */
+  static Set<Hash> reserved(HeightState height) {
+    Driver driver = height.driver;
+    Set<Hash> reserved = new TreeSet<>();
+    driver.round().locked().ifPresent(locked -> reserved.add(locked.value()));
+    driver.round().valid().ifPresent(valid -> reserved.add(valid.value()));
+    height
+        .recalledCommit
+        .map(CommitCertificate::value)
+        .or(
+            () ->
+                driver.votes.quorums(VoteType.PRECOMMIT).stream()
+                    .findFirst()
+                    .or(driver::lastPolka)
+                    .map(RoundValue::value))
+        .ifPresent(reserved::add);
+    proposed(height, height.timedRound()).stream().findFirst().ifPresent(reserved::add);
+    return reserved;
+  }
+
+  /** Returns whether a body that has just arrived would be kept. */
+  static boolean admits(HeightState height, Hash value, Bytes body) {
+    SortedMap<Hash, Bytes> more = new TreeMap<>(height.bodies);
+    more.put(value, body);
+    return body.length() <= BLOCK_BYTES && !surplus(height, more).contains(value);
+  }
+
+  /** Returns those of the bodies that are of no use or do not fit. */
+  static Set<Hash> surplus(HeightState height, SortedMap<Hash, Bytes> bodies) {
+    SortedMap<Hash, Bytes> rest = new TreeMap<>(bodies);
+    rest.keySet().removeAll(reserved(height));
+    int room = BLOCK_BYTES;
+    for (Hash value : rest.isEmpty() ? List.<Hash>of() : spare(height)) {
+      Bytes body = rest.get(value);
+      if (body != null && body.length() <= room) {
+        room -= body.length();
+        rest.remove(value);
+      }
+    }
+    return rest.keySet();
+  }
+
+  /**
+   * Returns the blocks that may be needed later, the most important first. A member that has
+   * precommitted a block is locked on it, and may lose its own copy (consensus rule 23).
+   */
+  private static List<Hash> spare(HeightState height) {
+    VoteKeeper votes = height.driver.votes;
+    List<Hash> spare = new ArrayList<>();
+    for (int round : votes.rounds().reversed()) {
+      votes.count(VoteType.PRECOMMIT, round).values().keySet().stream()
+          .filter(height.bodies::containsKey)
+          .forEach(spare::add);
+    }
+    int next = height.driver.round().round().map(round -> round + 1).orElse(0);
+    for (int age = 0; age <= 2 * RecentRounds.KEPT; age++) {
+      spare.addAll(proposed(height, next - age));
+    }
+    return spare;
+  }
+
+  /** Returns the blocks proposed in a round, including one whose proposal is not signed yet. */
+  private static List<Hash> proposed(HeightState height, int round) {
+    List<Hash> values = new ArrayList<>();
+    height.driver.proposals.of(round).forEach(signed -> values.add(signed.proposal().value()));
+    for (DriverOutput due : height.unsigned) {
+      if (due instanceof DriverOutput.Propose own && own.round() == round) {
+        values.add(own.value());
+      }
+    }
+    return values;
+  }
+}
