@@ -191,6 +191,22 @@ class ChainLedgerTest extends ActorSystemTest {
   }
 
   @Test
+  void givesUpTheOldestOfThreeBlocksThatAreBeingVerified() {
+    List<Hash> ids = new ArrayList<>();
+    mayCheck = new CompletableFuture<>();
+    for (int i = 1; i <= 3; i++) {
+      Block block =
+          foreignBlock(0, LongStream.range(0, ProposedBlock.STEP + i).mapToObj(this::pay).toList());
+      ids.add(block.hash());
+      ledger.tell(judging(head.nextHeight(), block.hash(), block.canonical()));
+    }
+    mayCheck.complete(true);
+    for (Hash id : ids.subList(1, 3)) {
+      assertThat(agreement.expectMessageClass(ChainLedger.Validated.class).id()).isEqualTo(id);
+    }
+  }
+
+  @Test
   void aBlockWithAWrongHeaderCostsNoSignatureCheck() {
     Block stale = foreignBlock(0, List.of(pay(0), pay(1)));
     decide(build());
