@@ -1,7 +1,6 @@
 package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,6 +22,7 @@ import org.alphadelta.actor.JournalLog;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.ProposalBudget;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainSettings;
@@ -345,7 +345,7 @@ final class NodeProcess {
     Node.Services services =
         answered(
             system,
-            AskPattern.<Node.Command, Node.Services>ask(
+            Replies.<Node.Command, Node.Services>ask(
                 system, Node.AskServices::new, TIMEOUT, system.scheduler()));
     chosenPort.close();
     try {

@@ -3,13 +3,13 @@ package org.alphadelta.app;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.node.Node;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.core.ExitCode;
@@ -103,7 +103,7 @@ final class NodeShutdown {
    */
   private CompletionStage<Done> journal(ActorSystem<Node.Command> system) {
     Node.Stop why = reason.getNow(reasonOf(CoordinatedShutdown.get(system)));
-    return AskPattern.<Node.Command, Done>ask(
+    return Replies.<Node.Command, Done>ask(
             system, replyTo -> new Node.Ending(why, replyTo), JOURNAL_TIMEOUT, system.scheduler())
         .exceptionally(silence -> Done.getInstance());
   }

@@ -87,7 +87,7 @@ public final class VerifiedSignatures implements SignatureVerifier {
   @Override
   public <T> void expect(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {
     if (claims.size() >= MANY) {
-      boolean unused = claims.parallelStream().allMatch(claim -> rule.test(claim, this));
+      boolean unused = SpareCores.allMatch(claims, claim -> rule.test(claim, this));
     }
   }
 

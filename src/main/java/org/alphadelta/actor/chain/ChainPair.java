@@ -17,6 +17,7 @@ import java.util.Set;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -425,11 +426,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         .forEach(
             (kind, chain) ->
                 getContext()
-                    .ask(
-                        Consensus.Progress.class,
-                        chain.consensus(),
-                        POLL_INTERVAL,
-                        Consensus.AskProgress::new,
+                    .pipeToSelf(
+                        Replies.<Consensus.Command, Consensus.Progress>ask(
+                            chain.consensus(),
+                            Consensus.AskProgress::new,
+                            POLL_INTERVAL,
+                            getContext().getSystem().scheduler()),
                         (standing, late) -> new Polled(kind, Optional.ofNullable(standing))));
   }
 

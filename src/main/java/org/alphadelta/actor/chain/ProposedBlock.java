@@ -3,6 +3,7 @@ package org.alphadelta.actor.chain;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.crypto.SpareCores;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.BlockExecutor.Candidate;
@@ -69,6 +70,6 @@ final class ProposedBlock {
 
   /** Returns whether all transactions have valid signatures. Uses all CPU cores. */
   static boolean areSigned(List<SignedTransaction> transactions, SignatureVerifier verifier) {
-    return transactions.parallelStream().allMatch(one -> one.verify(verifier));
+    return SpareCores.allMatch(transactions, one -> one.verify(verifier));
   }
 }

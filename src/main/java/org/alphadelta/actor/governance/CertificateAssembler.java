@@ -4,13 +4,13 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.genesis.GenesisStore;
@@ -213,7 +213,7 @@ public final class CertificateAssembler
     timers.startSingleTimer(proposal, new Again(proposal), AGAIN);
     getContext()
         .pipeToSelf(
-            AskPattern.<GenesisStore.Command, Optional<ServedGenesis>>ask(
+            Replies.<GenesisStore.Command, Optional<ServedGenesis>>ask(
                 genesisStore,
                 to -> new GenesisStore.Served(source.get(), to),
                 ASK_TIMEOUT,
@@ -241,7 +241,7 @@ public final class CertificateAssembler
     }
     getContext()
         .pipeToSelf(
-            AskPattern.<ChainPair.Command, Optional<UpgradeCertificate>>ask(
+            Replies.<ChainPair.Command, Optional<UpgradeCertificate>>ask(
                 chains.get(),
                 to -> new ChainPair.Certify(are.proposal(), are.attestations(), to),
                 ASK_TIMEOUT,

@@ -2,13 +2,13 @@ package org.alphadelta.actor.machine;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Scheduler;
-import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -85,7 +85,7 @@ public final class HolderRoute implements ValidatorPort {
     return holder
         .map(
             to ->
-                AskPattern.<MachineAgent.Command, CommandResult>ask(
+                Replies.<MachineAgent.Command, CommandResult>ask(
                     to.agent(), command::apply, ASK_TIMEOUT, to.scheduler()))
         .orElseGet(() -> CompletableFuture.completedFuture(NO_HOLDER));
   }

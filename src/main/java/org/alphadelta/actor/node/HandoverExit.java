@@ -3,8 +3,8 @@ package org.alphadelta.actor.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -34,7 +34,7 @@ final class HandoverExit {
     boolean dials = !setup.peers().peers().isEmpty();
     Scheduler scheduler = node.getSystem().scheduler();
     ExecutionContextExecutor executor = node.getExecutionContext();
-    AskPattern.ask(peers, Peers.Connected::new, HANDOVER_DELAY, scheduler)
+    Replies.ask(peers, Peers.Connected::new, HANDOVER_DELAY, scheduler)
         .handle(
             (Peers.Connections now, Throwable late) -> !dials && now != null && now.all().isEmpty())
         .thenAccept(

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.RecipientRef;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.chain.Mempool;
@@ -241,7 +241,7 @@ public final class LiveNode implements NodePort {
   private <M, T> CompletionStage<T> ask(RecipientRef<M> actor, Function<ActorRef<T>, M> message) {
     return isTerminated()
         ? CompletableFuture.failedFuture(new IllegalStateException("the node is stopping"))
-        : AskPattern.ask(actor, message, ASK_TIMEOUT, system.scheduler());
+        : Replies.ask(actor, message, ASK_TIMEOUT, system.scheduler());
   }
 
   private boolean isTerminated() {

@@ -2,11 +2,11 @@ package org.alphadelta.actor.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.LedgerView;
@@ -98,7 +98,7 @@ record NodeQueries(
 
   private void askPeers(Optional<ActorRef<NodeStatus>> replyTo) {
     node.pipeToSelf(
-        AskPattern.<Peers.Command, Peers.Connections>ask(
+        Replies.<Peers.Command, Peers.Connections>ask(
             children.peers(), Peers.Connected::new, ASK_TIMEOUT, node.getSystem().scheduler()),
         (connections, late) ->
             new Node.Asked(new PeersAre(Optional.ofNullable(connections), replyTo)));
