@@ -89,6 +89,30 @@ public class ArchitectureTest {
   }
 
   @ArchTest
+  static final ArchRule nothingRunsOnTheCommonPool =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(in("harness", "testnet", "chaos", "bench"))
+          .and()
+          .doNotHaveFullyQualifiedName("org.alphadelta.actor.Replies")
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.describe(
+                  "the common pool is used", ArchitectureTest::usesTheCommonPool))
+          .because(
+              "libraries complete their futures there; use SpareCores, Replies or an executor");
+
+  private static boolean usesTheCommonPool(JavaAccess<?> access) {
+    return access
+        .getTarget()
+        .getFullName()
+        .matches(
+            ".*\\.parallel(Stream|Sort|SetAll|Prefix)?\\(.*|.*\\.commonPool\\(\\)|.*Task\\.fork\\(\\)"
+                + "|java\\.util\\.concurrent\\.Complet\\w+\\.(\\w+Async|delayedExecutor)\\((?!.*Executor).*"
+                + "|akka\\..*\\.ask\\w*\\(.*");
+  }
+
+  @ArchTest
   static final ArchRule packagesFormNoCycle =
       slices().matching("org.alphadelta.(**)").should().beFreeOfCycles();
 

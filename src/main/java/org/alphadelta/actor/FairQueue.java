@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.alphadelta.core.TimeDebt;
 import org.alphadelta.wire.PeerClass;
 
@@ -77,9 +78,12 @@ public final class FairQueue<T> {
         .addFirst(turn.work());
   }
 
-  /** Drops all work of a peer. */
-  public void forget(String peer) {
-    queues.values().forEach(queue -> queue.peers.remove(peer));
+  /** Drops queued work. */
+  public void forget(Predicate<T> unwanted) {
+    for (ClassQueue<T> queue : queues.values()) {
+      queue.peers.values().forEach(waiting -> waiting.removeIf(unwanted));
+      queue.peers.values().removeIf(Deque::isEmpty);
+    }
   }
 
   /**

@@ -14,6 +14,7 @@ import org.alphadelta.core.codec.DecodingRejection;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -230,10 +231,18 @@ public sealed interface PeerMessage extends WireMessage
       blocks = Bounds.limited(blocks, Limits.MAX_BLOCKS);
     }
 
-    /** Decodes the blocks, or returns the rejection of the first malformed block. */
+    /**
+     * Decodes the blocks, or returns the rejection of the first malformed block. Blocks that an
+     * honest server would not have added are left out, because decoding multiplies their size.
+     */
     public Decoded<List<CertifiedBlock>> decode() {
       List<CertifiedBlock> decoded = new ArrayList<>();
+      int bytes = 0;
       for (Bytes block : blocks) {
+        if (bytes > BlockStore.RESPONSE_BYTES) {
+          break;
+        }
+        bytes += block.length();
         switch (CertifiedBlock.CODEC.decode(block)) {
           case Decoded.Malformed<CertifiedBlock>(DecodingRejection why) -> {
             return new Decoded.Malformed<>(why);

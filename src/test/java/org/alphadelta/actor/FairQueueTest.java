@@ -82,7 +82,7 @@ class FairQueueTest {
   @Test
   void dropsTheWorkOfADisconnectedPeer() {
     queue.add(PeerClass.UNTRUSTED, "gone", "g");
-    queue.forget("gone");
+    queue.forget("g"::equals);
     assertThat(next()).isEmpty();
   }
 }

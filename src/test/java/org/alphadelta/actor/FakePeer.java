@@ -15,6 +15,7 @@ import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
@@ -75,6 +76,14 @@ public final class FakePeer {
         true,
         "member " + validator,
         new PeerClassification(PeerClass.MEMBER, List.of(Actors.v(validator)), Optional.empty()));
+  }
+
+  /** Returns a connection from a numbered validator under the node key of {@code name}. */
+  public static PeerConnection ofMember(ActorRef<Peer.Command> peer, int validator, String name) {
+    PeerConnection connection = connection(peer, name, PeerClass.MEMBER);
+    List<PublicKey> keys = List.of(Actors.v(validator));
+    connection.standing().become(new PeerClassification.Rank(PeerClass.MEMBER, keys, keys));
+    return connection;
   }
 
   /** Returns the next command for this peer's connection, of any kind. */

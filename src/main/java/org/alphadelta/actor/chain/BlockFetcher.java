@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ForkJoinPool;
 import java.util.function.Predicate;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -21,6 +20,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.crypto.SpareCores;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SyncRule;
@@ -128,11 +128,15 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
     this.sync =
-        new BlockSync<>(own, peer -> peer.peerClass() == PeerClass.UNTRUSTED, clock.millis());
+        new BlockSync<>(
+            own,
+            peer -> peer.peerClass() == PeerClass.UNTRUSTED,
+            BlockFetcher::owner,
+            clock.millis());
     this.announcer = new HeightAnnouncer(clock, sync, this::status, this::reportClock);
     this.trust = environment.node().trust();
     this.trail = new HeaderTrail<>(head.chain());
-    this.early = new EarlyVerification(verifier, ForkJoinPool.commonPool());
+    this.early = new EarlyVerification(verifier, SpareCores::execute);
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
     heights.stored(head.chain(), head.committee(), head.height());
@@ -188,6 +192,13 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         received.done();
       }
     }
+  }
+
+  private static Object owner(PeerConnection peer) {
+    return peer.account()
+        .filter(key -> peer.peerClass() == PeerClass.MEMBER)
+        .<Object>map(key -> key)
+        .orElse(peer);
   }
 
   private PeerMessage status() {

@@ -108,7 +108,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
         if (dropped != null) {
           dropped.forEach(PeerConnection.Received::done);
         }
-        queue.forget(connection.name());
+        queue.forget(request -> request.connection().equals(connection));
       }
       case PeerConnection.Received received -> onRequest(received);
     }
@@ -129,7 +129,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
 
   private void enqueue(PeerConnection.Received request) {
     PeerConnection connection = request.connection();
-    queue.add(connection.peerClass(), connection.name(), request);
+    queue.add(connection.peerClass(), connection.owner(), request);
     scheduleNext();
   }
 

@@ -17,6 +17,7 @@ import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.Offence;
+import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
@@ -120,9 +121,20 @@ public final class EvidenceKeeper
           journal.state().wants(found, retired)
                   && chain.kind() == kind
                   && found.proves(chain, verifier)
-              ? persist(journal, List.of(new Offence(Optional.of(chain), found)), this::tell)
+              ? persist(journal, List.of(new Offence(Optional.of(chain), bare(found))), this::tell)
               : Effect().none();
     };
+  }
+
+  /** Evidence is kept for ever. An attached polka proves nothing about it, and is far larger. */
+  private static Evidence bare(Evidence found) {
+    return found instanceof Evidence.DoubleProposal(SignedProposal first, SignedProposal second)
+        ? new Evidence.DoubleProposal(bare(first), bare(second))
+        : found;
+  }
+
+  private static SignedProposal bare(SignedProposal signed) {
+    return new SignedProposal(signed.proposal(), signed.signature(), Optional.empty());
   }
 
   @Override

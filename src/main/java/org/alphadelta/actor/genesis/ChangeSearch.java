@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.Trust;
+import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.History;
@@ -37,7 +38,8 @@ final class ChangeSearch {
    * The limit for the proofs of one history, and for those of all histories that have not reached
    * the pin, in bytes.
    */
-  private static final long MAX_BYTES = Math.max(64 << 20, Runtime.getRuntime().maxMemory() / 16);
+  private static final long MAX_BYTES =
+      Math.max(HistoryBudget.MAX_BYTES, Runtime.getRuntime().maxMemory() / 16);
 
   /** Verified changes, oldest first, and their encoded size in bytes. */
   record Proofs(ChainTrust trust, PVector<CommitteeChange> changes, long bytes) {}

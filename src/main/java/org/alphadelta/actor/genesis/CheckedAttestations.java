@@ -28,7 +28,7 @@ record CheckedAttestations(
     PeerConnection from = message.connection();
     checks.check(
         from.peerClass(),
-        from.name(),
+        from.owner(),
         claims,
         SignedAttestation::verify,
         result -> then.accept(new CheckedAttestations(message, result)));

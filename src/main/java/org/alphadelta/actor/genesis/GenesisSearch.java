@@ -69,7 +69,7 @@ final class GenesisSearch {
    * The maximum number of banned peers to remember. A peer is banned when it sends an invalid
    * genesis chunk or attestation.
    */
-  private static final int MAX_BAD_PEERS = 4_096;
+  static final int MAX_BAD_PEERS = 4_096;
 
   private final ChunkFiles files;
   private final long heapBytes;

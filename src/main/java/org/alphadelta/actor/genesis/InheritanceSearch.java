@@ -14,6 +14,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -56,8 +57,17 @@ final class InheritanceSearch {
   private final MemberOffers members;
   private final HeaderTrail<PeerConnection> trail;
 
-  /** The newest validly signed proof that each connected peer has sent. */
-  private final Map<PeerConnection, Inheritance> offers = new LinkedHashMap<>();
+  /** A validly signed proof. {@code digest} is the hash of its encoding. */
+  private record Offer(Hash digest, Hash root, Optional<Inheritance> firstBlock) {}
+
+  /** The newest offer of each connected peer. */
+  private final Map<PeerConnection, Offer> offers = new LinkedHashMap<>();
+
+  /**
+   * A proof from the source chains can have megabytes, so only one is kept. Peers are asked again
+   * anyway.
+   */
+  private Optional<Inheritance> vouched = Optional.empty();
 
   private Optional<UpgradeCertificate> certificate = Optional.empty();
 
@@ -160,15 +170,23 @@ final class InheritanceSearch {
     }
     return switch (Inheritance.CODEC.decode(content)) {
       case Decoded.Malformed<Inheritance>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<Inheritance>(Inheritance proof) -> take(from, proof);
+      case Decoded.Ok<Inheritance>(Inheritance proof) -> take(from, proof, Sha256.plain(content));
     };
   }
 
-  private Optional<Rejection> take(PeerConnection from, Inheritance proof) {
-    Optional<Rejection> wrong = proof.equals(offers.get(from)) ? checkKnown(proof) : check(proof);
+  private Optional<Rejection> take(PeerConnection from, Inheritance proof, Hash digest) {
+    Offer before = offers.get(from);
+    Optional<Rejection> wrong =
+        before != null && before.digest().equals(digest) ? checkKnown(proof) : check(proof);
     if (wrong.isEmpty()) {
-      offers.put(from, proof);
+      offers.put(
+          from,
+          new Offer(
+              digest, proof.root(), Optional.of(proof).filter(FromFirstBlock.class::isInstance)));
       members.add(from, proof.root());
+      if (proof instanceof FromSource && isSupported(proof)) {
+        vouched = Optional.of(proof);
+      }
       warnIfDisputed();
     }
     return wrong;
@@ -224,7 +242,11 @@ final class InheritanceSearch {
     chosen =
         environment.trust().get().dispute(chain).isPresent()
             ? Optional.empty()
-            : Stream.of(own.stream(), chosen.stream(), offers.values().stream())
+            : Stream.of(
+                    own.stream(),
+                    chosen.stream(),
+                    vouched.stream(),
+                    offers.values().stream().flatMap(offer -> offer.firstBlock().stream()))
                 .flatMap(proofs -> proofs)
                 .sorted(Comparator.comparing(FromSource.class::isInstance))
                 .filter(proof -> isSupported(proof) && checkKnown(proof).isEmpty())
@@ -242,7 +264,7 @@ final class InheritanceSearch {
   }
 
   private void warnIfDisputed() {
-    List<Hash> roots = offers.values().stream().map(Inheritance::root).distinct().toList();
+    List<Hash> roots = offers.values().stream().map(Offer::root).distinct().toList();
     if (roots.size() > 1) {
       LogCode.GENESIS_INHERITANCE_DISPUTED.log(
           "peers offer signed proofs of {} different sets of accounts for {}", roots.size(), chain);

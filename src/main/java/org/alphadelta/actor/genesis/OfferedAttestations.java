@@ -20,6 +20,8 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.AttestationTally;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 
@@ -32,6 +34,13 @@ import org.alphadelta.genesis.SignedAttestation;
 final class OfferedAttestations {
   /** An honest peer offers a governor's true attestation, and at most two others as evidence. */
   static final int PER_GOVERNOR = 3;
+
+  /** The most chunks of a pair whose parameter files adn can have written. */
+  private static final int USUAL_CHUNKS =
+      2 * (GenesisParameters.MAX_FILE_BYTES / Manifest.CHUNK_BYTES + 1);
+
+  /** All connections share room for this many longer attestations, of up to 130 KB each. */
+  static final int MAX_OVERSIZED = 32;
 
   /** Attestations that the pins rule out have a quota of their own. */
   private record Slot(PublicKey governor, boolean admitted) {}
@@ -86,7 +95,7 @@ final class OfferedAttestations {
   /** Verifies and counts an attestation. Returns empty if it is irrelevant or beyond the quota. */
   Optional<AttestationTally.Added> count(
       PeerConnection from, SignedAttestation signed, SignatureVerifier verifier) {
-    if (!charge(share(from), signed.attestation())) {
+    if (!charge(share(from), signed.attestation()) || !hasRoomFor(signed)) {
       return Optional.empty();
     }
     AttestationTally.Added added = tally.with(signed, verifier);
@@ -100,6 +109,18 @@ final class OfferedAttestations {
       }
     }
     return Optional.of(added);
+  }
+
+  private boolean hasRoomFor(SignedAttestation signed) {
+    return !isOversized(signed)
+        || tally.counted().stream().filter(OfferedAttestations::isOversized).count()
+            < MAX_OVERSIZED;
+  }
+
+  private static boolean isOversized(SignedAttestation signed) {
+    return signed.attestation().alpha().chunks().size()
+            + signed.attestation().delta().chunks().size()
+        > USUAL_CHUNKS;
   }
 
   /** Charges an attestation to a quota. Returns false if it is irrelevant or there is no room. */

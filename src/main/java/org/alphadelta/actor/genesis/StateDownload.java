@@ -52,6 +52,9 @@ final class StateDownload {
    */
   private static final int FORGIVEN_TICKS = 6 * PERIOD_TICKS;
 
+  /** The number of node keys that a download remembers. A peer can have any number of them. */
+  private static final int MAX_REMEMBERED = 2_048;
+
   /** Limits what a download stores. It is asked only about data that matches the tree's root. */
   interface Admission {
     Admission ALL = new Admission() {};
@@ -154,6 +157,10 @@ final class StateDownload {
    * before all others have been asked.
    */
   private void askForAnother(Collection<PeerConnection> peers) {
+    if (agreeing.size() + slow.size() > MAX_REMEMBERED) {
+      agreeing.clear();
+      slow.clear();
+    }
     List<PeerConnection> others =
         peers.stream()
             .filter(

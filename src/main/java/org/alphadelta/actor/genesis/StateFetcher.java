@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -132,7 +133,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final Consumer<Optional<String>> awaiting;
   private final TimerScheduler<Command> timers;
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
-  private final Set<PublicKey> badPeers = new LinkedHashSet<>();
+  private final BoundedMap<PublicKey, Rejection> badPeers =
+      new BoundedMap<>(GenesisSearch.MAX_BAD_PEERS);
 
   /** The roots of the last {@link Retain}, until the other trees have been deleted. */
   private Optional<Set<Hash>> sweepDue = Optional.empty();
@@ -224,7 +226,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         history.update(connections);
       }
       case Opened(PeerConnection connection) -> {
-        if (!badPeers.contains(connection.nodeKey())) {
+        if (badPeers.get(connection.nodeKey()).isEmpty()) {
           history.update(connections);
           connections.add(connection);
           history.opened(connection);
@@ -409,7 +411,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         from.address(),
         from.nodeKey().brief(),
         why.sentence());
-    badPeers.add(from.nodeKey());
+    badPeers.put(from.nodeKey(), why);
     closed(from);
     from.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }

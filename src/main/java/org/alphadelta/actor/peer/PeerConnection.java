@@ -178,6 +178,14 @@ public record PeerConnection(
     return nodeKey.hex();
   }
 
+  /**
+   * Returns the name under which the peer takes turns. A validator's connections and sentries have
+   * the same.
+   */
+  public String owner() {
+    return account().orElse(nodeKey).hex();
+  }
+
   /** An event of a connection, sent to each {@link Recipient}. */
   public sealed interface Event extends LocalMessage {
     PeerConnection connection();

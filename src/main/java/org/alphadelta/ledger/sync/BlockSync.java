@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -31,7 +33,10 @@ import org.alphadelta.ledger.ChainHead;
  * <p>While the blocks of one response are applied, a preferred peer is asked for the blocks after
  * them. This hides the round trip. The buffer holds at most two responses.
  *
- * @param <P> a connection; a peer that reconnects counts as a new peer
+ * <p>All connections of a validator have one turn, one suspension and one claim. Any other peer
+ * that reconnects counts as a new peer.
+ *
+ * @param <P> a connection
  */
 public final class BlockSync<P> {
   /** The maximum number of blocks in one response. */
@@ -76,31 +81,20 @@ public final class BlockSync<P> {
   }
 
   /**
-   * What block sync knows about one peer: its claimed height, its failures and its pending request.
+   * What block sync knows about one peer: its claimed height and its pending request.
    *
    * @param askedFrom the first height of the pending request, or 0 if there is none
    */
-  private record PeerState(
-      long claim, long turn, int failures, long suspendedUntilMillis, long askedFrom) {
-    PeerState claiming(long height) {
-      return new PeerState(height, turn, failures, suspendedUntilMillis, askedFrom);
-    }
+  private record PeerState(long claim, long askedFrom) {}
 
-    PeerState asked(long next, long from) {
-      return new PeerState(claim, next, failures, suspendedUntilMillis, from);
-    }
+  /** When the owner of some connections is asked next. */
+  private static final class Standing {
+    long turn;
+    int failures;
+    long suspendedUntilMillis = NEVER;
 
-    PeerState answered() {
-      return new PeerState(claim, turn, failures, suspendedUntilMillis, 0);
-    }
-
-    PeerState helped() {
-      return new PeerState(claim, turn, 0, NEVER, askedFrom);
-    }
-
-    PeerState failed(long nowMillis) {
-      long rest = REST_MILLIS << Math.min(failures, MAX_DOUBLINGS);
-      return new PeerState(claim, turn, failures + 1, nowMillis + rest, askedFrom);
+    Standing(long turn) {
+      this.turn = turn;
     }
   }
 
@@ -111,6 +105,8 @@ public final class BlockSync<P> {
 
   private final Predicate<PublicKey> own;
   private final Predicate<P> untrusted;
+  private final Function<P, Object> owner;
+  private final Map<Object, Standing> standings = new LinkedHashMap<>();
   private final Map<P, PeerState> states = new LinkedHashMap<>();
 
   /** The height that each peer has last said it does not have. */
@@ -122,13 +118,21 @@ public final class BlockSync<P> {
   private long advancedAtMillis;
   private long silentUntilMillis;
 
+  /** Creates the sync state for peers that have one connection each. */
+  public BlockSync(Predicate<PublicKey> own, Predicate<P> untrusted, long nowMillis) {
+    this(own, untrusted, peer -> peer, nowMillis);
+  }
+
   /**
    * Creates the sync state of one chain.
    *
    * @param own accepts this node's validator keys; syncing stops if one leaves in an upgrade
    * @param untrusted tests whether a peer is neither a committee member nor a configured peer
+   * @param owner returns a connection's validator, or else the connection itself
    */
-  public BlockSync(Predicate<PublicKey> own, Predicate<P> untrusted, long nowMillis) {
+  public BlockSync(
+      Predicate<PublicKey> own, Predicate<P> untrusted, Function<P, Object> owner, long nowMillis) {
+    this.owner = owner;
     this.own = own;
     this.untrusted = untrusted;
     this.advancedAtMillis = nowMillis;
@@ -136,11 +140,22 @@ public final class BlockSync<P> {
   }
 
   public void joined(P peer) {
-    states.put(peer, new PeerState(0, turns++, 0, NEVER, 0));
+    states.put(peer, new PeerState(0, 0));
+    standing(peer).turn = turns++;
+  }
+
+  private Standing standing(P peer) {
+    Object key = owner.apply(peer);
+    return key.equals(peer) && !states.containsKey(peer)
+        ? new Standing(turns)
+        : standings.computeIfAbsent(key, first -> new Standing(turns++));
   }
 
   public void left(P peer) {
+    // Hanging up just before the timeout must not spare a validator its suspension.
+    asked.filter(a -> a.peer().equals(peer)).ifPresent(a -> suspend(peer, a.untilMillis()));
     states.remove(peer);
+    standings.remove(peer);
     lacks.remove(peer);
     asked = asked.filter(a -> !a.peer().equals(peer));
   }
@@ -159,7 +174,8 @@ public final class BlockSync<P> {
   }
 
   public void claimed(P peer, long height) {
-    states.computeIfPresent(peer, (p, s) -> s.claiming(Math.max(s.claim(), height)));
+    states.computeIfPresent(
+        peer, (p, s) -> new PeerState(Math.max(s.claim(), height), s.askedFrom()));
   }
 
   /**
@@ -170,7 +186,12 @@ public final class BlockSync<P> {
     long[] claims =
         states.entrySet().stream()
             .filter(peer -> !untrusted.test(peer.getKey()))
-            .mapToLong(peer -> peer.getValue().claim())
+            .collect(
+                Collectors.toMap(
+                    peer -> owner.apply(peer.getKey()), peer -> peer.getValue().claim(), Math::max))
+            .values()
+            .stream()
+            .mapToLong(Long::longValue)
             .sorted()
             .toArray();
     return claims.length == 0 || finished(head)
@@ -186,8 +207,12 @@ public final class BlockSync<P> {
     List<P> trusted = peers().stream().filter(untrusted.negate()).toList();
     List<P> counted = trusted.isEmpty() ? peers() : trusted;
     long pruned =
-        counted.stream().filter(peer -> lacks.getOrDefault(peer, 0L) == head.nextHeight()).count();
-    return new Gap((int) pruned, counted.size());
+        counted.stream()
+            .filter(peer -> lacks.getOrDefault(peer, 0L) == head.nextHeight())
+            .map(owner)
+            .distinct()
+            .count();
+    return new Gap((int) pruned, (int) counted.stream().map(owner).distinct().count());
   }
 
   /**
@@ -215,7 +240,8 @@ public final class BlockSync<P> {
             .filter(this::mayBeAsked);
     chosen.ifPresent(
         peer -> {
-          states.computeIfPresent(peer, (p, s) -> s.asked(turns++, have + 1));
+          states.computeIfPresent(peer, (p, s) -> new PeerState(s.claim(), have + 1));
+          standing(peer).turn = turns++;
           asked = Optional.of(new Asked<>(peer, nowMillis + ANSWER_MILLIS));
         });
     return chosen.map(peer -> new Ask<>(peer, have + 1, MAX_BLOCKS));
@@ -244,21 +270,22 @@ public final class BlockSync<P> {
   }
 
   private Optional<P> choose(long above, long nowMillis) {
-    List<Map.Entry<P, PeerState>> claimants =
-        states.entrySet().stream().filter(e -> e.getValue().claim() > above).toList();
+    List<P> claimants =
+        states.entrySet().stream()
+            .filter(e -> e.getValue().claim() > above)
+            .map(Map.Entry::getKey)
+            .toList();
     Optional<P> awake =
         claimants.stream()
-            .filter(e -> e.getValue().suspendedUntilMillis() <= nowMillis)
+            .filter(peer -> standing(peer).suspendedUntilMillis <= nowMillis)
             .min(
-                Comparator.comparing((Map.Entry<P, PeerState> e) -> untrusted.test(e.getKey()))
-                    .thenComparingLong(e -> e.getValue().turn()))
-            .map(Map.Entry::getKey);
+                Comparator.<P, Boolean>comparing(untrusted::test)
+                    .thenComparingLong(peer -> standing(peer).turn));
     if (awake.isPresent() || nowMillis < silentUntilMillis) {
       return awake;
     }
     return claimants.stream()
-        .min(Comparator.comparingLong(e -> e.getValue().suspendedUntilMillis()))
-        .map(Map.Entry::getKey);
+        .min(Comparator.comparingLong(peer -> standing(peer).suspendedUntilMillis));
   }
 
   /**
@@ -281,11 +308,11 @@ public final class BlockSync<P> {
     if (from == 0) {
       return List.of();
     }
-    states.computeIfPresent(peer, (p, s) -> s.answered());
+    states.computeIfPresent(peer, (p, s) -> new PeerState(s.claim(), 0));
     asked = asked.filter(a -> !a.peer().equals(peer));
     if (from >= head.nextHeight() && following(blocks, from).isEmpty()) {
       lacks.put(peer, from);
-      states.computeIfPresent(peer, (p, s) -> s.claiming(0));
+      states.computeIfPresent(peer, (p, s) -> new PeerState(0, 0));
       failed(peer, nowMillis);
       return List.of();
     }
@@ -339,7 +366,12 @@ public final class BlockSync<P> {
     Optional.ofNullable(offers.peekFirst())
         .filter(offer -> offer.block().block().height() == head.height())
         .flatMap(Offer::from)
-        .ifPresent(peer -> states.computeIfPresent(peer, (p, s) -> s.helped()));
+        .map(this::standing)
+        .ifPresent(
+            helpful -> {
+              helpful.failures = 0;
+              helpful.suspendedUntilMillis = NEVER;
+            });
     next(head);
   }
 
@@ -354,7 +386,16 @@ public final class BlockSync<P> {
   }
 
   private void failed(P peer, long nowMillis) {
-    states.computeIfPresent(peer, (p, s) -> s.failed(nowMillis));
+    suspend(peer, nowMillis);
+    if (!owner.apply(peer).equals(peer)) { // the validator's other connections come first next time
+      Optional.ofNullable(states.remove(peer)).ifPresent(state -> states.put(peer, state));
+    }
     silentUntilMillis = nowMillis + PAUSE_MILLIS;
+  }
+
+  private void suspend(P peer, long fromMillis) {
+    Standing standing = standing(peer);
+    standing.suspendedUntilMillis =
+        fromMillis + (REST_MILLIS << Math.min(standing.failures++, MAX_DOUBLINGS));
   }
 }

@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.Records;
@@ -22,9 +23,12 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.LevelBlockStore;
@@ -255,5 +259,42 @@ class BlockFetcherTest extends ActorSystemTest {
 
     LoggingTestKit.warn("does not keep block 1 of")
         .expect(life.kit.system(), () -> peer.says(answer()));
+  }
+
+  @Test
+  void aValidatorGetsNoFurtherTurnByReconnecting() {
+    FakePeer first = validator(1, "first");
+    first.hears(BlocksRequest.class);
+    validator(1, "second");
+    FakePeer honest = validator(2, "honest");
+    first.hangsUp();
+    validator(1, "third");
+    for (int height = 1; height <= 2; height++) {
+      assertThat(honest.hears(BlocksRequest.class).from()).isEqualTo(height);
+      honest.says(answer(block(height)));
+    }
+    reaches(2);
+  }
+
+  private FakePeer validator(int number, String node) {
+    return new FakePeer(
+            life,
+            peer -> FakePeer.ofMember(peer, number, node),
+            event -> fetcher.tell(new BlockFetcher.Event(event)))
+        .connects()
+        .says(new ChainStatus(ChainKind.ALPHA, 4, chains.alpha.hash(), 0));
+  }
+
+  @Test
+  void aResponseIsDecodedOnlyAsFarAsAnHonestOneReaches() {
+    SignedTransaction transfer =
+        TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1));
+    Block large =
+        new Block(
+            block(1).block().header(),
+            Collections.nCopies(BlockStore.RESPONSE_BYTES / transfer.size(), transfer));
+    assertThat(
+            answer(new CertifiedBlock(large, block(1).certificate()), block(2)).decode().orThrow())
+        .hasSize(1);
   }
 }

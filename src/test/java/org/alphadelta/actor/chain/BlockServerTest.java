@@ -2,14 +2,19 @@ package org.alphadelta.actor.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -100,6 +105,23 @@ class BlockServerTest extends ActorSystemTest {
     rest();
     life.time.timePasses(Duration.ofSeconds(1));
     second.hears(BlocksResponse.class);
+  }
+
+  @Test
+  void theConnectionsOfAValidatorShareOneTurn() {
+    BehaviorTestKit<BlockServer.Command> kit =
+        BehaviorTestKit.create(BlockServer.create(ChainKind.ALPHA, store, nanos::get));
+    List<TestInbox<Peer.Command>> inboxes = new ArrayList<>();
+    for (int validator : List.of(1, 1, 2)) {
+      inboxes.add(TestInbox.create());
+      PeerConnection peer =
+          FakePeer.ofMember(inboxes.getLast().getRef(), validator, "node " + inboxes.size());
+      kit.run(new BlockServer.Event(new PeerConnection.Opened(peer)));
+      kit.run(new BlockServer.Event(new PeerConnection.Received(peer, request(1), 0)));
+    }
+    kit.runOne();
+    kit.runOne();
+    assertThat(inboxes).map(TestInbox::hasMessages).containsExactly(true, false, true);
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.Offence;
+import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
@@ -218,5 +219,17 @@ class EvidenceKeeperTest extends RestartedActorTest {
     Vote nil = new Vote(VoteType.PREVOTE, 1, 0, Optional.empty(), key);
     Vote one = new Vote(VoteType.PREVOTE, 1, 0, Optional.of(hash("one")), key);
     return new Evidence.DoubleVote(new SignedVote(nil, none), new SignedVote(one, none));
+  }
+
+  @Test
+  void keepsNoAttachedPolka() {
+    SignedProposal one = proposal(2, 7, "one");
+    SignedProposal two = proposal(2, 7, "two");
+    var polka = Optional.of(new PolkaCertificate(7, 0, hash("two"), List.of()));
+    kept();
+    tells(
+        new Evidence.DoubleProposal(
+            one, new SignedProposal(two.proposal(), two.signature(), polka)));
+    assertThat(kept()).containsExactly(new Evidence.DoubleProposal(one, two));
   }
 }

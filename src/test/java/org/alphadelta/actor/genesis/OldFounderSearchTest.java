@@ -11,6 +11,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Manifest;
@@ -232,5 +233,23 @@ class OldFounderSearchTest {
     search.begin(new Succession(Pairs.pins(TRUE), List.of(forged)));
     honest().offers(TRUTH);
     assertThat(search.attested()).containsExactly(OTHER.id(), TRUE.id());
+  }
+
+  @Test
+  void manyConnectionsShareTheRoomForOversizedAttestations() {
+    OfferedAttestations offered = new OfferedAttestations(Pins.of(TRUE));
+    List<Hash> chunks = Collections.nCopies(Manifest.MAX_CHUNKS, TRUE.id().alpha());
+    for (int peer = 0; peer <= OfferedAttestations.MAX_OVERSIZED; peer++) {
+      PeerConnection liar = new Server("liar " + peer, GARBAGE).connection;
+      offered.opened(liar);
+      offered.count(
+          liar,
+          Pairs.withManifest(TRUE, Actors.pair(1), new Manifest(Manifest.MAX_SIZE - peer, chunks)),
+          TestChains.VERIFIER);
+    }
+    assertThat(offered.tally().counted()).hasSize(OfferedAttestations.MAX_OVERSIZED);
+    PeerConnection honest = new Server("honest", GARBAGE).connection;
+    offered.opened(honest);
+    assertThat(offered.count(honest, Pairs.attestation(TRUE, 1), TestChains.VERIFIER)).isPresent();
   }
 }

@@ -319,4 +319,17 @@ class BlockSyncTest {
   private Optional<String> due(ChainHead head, long now) {
     return sync.due(head, now).map(BlockSync.Ask::peer);
   }
+
+  @Test
+  void aValidatorHasOneClaimHoweverManyConnections() {
+    BlockSync<String> owned =
+        new BlockSync<>(key -> false, peer -> false, peer -> peer.charAt(0), 0);
+    for (String peer : List.of("liar 1", "liar 2", "honest")) {
+      owned.joined(peer);
+      owned.claimed(peer, peer.equals("honest") ? 7 : FAR);
+    }
+    assertThat(owned.lag(genesis)).isEqualTo(7);
+    owned.answered(owned.due(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
+    assertThat(owned.gap(genesis)).isEqualTo(new BlockSync.Gap(1, 2));
+  }
 }
