@@ -83,6 +83,7 @@ class LabelsTest {
             "node-behind",
             "left-behind",
             "margin-lost",
+            "mempool-stuck",
             "database-asynchronous",
             "preflight-failed",
             "genesis-differs",

@@ -173,8 +173,8 @@ public final class ConfigKeys {
           "adn.mempool.max-transactions",
           "5000",
           ValueFormat.integer(1, 1_000_000),
-          "Maximum number of pending transactions per chain. Further transactions are "
-              + "rejected. Clients on the same machine have a separate quota of twice as many.");
+          "Maximum number of pending transactions per chain. Remote clients may fill half. In a full mempool, a new transfer evicts from the peer with the largest share."
+              + " Clients on the same machine have a separate quota of twice as many.");
   public static final Setting<Duration> MEMPOOL_LIFETIME =
       Setting.of(
           "adn.mempool.expire-after",

@@ -40,6 +40,7 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.core.condition.Condition;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Attestation;
@@ -80,6 +81,7 @@ public final class FakeNode implements NodePort {
   private final NodeFeed feed = new NodeFeed();
   volatile boolean genesisAccepted = true;
   volatile boolean silent;
+  volatile List<Condition> conditions = List.of();
   volatile Draft lastDraft;
 
   /** The number of votes that follow the proposal in the stream {@code governor}. */
@@ -151,6 +153,9 @@ public final class FakeNode implements NodePort {
 
   private NodeStatus running() {
     NodeStatus status = FakeStatus.running(world, seat);
+    if (!conditions.isEmpty()) {
+      status = Records.with(status, "conditions", conditions);
+    }
     return Records.with(
         status, "peers", List.of(Records.with(status.peers().getFirst(), "stale", stalePeer)));
   }

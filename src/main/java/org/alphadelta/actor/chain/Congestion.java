@@ -8,7 +8,11 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 
-/** Decides when a chain is so far behind that the {@link Mempool} refuses clients' transfers. */
+/**
+ * Decides when a chain is so far behind that the {@link Mempool} refuses clients' transfers. A peer
+ * can deliver transfers that no proposer has. So a block is overdue only if a client's transfer
+ * waits for it too, and the largest shares of validators do not count as pending.
+ */
 final class Congestion {
   /**
    * The congestion threshold. If this many transactions are pending and the next block is overdue,
@@ -23,8 +27,8 @@ final class Congestion {
 
   /**
    * The time since which the pending transactions have been waiting for a block. It is reset by
-   * each block, and when a transaction enters an empty mempool. The minimum block interval does not
-   * count as waiting, so this time may lie in the future.
+   * each block, and when a client's transfer finds no other in the mempool. The minimum block
+   * interval does not count as waiting, so this time may lie in the future.
    */
   private long waitingSinceMillis;
 
@@ -48,7 +52,7 @@ final class Congestion {
     passedOver = included == 0 ? pending : Math.min(passedOver, pending);
   }
 
-  /** Transactions have entered an empty mempool. */
+  /** The mempool has a client's transfer, and had none before. */
   void firstArrived() {
     waitingSinceMillis = Math.max(clock.millis(), waitingSinceMillis);
   }
@@ -59,11 +63,13 @@ final class Congestion {
   }
 
   /** Returns the pool's verdicts on a batch, with clients' transfers refused during congestion. */
-  List<Check> screen(Mempool.Batch batch, List<Check> checks, int pending) {
-    int waiting = pending - passedOver;
-    if (!Mempool.isPort(batch.source())
-        || waiting < CONGESTED
-        || clock.millis() - waitingSinceMillis <= CONGESTED_AFTER.toMillis()) {
+  List<Check> screen(Mempool.Batch batch, List<Check> checks, PendingTransactions pool) {
+    boolean overdue =
+        Mempool.isPort(batch.source())
+            && pool.hasTransfersOfClients()
+            && clock.millis() - waitingSinceMillis > CONGESTED_AFTER.toMillis();
+    int waiting = overdue ? pool.credibleSize() - passedOver : 0;
+    if (waiting < CONGESTED) {
       return checks;
     }
     Check overloaded =

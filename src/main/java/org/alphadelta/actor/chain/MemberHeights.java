@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.ledger.pool.FullPool;
 import org.alphadelta.ledger.sync.BlockSync;
 
 /**
@@ -60,6 +61,7 @@ public final class MemberHeights {
 
     private long lag;
     private BlockSync.Gap gap = BlockSync.Gap.NONE;
+    private Optional<FullPool> passedOver = Optional.empty();
     private Position voted = Position.NONE;
 
     private final Map<PublicKey, Announced> announced = new HashMap<>();
@@ -183,6 +185,15 @@ public final class MemberHeights {
               chain.lag = blocks;
               chain.gap = gap;
             });
+  }
+
+  /** Records whether a chain's blocks are nearly empty although this node's mempool is full. */
+  synchronized void passesOver(ChainId id, Optional<FullPool> pool) {
+    Optional.ofNullable(chains.get(id)).ifPresent(chain -> chain.passedOver = pool);
+  }
+
+  public synchronized Optional<FullPool> passedOver(ChainId id) {
+    return Optional.ofNullable(chains.get(id)).flatMap(chain -> chain.passedOver);
   }
 
   /** Returns how many peers have pruned this node's next block. */

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
+import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
@@ -34,6 +36,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.pool.CompactBlock;
 import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.ledger.pool.FullPool;
 import org.alphadelta.ledger.pool.GossipPace;
 import org.alphadelta.ledger.pool.PartialBlock;
 import org.alphadelta.ledger.pool.TransactionFate;
@@ -127,7 +130,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   record Listen(ActorRef<News> listener) implements Command {}
 
   /** A peer has connected. The listener receives a {@link Backlog} if transactions are pending. */
-  record AskBacklog(String peer) implements Command {}
+  record AskBacklog(Source peer) implements Command {}
 
   /** Transactions to gossip, and who can propose them. */
   sealed interface News extends LocalMessage {}
@@ -169,8 +172,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** The most transactions that a new peer gets at once. The others follow as {@link Overdue}. */
   static final int MAX_BACKLOG = 1_000;
 
-  static final Source OWN = new Source("own", true);
-  static final Source PORT = new Source("port", false);
+  static final Source OWN = Source.ofClients("own", true);
+  static final Source PORT = Source.ofClients("port", false);
 
   private final ChainEnvironment environment;
   private final MonotonicClock clock;
@@ -187,6 +190,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /** Whether this validator has left the chain, or the chain has ended. */
   private boolean over;
+
+  /** The validators that have had a backlog since the last sweep. Reconnecting earns no other. */
+  private final Set<PublicKey> backlogged = new HashSet<>();
+
+  /** The number of transactions in the last block. */
+  private int included;
 
   /**
    * Creates the actor. {@code emptyBlockInterval} is the time between a block and the next empty
@@ -249,7 +258,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
           replyTo.tell(pool.flatMap(held -> held.fate(id)));
       case AskAvailable(PublicKey sender, ActorRef<Optional<Account>> replyTo) ->
           replyTo.tell(pool.map(held -> held.available(sender)));
-      case AskBacklog(String peer) -> pool.ifPresent(held -> backlog(held, peer));
+      case AskBacklog(Source peer) -> pool.ifPresent(held -> backlog(held, peer));
       case Leave leave -> {
         over = true;
         pool.ifPresent(this::sweep);
@@ -259,11 +268,14 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     return this;
   }
 
-  private void backlog(PendingTransactions held, String peer) {
+  private void backlog(PendingTransactions held, Source peer) {
+    if (peer.share().validator().filter(key -> !backlogged.add(key)).isPresent()) {
+      return;
+    }
     List<TransactionTracker.Offer> first =
         held.candidates().stream().limit(MAX_BACKLOG).map(held::asOffer).toList();
     if (!first.isEmpty()) {
-      listener.ifPresent(to -> to.tell(new Backlog(peer, first)));
+      listener.ifPresent(to -> to.tell(new Backlog(peer.name(), first)));
     }
   }
 
@@ -272,16 +284,27 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       held.dropAll(DropReasons.CHAIN_LEFT);
     }
     held.expire();
-    congestion.swept(held.size());
+    congestion.swept(held.credibleSize());
+    backlogged.clear();
+    environment
+        .settings()
+        .heights()
+        .passesOver(next.orElseThrow().chain(), held.fullness().filter(this::isPassedOver));
     List<TransactionTracker.Offer> offers = held.offers();
     if (!offers.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Overdue(offers)));
     }
   }
 
+  /**
+   * Returns whether the last block took less than a tenth of the transactions that it could have.
+   */
+  private boolean isPassedOver(FullPool full) {
+    return 10 * included < Math.min(full.pending(), BlockLimits.MAX_TRANSACTIONS);
+  }
+
   private List<Check> screen(Batch batch) {
-    return pool.map(held -> congestion.screen(batch, held.screen(batch), held.size()))
-        .orElse(List.of());
+    return pool.map(held -> congestion.screen(batch, held.screen(batch), held)).orElse(List.of());
   }
 
   static boolean isPort(Source source) {
@@ -355,7 +378,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private List<Check> add(Batch batch) {
-    List<Check> checks = pool.orElseThrow().add(batch);
+    PendingTransactions held = pool.orElseThrow();
+    boolean clientsWaited = held.hasTransfersOfClients();
+    List<Check> checks = held.add(batch);
     List<SignedTransaction> fresh = new ArrayList<>();
     for (int i = 0; i < checks.size(); i++) {
       if (checks.get(i) instanceof Check.Applies) {
@@ -363,11 +388,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       }
     }
     if (!fresh.isEmpty()) {
-      boolean alone = pool.orElseThrow().size() == fresh.size();
-      if (alone) {
+      if (!clientsWaited && held.hasTransfersOfClients()) {
         congestion.firstArrived();
       }
-      announce(fresh, batch.source(), alone);
+      announce(held.paced(fresh, batch.source()), batch.source(), held.size() == fresh.size());
       gathering.ifPresent(this::gather);
     }
     return checks;
@@ -457,9 +481,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                         advanced.next(),
                         LogCode.STORAGE_MEMPOOL_DAMAGED::log)));
     over |= advanced.next().committee().isEmpty();
-    int included = advanced.included().size();
+    included = advanced.included().size();
     int left = pool.orElseThrow().size();
-    congestion.advanced(included, left, minBlockInterval());
+    congestion.advanced(included, pool.orElseThrow().credibleSize(), minBlockInterval());
     timing.observeLoad(included, left);
   }
 }

@@ -19,6 +19,8 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.ledger.pool.FullPool;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.ledger.pool.TransactionPool;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
@@ -38,6 +40,7 @@ final class PendingTransactions implements AutoCloseable {
   private final SignatureVerifier verifier;
   private final MonotonicClock clock;
   private final List<TransactionFate> unsaved = new ArrayList<>();
+  private final UnpaidGossip unpaid = new UnpaidGossip();
   private final TransactionTracker tracker;
   private final TransactionPool pool;
   private final MempoolFile file;
@@ -72,6 +75,10 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   private void dropped(SignedTransaction signed, Rejection reason) {
+    // An evicted transfer stays valid, so a node that has received it can still make it pay.
+    if (!reason.equals(DropReasons.EVICTED)) {
+      tracker.asOffer(signed).from().ifPresent(peer -> unpaid.dropped(peer.share(), clock.nanos()));
+    }
     tracker.dropped(signed, reason, clock.millis());
     metrics.dropped(kind, reason);
   }
@@ -110,6 +117,25 @@ final class PendingTransactions implements AutoCloseable {
 
   int size() {
     return pool.size();
+  }
+
+  int credibleSize() {
+    return pool.credibleSize();
+  }
+
+  boolean hasTransfersOfClients() {
+    return pool.hasTransfersOfClients();
+  }
+
+  Optional<FullPool> fullness() {
+    return pool.fullness();
+  }
+
+  /** Returns those of a source's new transactions that may be gossiped at once. */
+  List<SignedTransaction> paced(List<SignedTransaction> fresh, Source source) {
+    return unpaid.isInDebt(source.share(), clock.nanos())
+        ? fresh.stream().filter(signed -> !signed.isTransfer()).toList()
+        : fresh;
   }
 
   Account available(PublicKey sender) {
@@ -160,7 +186,7 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   private static boolean isClient(Source source) {
-    return Mempool.isPort(source) || source.equals(Mempool.OWN);
+    return source.share().kind() == Share.Kind.CLIENTS;
   }
 
   List<SignedTransaction> candidates() {

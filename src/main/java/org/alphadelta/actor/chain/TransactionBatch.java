@@ -8,8 +8,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.wire.GoodbyeReason;
@@ -31,6 +34,27 @@ sealed interface TransactionBatch {
   String queue();
 
   Source source();
+
+  /** Returns the name under which the batch takes turns at the signature checks. */
+  default String owner() {
+    return queue();
+  }
+
+  /** Returns the source of a peer's transactions. A new node key gives the peer no new share. */
+  static Source sourceOf(PeerConnection peer) {
+    boolean member = peer.peerClass() == PeerClass.MEMBER;
+    boolean ownMachine = !member && (peer.isOwnSentry() || peer.isPrivatePeer());
+    Optional<PublicKey> validator = ownMachine ? Optional.empty() : peer.account();
+    Share share;
+    if (validator.isPresent()) {
+      share = new Share(Share.Kind.VALIDATOR, validator.get());
+    } else if (ownMachine || peer.peerClass() != PeerClass.UNTRUSTED) {
+      share = new Share(Share.Kind.CONFIGURED, peer.nodeKey());
+    } else {
+      share = new Share(Share.Kind.UNTRUSTED, peer.standing().range().map(AddressRange::network));
+    }
+    return new Source(peer.name(), member, share);
+  }
 
   PeerClass from();
 
@@ -82,7 +106,12 @@ sealed interface TransactionBatch {
 
     @Override
     public Source source() {
-      return new Source(queue(), from() == PeerClass.MEMBER);
+      return sourceOf(connection());
+    }
+
+    @Override
+    public String owner() {
+      return connection().owner();
     }
 
     @Override

@@ -158,7 +158,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       case PeerConnection.Opened opened -> {
         sender.opened(connection);
         if (GossipRoutes.receivesGossip(connection)) {
-          mempool.tell(new Mempool.AskBacklog(connection.name()));
+          mempool.tell(new Mempool.AskBacklog(TransactionBatch.sourceOf(connection)));
         }
       }
       case PeerConnection.Closed closed -> {
@@ -272,9 +272,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     Consumer<SignatureChecks.Checked<CostlyCheck>> then =
         result -> add(batch, verification, result.valid().size(), self);
     if (batch.mayUseAllCores()) {
-      checks.checkOnAllCores(batch.queue(), verification.steps(), verification::passes, then);
+      checks.checkOnAllCores(batch.owner(), verification.steps(), verification::passes, then);
     } else {
-      checks.check(batch.from(), batch.queue(), verification.steps(), verification::passes, then);
+      checks.check(batch.from(), batch.owner(), verification.steps(), verification::passes, then);
     }
   }
 

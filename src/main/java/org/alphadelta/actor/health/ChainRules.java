@@ -18,6 +18,7 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.ledger.pool.FullPool;
 
 /** The conditions of consensus: stalls, a node that lags or does not sign, and evidence. */
 final class ChainRules {
@@ -29,7 +30,13 @@ final class ChainRules {
   static Stream<Condition> evaluate(Facts facts) {
     return Stream.concat(
         facts.chains().stream()
-            .flatMap(c -> Stream.of(stalled(facts, c), behind(facts, c), notSigning(facts, c)))
+            .flatMap(
+                c ->
+                    Stream.of(
+                        stalled(facts, c),
+                        behind(facts, c),
+                        notSigning(facts, c),
+                        mempoolStuck(facts, c)))
             .flatMap(Optional::stream),
         Stream.concat(marginLost(facts).stream(), evidence(facts).stream()));
   }
@@ -251,6 +258,40 @@ final class ChainRules {
     return Quorum.agreement((int) connected + 1, chain.committee().size())
         ? "it is connected to enough validators"
         : "it is connected to too few validators, and only downloads the final blocks";
+  }
+
+  /** Missing or old blocks say nothing about the transactions that the proposers have. */
+  private static Optional<Condition> mempoolStuck(Facts facts, Chain chain) {
+    return chain
+        .passedOver()
+        .filter(
+            pool ->
+                chain.current() && !chain.liveness().stalled() && behind(facts, chain).isEmpty())
+        .map(pool -> mempoolStuck(facts, chain.name(), pool));
+  }
+
+  private static Condition mempoolStuck(Facts facts, String chain, FullPool pool) {
+    List<PublicKey> named = pool.largest().validator().stream().toList();
+    String holder =
+        switch (pool.largest().kind()) {
+          case VALIDATOR -> ConditionRules.addresses(facts, named);
+          case CONFIGURED -> "a configured peer";
+          case UNTRUSTED -> "untrusted peers";
+          case CLIENTS -> "this node's clients";
+        };
+    String sentence =
+        lenientFormat(
+            "%s transactions wait in the mempool of %s, but its blocks are nearly empty; %s came from %s; %s",
+            pool.pending(),
+            chain,
+            pool.ofLargest(),
+            holder,
+            pool.clientRoom() > 0 ? "clients still have room" : "clients are refused");
+    return Condition.of(ConditionCode.MEMPOOL_STUCK, chain, facts.nowMillis(), sentence)
+        .with("pending", pool.pending())
+        .with("largest_share", pool.ofLargest())
+        .with("client_room", pool.clientRoom())
+        .naming(named);
   }
 
   private static Optional<Condition> evidence(Facts facts) {

@@ -15,6 +15,7 @@ import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.pool.FullPool;
 import org.alphadelta.ledger.sync.BlockSync;
 
 /**
@@ -74,6 +75,7 @@ public record Facts(
    * @param signing present if this process holds the key of a member of that committee
    * @param clockAheadMillis this machine's clock minus the clocks that the members announce
    * @param gap the peers that have pruned the next block
+   * @param passedOver present if the mempool is full, and the last block was nearly empty
    */
   public record Chain(
       String name,
@@ -86,7 +88,8 @@ public record Facts(
       Optional<Signing> signing,
       long clockAheadMillis,
       CatchUp catchUp,
-      BlockSync.Gap gap) {}
+      BlockSync.Gap gap,
+      Optional<FullPool> passedOver) {}
 
   /**
    * How far this node is behind on a chain, and how fast it advances.

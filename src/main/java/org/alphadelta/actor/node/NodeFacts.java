@@ -124,7 +124,8 @@ final class NodeFacts {
             .map(self -> signing(chain, self)),
         chain.clockAheadMillis(),
         catchUp(chain.view().head()),
-        setup.chains().heights().gap(chain.view().head().chain()));
+        setup.chains().heights().gap(chain.view().head().chain()),
+        setup.chains().heights().passedOver(chain.view().head().chain()));
   }
 
   private long heightAtSigner(ChainPair.Advanced chain) {

@@ -12,6 +12,8 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.CheckJson;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
 
 /**
  * Answers {@code /readyz}: whether a load balancer should send clients to this node. Unlike a
@@ -33,6 +35,7 @@ final class Health {
                 current(status, ChainKind.ALPHA),
                 current(status, ChainKind.DELTA),
                 upgrade(status),
+                mempool(status),
                 new CheckJson("journal", journalAnswered, journalAnswered ? "ok" : "no response")));
     status
         .seat()
@@ -44,6 +47,24 @@ final class Health {
             Optional.of(checks).filter(all -> verbose),
             Optional.of(NodeResponses.conditions(status).conditions()).filter(all -> verbose));
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
+  }
+
+  /**
+   * Fails only while a stuck mempool refuses clients, or a peer could take this node out of
+   * service. This check does wait for the condition, because a burst fills a healthy mempool too.
+   */
+  private static CheckJson mempool(NodeStatus status) {
+    List<Condition> stuck =
+        status.conditions().stream()
+            .filter(one -> one.code() == ConditionCode.MEMPOOL_STUCK)
+            .toList();
+    return new CheckJson(
+        "mempool",
+        stuck.stream().allMatch(one -> one.number("client_room").orElse(0L) > 0),
+        stuck.stream()
+            .map(Condition::sentence)
+            .reduce((one, other) -> one + "; " + other)
+            .orElse("ok"));
   }
 
   /** Returns the chain from which the node answers. Earlier and later chains may be open too. */

@@ -12,6 +12,11 @@ public final class DropReasons {
       Rejection.of(
           "expired", "No block included the transaction in time. Send it again, or replace it.");
 
+  public static final Rejection EVICTED =
+      Rejection.of(
+          "evicted",
+          "The mempool was full, and the peer that delivered the transaction had the largest share. Send it again.");
+
   public static final Rejection EARLIER_DROPPED =
       Rejection.of(
           "earlier-dropped",

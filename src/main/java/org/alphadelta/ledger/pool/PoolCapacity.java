@@ -1,20 +1,30 @@
 package org.alphadelta.ledger.pool;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.LedgerRejections;
-import org.jspecify.annotations.Nullable;
+import org.alphadelta.ledger.pool.TransactionPool.Source;
 
 /**
  * Counts the transactions in the mempool and enforces its limits.
  *
- * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Transfers
- * are also limited by the peer or local HTTP port that delivered them. All such sources outside the
- * committee may together fill three quarters of the transfer quota, and a single one at most half.
- * Every sending account also has its own limit.
+ * <p>Each transfer is charged to the {@link Share} of its source. In a full mempool, a newcomer
+ * evicts from the largest share of a peer, unless its own would then be the larger one. This node's
+ * clients always evict, and nobody evicts from them. Remote clients may therefore fill only half.
+ *
+ * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Every
+ * sending account also has its own limit.
  *
  * <p>Local clients have a separate quota of twice as many transfers, which by default fills a
  * block. It also limits their bytes, so that long memos cannot double the heap that the mempool
@@ -25,53 +35,64 @@ final class PoolCapacity {
   static final int MAX_GOVERNANCE_PER_SENDER = 20;
   static final int MAX_GOVERNANCE = 4 * Committee.MAX_MEMBERS;
 
+  /** Half of the governance quota is reserved, so that each member has room for this many. */
+  static final int RESERVED_GOVERNANCE = 2;
+
   /** The average size in bytes up to which local clients can use their whole quota. */
   static final int LOCAL_TRANSFER_BYTES = 256;
 
   private final int most;
+
+  /** The transfers of each share of peers that has any, oldest first. */
+  private final Map<Share, SequencedSet<PooledTransaction>> shares = new LinkedHashMap<>();
+
+  private final Multiset<Share.Kind> holders = EnumMultiset.create(Share.Kind.class);
+  private int ofPeers;
+  private int remote;
+  private int own;
   private int local;
   private long localBytes;
-  private final Map<String, Integer> transfersBySource = new LinkedHashMap<>();
-  private int transfers;
-  private int transfersOfOthers;
   private int governance;
 
-  /**
-   * Creates the counters for an empty mempool.
-   *
-   * @param most the maximum number of transfers
-   */
+  /** Creates the counters for an empty mempool with room for {@code most} transfers. */
   PoolCapacity(int most) {
     this.most = most;
   }
 
-  /**
-   * Returns a rejection if one more transaction would exceed a mempool limit: for its kind, for its
-   * sending account, or for the peer or port that delivered it.
-   */
-  Optional<Rejection> check(boolean governs, SenderQueue queue, TransactionPool.Source source) {
-    Optional<Rejection> ofSender =
-        full("transactions of this sender", queue.size(), MAX_PER_SENDER);
-    if (governs) {
-      return ofSender
-          .or(
-              () ->
-                  full(
-                      "governance transactions of this sender",
-                      queue.governing(),
-                      MAX_GOVERNANCE_PER_SENDER))
-          .or(() -> full("governance transactions", governance, MAX_GOVERNANCE));
+  /** Returns a rejection if one more transaction has no room, not even by an eviction. */
+  Optional<Rejection> check(boolean governs, SenderQueue queue, Source source) {
+    return full("transactions of this sender", queue.size(), MAX_PER_SENDER)
+        .or(() -> governs ? checkGovernance(queue.governing()) : checkTransfer(source));
+  }
+
+  private Optional<Rejection> checkGovernance(int ofSender) {
+    int room = ofSender < RESERVED_GOVERNANCE ? MAX_GOVERNANCE : MAX_GOVERNANCE / 2;
+    return full("governance transactions of this sender", ofSender, MAX_GOVERNANCE_PER_SENDER)
+        .or(() -> full("governance transactions", governance, room));
+  }
+
+  private Optional<Rejection> checkTransfer(Source source) {
+    if (source.equals(Source.LOCAL)) {
+      return full("transfers from local clients", local, localLimit());
     }
-    if (source.equals(TransactionPool.Source.LOCAL)) {
-      int room = localBytes < 2L * most * LOCAL_TRANSFER_BYTES ? 2 * most : local;
-      return ofSender.or(() -> full("transfers from local clients", local, room));
+    if (isRemote(source) && remote >= remoteLimit()) {
+      return full("transfers from remote clients", remote, remoteLimit());
     }
-    Optional<Rejection> found = ofSender.or(() -> full("transfers", transfers, most));
-    return source.member()
-        ? found
-        : found
-            .or(() -> full("transfers from non-members", transfersOfOthers, most - most / 4))
-            .or(() -> full("transfers from this source", of(source), most - most / 2));
+    return mustEvict(source) && evictable(source.share()).isEmpty()
+        ? Optional.of(noRoom())
+        : Optional.empty();
+  }
+
+  private int localLimit() {
+    return localBytes < 2L * most * LOCAL_TRANSFER_BYTES ? 2 * most : local;
+  }
+
+  private int remoteLimit() {
+    return most - most / 2;
+  }
+
+  private static boolean isRemote(Source source) {
+    return source.share().kind() == Share.Kind.CLIENTS && !source.member();
   }
 
   private static Optional<Rejection> full(String what, int found, int most) {
@@ -80,8 +101,76 @@ final class PoolCapacity {
         : Optional.of(LedgerRejections.poolFull(what, found, most));
   }
 
+  Rejection noRoom() {
+    return LedgerRejections.poolFull("transfers", most, most);
+  }
+
+  /** Returns whether a transfer of this source can enter only in place of another. */
+  boolean mustEvict(Source source) {
+    return transfers() >= most && !source.equals(Source.LOCAL);
+  }
+
+  /** Returns a view of the transfers that a newcomer of this share may evict, newest first. */
+  Collection<PooledTransaction> evictable(Share newcomer) {
+    int held = of(newcomer).size();
+    long wanted = weight(newcomer.kind(), held + 1, held == 0 ? 1 : 0);
+    return largest()
+        .filter(share -> weight(share.kind(), of(share).size(), 0) > wanted)
+        .<Collection<PooledTransaction>>map(share -> of(share).reversed())
+        .orElse(List.of());
+  }
+
+  private Optional<Share> largest() {
+    return shares.entrySet().stream()
+        .max(Comparator.comparingLong(one -> weight(one.getKey().kind(), one.getValue().size(), 0)))
+        .map(Map.Entry::getKey);
+  }
+
+  private long weight(Share.Kind kind, long transfers, int newHolders) {
+    return switch (kind) {
+      case VALIDATOR -> transfers;
+      case CONFIGURED, UNTRUSTED -> transfers * (holders.count(kind) + newHolders);
+      case CLIENTS -> 0;
+    };
+  }
+
+  private SequencedSet<PooledTransaction> of(Share share) {
+    return shares.getOrDefault(share, Collections.emptyNavigableSet());
+  }
+
+  private int transfers() {
+    return ofPeers + remote + own;
+  }
+
   int taken() {
-    return transfers + local + governance;
+    return transfers() + local + governance;
+  }
+
+  int ofClients() {
+    return remote + own + local;
+  }
+
+  /** Returns the number of transfers in the largest shares of this many validators. */
+  int ofLargestValidators(int validators) {
+    return shares.entrySet().stream()
+        .filter(one -> one.getKey().kind() == Share.Kind.VALIDATOR)
+        .map(one -> one.getValue().size())
+        .sorted(Comparator.reverseOrder())
+        .limit(validators)
+        .reduce(0, Integer::sum);
+  }
+
+  Optional<FullPool> fullness() {
+    int clientRoom = Math.min(Math.min(remoteLimit(), most - own) - remote, localLimit() - local);
+    if (clientRoom > 0 && transfers() < most - most / 4) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        shares.keySet().stream()
+            .map(share -> new FullPool(taken(), share, of(share).size(), clientRoom))
+            .reduce(
+                new FullPool(taken(), Source.LOCAL.share(), ofClients(), clientRoom),
+                (one, other) -> one.ofLargest() > other.ofLargest() ? one : other));
   }
 
   void added(PooledTransaction one) {
@@ -93,31 +182,31 @@ final class PoolCapacity {
   }
 
   private void count(PooledTransaction one, int by) {
+    Source source = one.source();
     if (one.governs()) {
       governance += by;
-      return;
-    }
-    if (one.source().equals(TransactionPool.Source.LOCAL)) {
+    } else if (source.share().kind() != Share.Kind.CLIENTS) {
+      ofPeers += by;
+      index(source.share(), one, by > 0);
+    } else if (source.equals(Source.LOCAL)) {
       local += by;
       localBytes += (long) by * one.size();
-      return;
-    }
-    transfers += by;
-    if (!one.source().member()) {
-      transfersOfOthers += by;
-      transfersBySource.merge(one.source().name(), by, PoolCapacity::sum);
+    } else if (isRemote(source)) {
+      remote += by;
+    } else {
+      own += by;
     }
   }
 
-  /**
-   * Adds {@code by} to the number of pending transfers from one peer or port. Returns null for a
-   * sum of zero, so that {@link Map#merge} removes the entry.
-   */
-  private static @Nullable Integer sum(int before, int by) {
-    return before + by == 0 ? null : before + by;
-  }
-
-  private int of(TransactionPool.Source source) {
-    return transfersBySource.getOrDefault(source.name(), 0);
+  private void index(Share share, PooledTransaction one, boolean added) {
+    SequencedSet<PooledTransaction> held =
+        shares.computeIfAbsent(share, first -> new LinkedHashSet<>());
+    if (added) {
+      holders.add(share.kind(), held.isEmpty() ? 1 : 0);
+      held.add(one);
+    } else if (held.remove(one) && held.isEmpty()) {
+      holders.remove(share.kind());
+      shares.remove(share);
+    }
   }
 }

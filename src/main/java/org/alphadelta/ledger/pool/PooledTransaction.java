@@ -14,6 +14,17 @@ import org.alphadelta.ledger.Transaction;
  */
 record PooledTransaction(
     SignedTransaction signed, int size, long cost, TransactionPool.Source source) {
+  /** The mempool holds each entry once. Identity is cheap, and a sender cannot make it collide. */
+  @Override
+  public int hashCode() {
+    return System.identityHashCode(this);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return this == other;
+  }
+
   long sequence() {
     return signed.transaction().sequence();
   }

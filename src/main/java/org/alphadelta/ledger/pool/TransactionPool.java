@@ -43,13 +43,22 @@ import org.alphadelta.ledger.TransactionRules;
  */
 public final class TransactionPool {
   /**
-   * The peer or local HTTP port that delivered a transaction. If {@code member} is true, the source
-   * is not subject to the lower mempool limits for sources outside the committee (see {@link
-   * PoolCapacity}).
+   * The peer or HTTP port that delivered a transaction.
+   *
+   * @param member whether it is a committee member, which gossips to the other members itself
    */
-  public record Source(String name, boolean member) {
+  public record Source(String name, boolean member, Share share) {
     /** The clients on the node's own machine, which have a quota of their own. */
-    public static final Source LOCAL = new Source("local", false);
+    public static final Source LOCAL = ofClients("local", false);
+
+    /** Creates a member or an untrusted peer that is the only holder of its share. */
+    public Source(String name, boolean member) {
+      this(name, member, new Share(member ? Share.Kind.VALIDATOR : Share.Kind.UNTRUSTED, name));
+    }
+
+    public static Source ofClients(String name, boolean member) {
+      return new Source(name, member, new Share(Share.Kind.CLIENTS, name));
+    }
   }
 
   /** The result of checking whether a transaction may enter the mempool. */
@@ -110,6 +119,23 @@ public final class TransactionPool {
   /** Returns the number of pending transactions. */
   public int size() {
     return capacity.taken();
+  }
+
+  /**
+   * Returns the number of pending transactions without the shares that dishonest validators may
+   * have filled.
+   */
+  public int credibleSize() {
+    return size() - capacity.ofLargestValidators(Math.max(1, next.committee().tolerates()));
+  }
+
+  public boolean hasTransfersOfClients() {
+    return capacity.ofClients() > 0;
+  }
+
+  /** Returns empty while the mempool has ample room. */
+  public Optional<FullPool> fullness() {
+    return capacity.fullness();
   }
 
   /**
@@ -267,8 +293,31 @@ public final class TransactionPool {
     if (hopeless.isPresent()) {
       return new Check.Refused(hopeless.get());
     }
+    if (signed.isTransfer() && capacity.mustEvict(source) && !evictFor(signed, source)) {
+      return new Check.Refused(capacity.noRoom());
+    }
     hold(signed, source);
     return applies;
+  }
+
+  /** Makes room for a verified transfer. Returns false if no other transfer can give way. */
+  private boolean evictFor(SignedTransaction newcomer, Source source) {
+    for (PooledTransaction one : capacity.evictable(source.share())) {
+      PublicKey sender = one.signed().transaction().sender();
+      if (!sender.equals(newcomer.transaction().sender()) && !isSpared(queue(sender))) {
+        drop(one.signed(), DropReasons.EVICTED);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * A vote would be dropped with the transfers before it. Only a short queue is spared, or a vote
+   * could shield a flood.
+   */
+  private static boolean isSpared(SenderQueue queue) {
+    return queue.governing() > 0 && queue.size() <= PoolCapacity.MAX_GOVERNANCE_PER_SENDER;
   }
 
   private PooledTransaction hold(SignedTransaction signed, Source source) {

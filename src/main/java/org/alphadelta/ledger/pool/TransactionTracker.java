@@ -244,13 +244,16 @@ public final class TransactionTracker {
 
   /**
    * Returns the transactions to offer now, and schedules their next offer. The sender that has been
-   * due for the longest goes first, so every sender gets its turn.
+   * due for the longest goes first, so every sender gets its turn. Senders that a member has
+   * delivered go last, because that member offers them to the proposers.
    */
   public List<Offer> offers(long now) {
     List<TreeMap<Long, Entry>> due =
         senders.values().stream()
             .filter(queue -> first(queue).offerAt <= now)
-            .sorted(Comparator.comparingLong(queue -> first(queue).offerAt))
+            .sorted(
+                Comparator.comparing(TransactionTracker::isOfMember)
+                    .thenComparingLong(queue -> first(queue).offerAt))
             .toList();
     List<Offer> offers = new ArrayList<>();
     int room = MAX_OFFERED;
@@ -263,6 +266,10 @@ public final class TransactionTracker {
       offers.add(offer(entries, now));
     }
     return List.copyOf(offers);
+  }
+
+  private static boolean isOfMember(TreeMap<Long, Entry> queue) {
+    return !first(queue).local && queue.lastEntry().getValue().source.member();
   }
 
   private static Offer offer(List<Entry> entries, long now) {

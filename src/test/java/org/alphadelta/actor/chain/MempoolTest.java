@@ -446,7 +446,7 @@ class MempoolTest extends ActorSystemTest {
     FakePeer newcomer = peer("newcomer");
     listener.tell(
         new Mempool.Backlog(
-            pool.expectMessageClass(Mempool.AskBacklog.class).peer(),
+            pool.expectMessageClass(Mempool.AskBacklog.class).peer().name(),
             List.of(new TransactionTracker.Offer(proposals, Optional.empty()))));
     List<SignedTransaction> heard = new ArrayList<>();
     while (heard.size() < proposals.size()) {
@@ -568,6 +568,7 @@ class MempoolTest extends ActorSystemTest {
     blockWithPause();
     aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
 
+    assertThat(add(pay(1, 0))).isEqualTo("accepted");
     nanos.addAndGet(Congestion.CONGESTED_AFTER.plusMillis(1_900).toNanos());
     assertThat(add(pay(3, 0))).isEqualTo("accepted");
     nanos.addAndGet(Duration.ofMillis(1).toNanos());
@@ -580,6 +581,7 @@ class MempoolTest extends ActorSystemTest {
     aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
     block();
     awaitWaiting(300);
+    assertThat(add(pay(1, 0))).isEqualTo("accepted");
 
     nanos.addAndGet(Congestion.CONGESTED_AFTER.multipliedBy(2).toNanos());
 

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
@@ -17,10 +18,14 @@ import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.PeerRoles;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.FullPool;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.ledger.pool.TransactionTracker;
 import org.alphadelta.wire.PeerClass;
@@ -38,6 +43,8 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   private final TestChains chains = Pairs.chains(SOURCE);
   private final AtomicLong nanos = new AtomicLong();
+  private int capacity = 1_000;
+  private ChainSettings settings;
   private ActorRef<Mempool.Command> mempool;
   private ActorRef<TransactionRelay.Command> relay;
 
@@ -49,8 +56,9 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   private void start() {
     NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
-    ChainSettings settings =
-        Pairs.settings(Actors.v(1), 1_000, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
+    settings =
+        Pairs.settings(
+            Actors.v(1), capacity, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
     mempool =
         life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), Duration.ofSeconds(1)));
     relay =
@@ -311,5 +319,101 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(fate(payUntil(2, chains.alpha.height()))).isEqualTo("none");
     assertThat(fate(repeat)).isEqualTo("none");
     assertThat(fate(pay(3, 0))).isEqualTo("pending");
+  }
+
+  private FakePeer connect(Function<ActorRef<Peer.Command>, PeerConnection> connection) {
+    FakePeer peer =
+        new FakePeer(life, connection, event -> relay.tell(new TransactionRelay.Event(event)))
+            .connects();
+    settle();
+    return peer;
+  }
+
+  private FakePeer validator(int number, String node) {
+    return connect(peer -> FakePeer.ofMember(peer, number, node));
+  }
+
+  /** Lets a peer gossip the first transfers of a sender, and checks that they are pending. */
+  private void floods(FakePeer peer, int sender, int count) {
+    TransactionGossip.batches(LongStream.range(0, count).mapToObj(i -> pay(sender, i)).toList())
+        .forEach(batch -> gossips(peer, batch.transactions().toArray(SignedTransaction[]::new)));
+    assertThat(fate(pay(sender, count - 1))).isEqualTo("pending");
+  }
+
+  @Test
+  void aValidatorHasOneShareWithItsSentriesAndAClientEvictsFromIt() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    settings.heights().stored(chains.alpha.chain(), chains.alpha.committee(), 0);
+    floods(validator(1, "first"), 1, 8);
+    gossips(validator(1, "fresh node key"), pay(2, 0));
+    gossips(
+        connect(
+            peer ->
+                PeerRoles.sentryOf(
+                    Actors.v(1), FakePeer.connection(peer, "sentry", PeerClass.PINNED))),
+        pay(2, 0));
+    assertThat(fate(pay(2, 0))).isEqualTo("none");
+
+    floods(validator(2, "honest"), 2, 1);
+    assertThat(post(pay(3, 0))).isEqualTo("accepted");
+    assertThat(List.of(fate(pay(1, 6)), fate(pay(1, 7)))).containsOnly("evicted");
+    pass(Duration.ZERO);
+    assertThat(settings.heights().passedOver(chains.alpha.chain()))
+        .contains(new FullPool(8, new Share(Share.Kind.VALIDATOR, Actors.v(1)), 6, 3));
+    block(pay(1, 0));
+    pass(Duration.ZERO);
+    assertThat(settings.heights().passedOver(chains.alpha.chain())).isEmpty();
+  }
+
+  @Test
+  void aValidatorsTransfersAreNoCongestion() {
+    floods(validator(1, "flooding"), 1, Congestion.CONGESTED);
+    post(pay(2, 0));
+    pass(PAUSE);
+    assertThat(post(pay(2, 1))).isEqualTo("accepted");
+  }
+
+  @Test
+  void noBlockIsOverdueUnlessAClientWaitsForIt() {
+    floods(peer("flooding", PeerClass.UNTRUSTED), 1, Congestion.CONGESTED);
+    pass(PAUSE);
+    assertThat(List.of(post(pay(2, 0)), post(pay(2, 1)))).containsOnly("accepted");
+  }
+
+  @Test
+  void aValidatorsTransfersDoNotDelayTheOffersOfClients() {
+    FakePeer flooding = validator(1, "flooding");
+    List.of(1, 2, 3).forEach(sender -> floods(flooding, sender, 100));
+    post(pay(4, 0));
+    assertThat(reads(flooding)).containsExactly(pay(4, 0));
+    pass(PAUSE);
+    assertThat(reads(flooding)).containsExactly(pay(4, 0));
+  }
+
+  @Test
+  void aShareWhoseTransfersWentUnpaidIsPassedOnOnlyWithTheOffers() {
+    FakePeer edge = peer("edge", PeerClass.UNTRUSTED);
+    List.of(1, 2).forEach(sender -> floods(edge, sender, UnpaidGossip.BURST / 2 + 1));
+    block(pay(1, 0, 999), pay(2, 0, 999));
+    FakePeer next = peer("next", PeerClass.PINNED);
+
+    floods(peer("fresh node key", PeerClass.UNTRUSTED), 3, 1);
+    post(pay(4, 0));
+    assertThat(reads(next)).containsExactly(pay(4, 0));
+    pass(UnpaidGossip.MAX_DEBT);
+    assertThat(reads(next)).contains(pay(3, 0));
+    block(pay(3, 0), pay(4, 0));
+    gossips(edge, pay(3, 1));
+    assertThat(reads(next)).containsExactly(pay(3, 1));
+  }
+
+  @Test
+  void aValidatorGetsNoFurtherBacklogByReconnecting() {
+    post(pay(2, 0));
+    FakePeer first = validator(1, "first");
+    assertThat(reads(first)).containsExactly(pay(2, 0));
+    first.hangsUp();
+    validator(1, "second").hearsNothing();
   }
 }

@@ -29,6 +29,8 @@ import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.pool.FullPool;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.wire.Samples;
 
@@ -48,7 +50,8 @@ public final class SampleFacts {
           Optional.of(new Facts.Signing(100, 0, 0, Optional.empty())),
           0,
           new Facts.CatchUp(0, Optional.empty(), Optional.empty()),
-          BlockSync.Gap.NONE);
+          BlockSync.Gap.NONE,
+          Optional.empty());
 
   public static final Facts HEALTHY =
       new Facts(
@@ -176,6 +179,11 @@ public final class SampleFacts {
       case CHAIN_STALLED -> stalled(List.of(v(3), v(4)), List.of());
       case EVIDENCE_FOUND -> with(HEALTHY, "offenders", List.of(v(2)));
       case MARGIN_LOST -> notSigning(4, v(4));
+      case MEMPOOL_STUCK ->
+          chain(
+              "passedOver",
+              Optional.of(
+                  new FullPool(5_000, new Share(Share.Kind.VALIDATOR, v(4)), 5_000, 2_500)));
       case LEFT_BEHIND -> upgrades("missed", Optional.of(new Samples(1).of(ProposalTerms.class)));
       case DISK_LOW -> disk(999);
       case HEAP_LOW -> machine("heap", new Usage(91, 100));

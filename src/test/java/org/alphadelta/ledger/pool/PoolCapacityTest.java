@@ -4,6 +4,7 @@ import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -65,5 +66,17 @@ class PoolCapacityTest {
     queue.settle(new Account(10, 1));
     assertThat(queue.size()).isEqualTo(1);
     assertThat(queue.governing()).isZero();
+  }
+
+  @Test
+  void halfOfTheRoomOfGovernanceIsReservedForEachSendersFirstTransactions() {
+    Payload vote = new Payload.CastVote(PROPOSAL, Ballot.YES);
+    Collections.nCopies(PoolCapacity.MAX_GOVERNANCE / 2, one(0, vote)).forEach(room::added);
+    SenderQueue queue = new SenderQueue();
+    for (int i = 0; i < PoolCapacity.RESERVED_GOVERNANCE; i++) {
+      assertThat(room.check(true, queue, MEMBER)).isEmpty();
+      queue.add(one(i, vote));
+    }
+    assertThat(room.check(true, queue, MEMBER)).isPresent();
   }
 }

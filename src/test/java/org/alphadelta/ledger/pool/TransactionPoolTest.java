@@ -244,18 +244,47 @@ class TransactionPoolTest {
   @Test
   void nobodyTakesAllTheRoom() {
     pool = pool(8);
-    for (int i = 0; i < 4; i++) {
-      assertThat(add(pay(1, i, 1), UNTRUSTED)).isEqualTo("applies");
+    assertThat(fill(1, UNTRUSTED)).isEqualTo(8);
+    assertThat(fill(2, OTHER)).isEqualTo(4);
+    assertThat(fill(3, MEMBER)).as("untrusted peers weigh as one").isEqualTo(4);
+    assertThat(fill(4, TransactionPool.Source.ofClients("port", false))).isEqualTo(4);
+    assertThat(fill(1, UNTRUSTED) + fill(2, OTHER) + fill(3, MEMBER)).isZero();
+    assertThat(Stream.of(1, 2, 3, 4).map(i -> pool.nextSequence(v(i))))
+        .containsExactly(1L, 1L, 2L, 4L);
+  }
+
+  /** Adds a sender's transfers until there is no room, and returns their number. */
+  private int fill(int sender, TransactionPool.Source source) {
+    int added = 0;
+    while (add(pay(sender, pool.nextSequence(v(sender)), 1), source).equals("applies")) {
+      added++;
     }
-    assertThat(add(pay(1, 4, 1), UNTRUSTED)).as("half alone").isEqualTo("mempool-full");
-    assertThat(add(pay(2, 0, 1), OTHER)).isEqualTo("applies");
-    assertThat(add(pay(2, 1, 1), OTHER)).isEqualTo("applies");
-    assertThat(add(pay(2, 2, 1), OTHER)).as("three quarters together").isEqualTo("mempool-full");
-    assertThat(add(pay(3, 0, 1), MEMBER)).isEqualTo("applies");
-    assertThat(add(pay(3, 1, 1), MEMBER)).isEqualTo("applies");
-    assertThat(add(pay(3, 2, 1), MEMBER)).isEqualTo("mempool-full");
-    block(pay(1, 0, 1), pay(1, 1, 1));
-    assertThat(add(pay(1, 4, 1), UNTRUSTED)).as("a block made room").isEqualTo("applies");
+    assertThat(add(pay(sender, pool.nextSequence(v(sender)), 1), source)).isEqualTo("mempool-full");
+    return added;
+  }
+
+  @Test
+  void neitherScreeningNorAForgeryNorASuccessorEvicts() {
+    pool = pool(4);
+    fill(1, MEMBER);
+    assertThat(pool.check(List.of(pay(2, 0, 1), pay(2, 1, 1)), OTHER))
+        .map(TransactionPoolTest::code)
+        .containsOnly("applies");
+    assertThat(
+            add(new SignedTransaction(pay(2, 0, 1).transaction(), pay(2, 1, 1).signature()), OTHER))
+        .isEqualTo("bad-signature");
+    assertThat(add(pay(1, 4, 1), OTHER)).isEqualTo("mempool-full");
+    assertThat(pool.nextSequence(v(1))).isEqualTo(4);
+  }
+
+  @Test
+  void anEvictionSparesTheTransferBeforeAVote() {
+    Hash proposal = proposal();
+    pool = pool(2);
+    List.of(pay(3, 0, 1), pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES)).forEach(this::add);
+    assertThat(add(pay(4, 0, 1), OTHER)).isEqualTo("applies");
+    assertThat(pool.candidates())
+        .containsExactly(pay(2, 0, 1), pay(4, 0, 1), vote(2, 1, proposal, Ballot.YES));
   }
 
   @Test

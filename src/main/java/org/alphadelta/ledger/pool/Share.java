@@ -1,0 +1,28 @@
+package org.alphadelta.ledger.pool;
+
+import java.util.Optional;
+import org.alphadelta.core.PublicKey;
+
+/**
+ * The part of a mempool to which a transfer is charged.
+ *
+ * @param holder a validator's key, or any value that tells the holders of one kind apart
+ */
+public record Share(Kind kind, Object holder) {
+  public enum Kind {
+    /** A validator, with all its connections and sentries. */
+    VALIDATOR,
+    /** A configured peer. All of them together weigh as much as one validator. */
+    CONFIGURED,
+    /** The untrusted peers of a subnet. All subnets together weigh as much as one validator. */
+    UNTRUSTED,
+    /** Clients of this node, or its own validator. */
+    CLIENTS
+  }
+
+  public Optional<PublicKey> validator() {
+    return kind == Kind.VALIDATOR && holder instanceof PublicKey key
+        ? Optional.of(key)
+        : Optional.empty();
+  }
+}
