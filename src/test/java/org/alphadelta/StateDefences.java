@@ -77,7 +77,7 @@ final class StateDefences {
           row(
               "CHUNK_LIAR_BANNED",
               "actor.genesis.DishonestStatePeerTest#aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack",
-              edit("actor.genesis.StateFetcher", "badPeers.add(from.nodeKey());", "")),
+              edit("actor.genesis.StateFetcher", "badPeers.put(from.nodeKey(), why);", "")),
           row(
               "CHUNK_LIAR_BANNED_AFTER_HANGING_UP",
               "actor.genesis.DishonestStatePeerTest#aPeerThatHangsUpWhileItsForgedChunkIsVerifiedIsNotAskedAgain",
