@@ -9,6 +9,7 @@ import java.util.List;
 final class TunnelDefences {
   private static final String RULES = "actor.tunnel.TunnelsTest";
   private static final String SOCKETS = "actor.peer.mesh.IndirectPeersTest";
+  private static final String LINKS = "actor.peer.mesh.MisleadingPathsTest";
 
   static final List<RemovedDefence> ROWS =
       List.of(
@@ -25,8 +26,19 @@ final class TunnelDefences {
               edit("actor.tunnel.Tunnels", "neighbor.account().isEmpty()", "false")),
           row(
               "TUNNEL_DIVERTED",
-              RULES,
-              edit("actor.tunnel.TunnelPlan", "known.contains(nodeKey)", "false")),
+              LINKS + "#aTunnelThatLeadsToAConnectedNodeEndsBeforeTheHello",
+              edit("actor.peer.PeerHandshake", "isDiverted(key, List.of())", "false")),
+          row(
+              "TUNNEL_OTHER_VALIDATOR",
+              LINKS + "#aTunnelThatLeadsToAnotherValidatorIsClosed",
+              edit("actor.peer.PeerHandshake", "done.result().validatorKeys()", "List.of()")),
+          row(
+              "TUNNEL_PRIVATE_ACCEPTS",
+              LINKS + "#aPrivateValidatorShowsItsKeyToNoPublicHost",
+              edit(
+                  "actor.peer.mesh.PeerConnector",
+                  "!settings.sentries().accepts(connection.from().getAddress())",
+                  "false")),
           row(
               "TUNNEL_ID",
               RULES,
@@ -72,7 +84,8 @@ final class TunnelDefences {
           row(
               "TUNNEL_ROUND_TRIP",
               SOCKETS + "#aTunnelThatIsSlowButNeverSilentIsReplacedAtBothEnds",
-              edit("actor.peer.Peer", "trip.isOverdue()", "false")),
+              edit(
+                  "actor.peer.Peer", "patienceTicks.filter(trip::isOverdue).isPresent()", "false")),
           row(
               "TUNNEL_SENTRY_CONSENT",
               SOCKETS + "#aNamedNodeSharesTheBudgetOnlyIfItAgreesAndNeverReachesConsensus",

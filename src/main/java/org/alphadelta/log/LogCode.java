@@ -73,6 +73,8 @@ public enum LogCode {
   PEER_UNREACHABLE(WARN, MANY, "A configured peer cannot be reached. Check its address."),
   PEER_REACHED(WARN, MANY, "An unreachable configured peer is connected again."),
   PEER_SELF(INFO, FEW, "A configured peer is this node itself, which is harmless."),
+  PEER_MISLEADING(
+      INFO, ONCE, "A validator's address leads to a node that does not claim it, and is not used."),
   PEER_ADDRESS_FILE(WARN, ONCE, "The saved addresses of validators cannot be read or written."),
   PEER_OUTDATED(WARN, FEW, "This node or a peer has not seen a scheduled upgrade."),
   PEER_CLOSING(INFO, FEW, "The node closes a connection to a known peer. Gives details."),

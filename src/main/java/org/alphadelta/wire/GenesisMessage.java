@@ -189,6 +189,15 @@ public sealed interface GenesisMessage extends PeerMessage
       endpoints = Bounds.limited(endpoints, Limits.MAX_ENDPOINTS);
     }
 
+    /** Distributes all endpoints over as many frames as needed. */
+    public static List<Endpoints> batches(List<SignedEndpoint> endpoints) {
+      return Batches.split(
+              endpoints, Limits.MAX_ENDPOINTS, Limits.ENDPOINTS_BYTES - Limits.SMALL_BYTES)
+          .stream()
+          .map(Endpoints::new)
+          .toList();
+    }
+
     /** Returns a message with as many of the leading endpoints as fit in one frame. */
     public static Endpoints fitting(List<SignedEndpoint> endpoints) {
       return new Endpoints(

@@ -214,7 +214,7 @@ public record Handshake(
   private HandshakeMessage.Proof proof(Hello peer) {
     Transcript transcript = Transcript.of(side, own(peer), peer);
     return new HandshakeMessage.Proof(
-        nodeKey.sign(transcript.signingBytes(side, Transcript.Key.NODE)), List.of());
+        nodeKey.sign(transcript.signingBytes(side, Transcript.Key.NODE)), List.of(), false);
   }
 
   private static List<PublicKey> keys(HandshakeMessage.Proof proof) {

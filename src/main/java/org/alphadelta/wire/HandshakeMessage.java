@@ -26,10 +26,12 @@ public sealed interface HandshakeMessage extends WireMessage
    * @param node the signature of the node key that the sender's hello names
    * @param validators at most {@link Limits#MAX_PROVEN_KEYS} validator keys. More may follow after
    *     the handshake.
+   * @param replaces whether the dialer gives up its older connection for the same chains
    */
   record Proof(
       @Field(1) Signature node,
-      @Field(value = 2, max = Limits.MAX_PROVEN_KEYS) List<PeerMessage.KeyProof> validators)
+      @Field(value = 2, max = Limits.MAX_PROVEN_KEYS) List<PeerMessage.KeyProof> validators,
+      @Field(3) boolean replaces)
       implements HandshakeMessage {
     public static final Codec<Proof> CODEC = Codec.of(Proof.class, "proof", Codec.SMALL_BYTES);
 

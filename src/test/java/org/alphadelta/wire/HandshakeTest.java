@@ -329,7 +329,8 @@ class HandshakeTest {
     HandshakeMessage.Proof reflected =
         new HandshakeMessage.Proof(
             mallory.nodeKey().sign(transcript.signingBytes(Side.DIALER, Transcript.Key.NODE)),
-            List.of(listener.prove(claimsBob, bob.validatorKey())));
+            List.of(listener.prove(claimsBob, bob.validatorKey())),
+            false);
     assertBadProof(listener.on(answered.state(), reflected));
   }
 
@@ -342,7 +343,8 @@ class HandshakeTest {
             ann.nodeKey().sign(forNode),
             List.of(
                 new PeerMessage.KeyProof(
-                    ann.validatorKey().publicKey(), ann.validatorKey().sign(forNode))));
+                    ann.validatorKey().publicKey(), ann.validatorKey().sign(forNode))),
+            false);
     assertBadProof(listening(bob, ann.hello(), proof));
   }
 

@@ -60,6 +60,11 @@ public final class Relay implements AutoCloseable {
         Optional.of(new Distance(delay, dialer, listener)));
   }
 
+  /** Starts a TCP proxy on loopback that only delays data, in each direction. */
+  public static Relay delaying(int target, Duration delay) {
+    return between(new Uplink(0), new Uplink(0), target, delay);
+  }
+
   private static Relay start(String host, int target, Optional<Distance> distance) {
     try {
       Relay relay =

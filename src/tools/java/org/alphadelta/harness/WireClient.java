@@ -107,13 +107,20 @@ public final class WireClient implements AutoCloseable {
    */
   public static WireClient accept(Socket plain, Wanted network, KeyPair nodeKey, NodeTls tls)
       throws IOException {
+    return accept(plain, network, nodeKey, tls, Optional.empty());
+  }
+
+  /** Accepts a connection, as a validator if a key is given. */
+  public static WireClient accept(
+      Socket plain, Wanted network, KeyPair nodeKey, NodeTls tls, Optional<Signer> validator)
+      throws IOException {
     try {
       plain.setTcpNoDelay(true);
       plain.setSoTimeout(HANDSHAKE_MILLIS);
       SSLSocket socket = tls.serverSocket(plain);
       socket.startHandshake();
       WireClient client = new WireClient(plain, socket, Phase.ACCEPTING);
-      client.shake(Side.LISTENER, network, nodeKey, Optional.empty());
+      client.shake(Side.LISTENER, network, nodeKey, validator);
       plain.setSoTimeout(0);
       return client;
     } catch (IOException | RuntimeException e) {
@@ -180,7 +187,8 @@ public final class WireClient implements AutoCloseable {
                         proof.node(),
                         keys.stream()
                             .map(key -> handshake.prove(state.peer().orElseThrow(), key))
-                            .toList())
+                            .toList(),
+                        false)
                     : message)
         .toList();
   }

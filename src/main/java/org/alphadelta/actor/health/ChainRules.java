@@ -68,7 +68,7 @@ final class ChainRules {
             signing,
             size,
             Quorum.agreementNeeded(size),
-            ConditionRules.addresses(facts, absent));
+            ConditionRules.addresses(facts, absent) + slowLinks(facts, chain));
     return Optional.of(
         Condition.of(ConditionCode.MARGIN_LOST, Condition.NODE, facts.nowMillis(), sentence)
             .with("signing", signing)
@@ -94,7 +94,9 @@ final class ChainRules {
             chain.name(),
             chain.height(),
             Durations.text(now.idleMillis()),
-            cause(facts, chain) + (chain.gap().pruned() > 0 ? "; " + gap(chain) : ""));
+            cause(facts, chain)
+                + slowLinks(facts, chain)
+                + (chain.gap().pruned() > 0 ? "; " + gap(chain) : ""));
     Stream<PublicKey> missing = now.missing().stream().map(Liveness.Missing::validator);
     return Optional.of(
         Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
@@ -151,6 +153,15 @@ final class ChainRules {
       text.append(" rounds");
     }
     return text.toString();
+  }
+
+  private static String slowLinks(Facts facts, Chain chain) {
+    List<PublicKey> slow =
+        chain.committee().keys().stream().filter(facts.peers().slow()::contains).toList();
+    return slow.isEmpty()
+        ? ""
+        : "; the network may be at fault, because this node has only slow links to "
+            + ConditionRules.addresses(facts, slow);
   }
 
   private static String lastSeen(Facts facts, Liveness.Missing one) {

@@ -120,6 +120,7 @@ public record Facts(
    * @param configured the number of configured peers
    * @param foreign for each configured peer that refuses this node's network, what it runs instead
    * @param detoured the validator keys whose connections depend on a third party
+   * @param slow the validator keys whose connections delay messages
    * @param exhausted the validators that have recently exhausted their share of this node
    */
   public record Peers(
@@ -128,6 +129,7 @@ public record Facts(
       int configured,
       List<String> foreign,
       Set<PublicKey> detoured,
+      Set<PublicKey> slow,
       Sentries sentries,
       List<PublicKey> exhausted) {}
 

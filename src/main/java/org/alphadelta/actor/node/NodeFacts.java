@@ -90,6 +90,10 @@ final class NodeFacts {
             .filter(PeerConnection::isDetour)
             .flatMap(peer -> peer.keys().stream())
             .collect(Collectors.toSet()),
+        useful.stream()
+            .filter(peer -> peer.standing().roundTrip().isSlow())
+            .flatMap(peer -> peer.keys().stream())
+            .collect(Collectors.toSet()),
         isArchive() ? Facts.Sentries.FINE : sentries(connections.all()),
         connections.exhausted());
   }

@@ -7,6 +7,7 @@ import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.actor.tunnel.TunnelPlan;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Side;
 import org.alphadelta.wire.Wanted;
 
@@ -59,7 +60,14 @@ public sealed interface ConnectionOrigin {
     }
   }
 
-  record Dialed(Dialing.Attempt attempt, Optional<PublicKey> expected) implements ConnectionOrigin {
+  /**
+   * An outbound connection.
+   *
+   * @param source the configured or learned address that has led to this dial. It differs from the
+   *     dialed address only for an archive.
+   */
+  record Dialed(Dialing.Attempt attempt, Optional<PublicKey> expected, ListenAddress source)
+      implements ConnectionOrigin {
     @Override
     public String address() {
       return attempt.address().toString();

@@ -112,7 +112,7 @@ final class KeyProver {
 
   private void flush() {
     if (held.isPresent()) {
-      connection.send(new HandshakeMessage.Proof(held.get().node(), unsent));
+      connection.send(new HandshakeMessage.Proof(held.get().node(), unsent, held.get().replaces()));
       held = Optional.empty();
       unsent.clear();
     } else if (established) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.actor.peer.budget.PeerMemory;
@@ -146,8 +147,8 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final PeerMetrics traffic;
   private final Tunnels tunnels;
 
-  /** Present on a tunnel that this node has opened. */
-  private final Optional<RoundTrip> roundTrip;
+  /** The longest tolerated round trip, if this node has opened the connection as a tunnel. */
+  private final Optional<Long> patienceTicks;
 
   private boolean admitted;
   private boolean closing;
@@ -158,6 +159,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       HandshakeFactory handshakes,
       PeerBudgets budgets,
       Tunnels tunnels,
+      Supplier<List<PeerConnection>> established,
       Consumer<PeerReport> reports) {}
 
   public static Behavior<Command> create(Shared shared, PeerSocket.Connection connection) {
@@ -175,11 +177,11 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     this.settings = shared.handshakes().settings();
     this.reports = shared.reports();
     this.tunnels = shared.tunnels();
-    this.roundTrip =
+    this.patienceTicks =
         connection.origin() instanceof ConnectionOrigin.Tunneled tunnel
             ? tunnel
                 .opened()
-                .map(own -> new RoundTrip(own.patience(), Silence.tickOf(settings.silence())))
+                .map(own -> own.patience().dividedBy(Silence.tickOf(settings.silence())))
             : Optional.empty();
     this.traffic = shared.handshakes().environment().metrics().peers();
     ActorRef<Command> self = context.getSelf();
@@ -295,6 +297,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         }
         case PeerSocket.Received received -> {
           other.connection().ifPresent(connection -> connection.standing().silence().heard());
+          carried(received.bytes().length());
           reader.received(received.bytes(), socket::askForMore);
         }
         case PeerSocket.Writable now -> writer.writable();
@@ -350,7 +353,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       if (message instanceof PeerMessage.Ping ping) {
         send(new PeerMessage.Pong(ping.nonce()));
       } else if (message instanceof PeerMessage.Pong pong) {
-        roundTrip.ifPresent(trip -> trip.received(pong));
+        other.connection().ifPresent(c -> c.standing().roundTrip().received(pong));
       } else if (message instanceof TunnelMessage.Routes routes) {
         other.connection().ifPresent(c -> c.standing().offers(routes));
       } else if (message instanceof TunnelMessage ofTunnel) {
@@ -428,6 +431,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       return;
     }
     if (writer.send(frame, written)) {
+      carried(frame.bytes().length());
       traffic.sent(frame.message().frameKind(), frame.bytes().length());
     } else if (frame.message() instanceof CompactMessage.MissingResponse large) {
       // The peer then asks for the whole block, of which all peers share one copy.
@@ -460,15 +464,25 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
-  private void timeRoundTrip(RoundTrip trip) {
-    trip.tick().ifPresent(this::send);
-    if (trip.isOverdue()) {
+  private void carried(int bytes) {
+    other.connection().ifPresent(c -> c.standing().roundTrip().carried(bytes));
+  }
+
+  private void timeRoundTrip(PeerClassification standing) {
+    RoundTrip trip = standing.roundTrip();
+    trip.tick(standing.silence().isSuspect()).ifPresent(this::send);
+    if (patienceTicks.filter(trip::isOverdue).isPresent()) {
       close(GoodbyeReason.TOO_SLOW, "the tunnel delays messages");
     }
   }
 
   private void countSilence(PeerConnection connection) {
-    roundTrip.filter(trip -> !reader.isWaitedFor()).ifPresent(this::timeRoundTrip);
+    boolean isTimed =
+        connection.isTunnel()
+            || (connection.pair().isPresent() && connection.account().isPresent());
+    if (isTimed && !reader.isWaitedFor()) {
+      timeRoundTrip(connection.standing());
+    }
     Silence silence = connection.standing().silence();
     if (reader.isWaitedFor() && !closing) {
       silence.heard(); // this node is not reading, so the peer cannot be heard

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.actor.peer.socket.RoundTrip;
 import org.alphadelta.actor.peer.socket.Silence;
 import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
@@ -39,6 +40,9 @@ public final class PeerClassification {
 
   private final Optional<AddressRange> range;
   private final Silence silence = new Silence();
+  private final RoundTrip roundTrip = new RoundTrip();
+  private volatile boolean unclaimed;
+  private volatile boolean replacement;
   private final Set<ChainKind> awaitedOn = ConcurrentHashMap.newKeySet();
   private volatile Rank rank;
   private volatile Map<PublicKey, PublicKey> aliases = Map.of();
@@ -69,6 +73,24 @@ public final class PeerClassification {
 
   public Silence silence() {
     return silence;
+  }
+
+  public RoundTrip roundTrip() {
+    return roundTrip;
+  }
+
+  boolean isUnclaimed() {
+    return unclaimed;
+  }
+
+  /** Returns whether the dialer has chosen this link in place of an older one. */
+  public boolean isReplacement() {
+    return replacement;
+  }
+
+  void chosen(boolean isUnclaimed, boolean isReplacement) {
+    unclaimed = isUnclaimed;
+    replacement = isReplacement;
   }
 
   Rank rank() {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.peer.socket.RoundTrip;
 import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
@@ -166,6 +167,22 @@ public record PeerConnection(
   @Override
   public boolean isLost() {
     return pair().isPresent() && standing.silence().isLost();
+  }
+
+  /** A replacement stays for a minute, because no path is quick if a machine is overloaded. */
+  @Override
+  public boolean seeksOtherPath() {
+    RoundTrip trip = standing.roundTrip();
+    return trip.isSearchDue()
+        && !isTunnel()
+        && (!standing.isReplacement() || trip.ageTicks() >= RoundTrip.MINUTE_TICKS);
+  }
+
+  /**
+   * Returns whether this node has dialed a member or a sentry at an address that it does not claim.
+   */
+  public boolean isUnclaimed() {
+    return standing.isUnclaimed() && pair().isPresent() && account().isPresent();
   }
 
   @Override

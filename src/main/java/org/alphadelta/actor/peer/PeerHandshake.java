@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.actor.peer.socket.Silence;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -15,8 +16,10 @@ import org.alphadelta.wire.HandshakeRejection;
 import org.alphadelta.wire.HandshakeState;
 import org.alphadelta.wire.HandshakeStep;
 import org.alphadelta.wire.Hello;
+import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.RefusalCode;
+import org.alphadelta.wire.Side;
 import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
@@ -33,6 +36,10 @@ final class PeerHandshake {
   private Optional<String> failure = Optional.empty();
   private Optional<String> foreign = Optional.empty();
   private HandshakeState state = new HandshakeState.AwaitsHello();
+  private long startMillis;
+  private boolean prompt;
+  private boolean unclaimed;
+  private boolean replaces;
 
   PeerHandshake(
       Peer.Shared shared,
@@ -50,13 +57,19 @@ final class PeerHandshake {
   }
 
   void receive(HandshakeMessage message) {
+    if (message instanceof Hello) {
+      // Three quarters of the limit for a pong, so that two similar paths do not take turns.
+      long tickMillis = Silence.tickOf(settings().silence()).toMillis();
+      prompt = settings().ticks().millis() - startMillis < tickMillis * 3 / 2;
+    } else if (message instanceof HandshakeMessage.Proof proof && origin.side() == Side.LISTENER) {
+      replaces = proof.replaces();
+    }
     handshake.ifPresent(h -> step(h.on(state, message)));
   }
 
   /** Starts the handshake with the peer at {@code remote}, which has proven this key in TLS. */
   void start(PublicKey key, Optional<SocketAddress> remote) {
-    if (origin instanceof ConnectionOrigin.Dialed dialed
-        && key.equals(shared.handshakes().settings().nodeKey())) {
+    if (origin instanceof ConnectionOrigin.Dialed dialed && key.equals(settings().nodeKey())) {
       remote.ifPresent(
           at ->
               shared
@@ -77,6 +90,7 @@ final class PeerHandshake {
     }
     Handshake begun = shared.handshakes().begin(origin, key);
     handshake = Optional.of(begun);
+    startMillis = settings().ticks().millis();
     step(begun.begin());
   }
 
@@ -115,7 +129,9 @@ final class PeerHandshake {
           when isDiverted(done.result().nodeKey(), done.result().validatorKeys()) ->
           closeAfter.accept(Duration.ZERO);
       case HandshakeStep.Established established -> {
-        shared.reports().accept(new PeerReport.Established(other.proven(established.result())));
+        PeerConnection connection = other.proven(established.result());
+        connection.standing().chosen(unclaimed, replaces);
+        shared.reports().accept(new PeerReport.Established(connection));
         prover.established();
       }
       case HandshakeStep.Failed failed -> refused(failed.rejection());
@@ -131,10 +147,54 @@ final class PeerHandshake {
     if (message instanceof HandshakeMessage.Proof ofNode) {
       Handshake own = handshake.orElseThrow();
       Hello peer = state.peer().orElseThrow();
-      prover.begin(ofNode, key -> own.prove(peer, key));
+      if (origin.side() == Side.LISTENER || chooses(peer, own.hello().wanted())) {
+        prover.begin(
+            new HandshakeMessage.Proof(ofNode.node(), List.of(), replaces),
+            key -> own.prove(peer, key));
+      } else {
+        closeAfter.accept(Duration.ZERO);
+      }
     } else {
       send.accept(message);
     }
+  }
+
+  /** Decides whether this dialer completes the handshake, now that it knows who has answered. */
+  private boolean chooses(Hello peer, Wanted wanted) {
+    if (!(origin instanceof ConnectionOrigin.Dialed dialed)) {
+      return prefers(LinkChoice.Path.TUNNEL, peer.nodeKey(), wanted);
+    }
+    ListenAddress address = dialed.attempt().address();
+    unclaimed =
+        dialed.expected().isEmpty()
+            && peer.listen().filter(List.of(address, dialed.source())::contains).isEmpty();
+    if (unclaimed && !settings().peers().containsKey(dialed.source())) {
+      shared.reports().accept(new PeerReport.Misled(dialed.source(), peer.nodeKey()));
+      return false;
+    }
+    if (prefers(
+        unclaimed ? LinkChoice.Path.UNCLAIMED : LinkChoice.Path.CLAIMED, peer.nodeKey(), wanted)) {
+      return true;
+    }
+    failure = Optional.of("it answers, but this node keeps another path to it for now");
+    shared.reports().accept(new PeerReport.AlreadyConnected(address, peer.nodeKey()));
+    return false;
+  }
+
+  private boolean prefers(LinkChoice.Path path, PublicKey node, Wanted wanted) {
+    LinkChoice choice =
+        shared.established().get().stream()
+            .filter(
+                c -> c.nodeKey().equals(node) && c.pair().isPresent() && c.wanted().equals(wanted))
+            .findFirst()
+            .map(older -> LinkChoice.of(older, path, prompt))
+            .orElse(LinkChoice.CONNECT);
+    replaces = choice == LinkChoice.REPLACE;
+    return choice != LinkChoice.KEEP;
+  }
+
+  private PeerSettings settings() {
+    return shared.handshakes().settings();
   }
 
   private void refused(HandshakeRejection rejection) {

@@ -38,6 +38,14 @@ public sealed interface PeerReport {
   record DialFailed(ListenAddress address, String reason, Optional<String> foreign)
       implements PeerReport {}
 
+  /** A dial was given up, because it has led to a node that is already connected. */
+  record AlreadyConnected(ListenAddress address, PublicKey node) implements PeerReport {}
+
+  /**
+   * A dial of a learned address was given up, because the node there does not claim the address.
+   */
+  record Misled(ListenAddress address, PublicKey node) implements PeerReport {}
+
   /** This node has answered its own dial of {@code address}, which resolved to {@code remote}. */
   record ReachedItself(ListenAddress address, SocketAddress remote) implements PeerReport {}
 

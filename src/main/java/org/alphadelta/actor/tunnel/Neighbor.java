@@ -26,6 +26,9 @@ public interface Neighbor {
   /** Returns whether the connection is probably dead. */
   boolean isLost();
 
+  /** Returns whether this is a slow direct link, beside which other paths should be tried now. */
+  boolean seeksOtherPath();
+
   /** Returns the peer's proven keys that count as members. */
   List<PublicKey> memberKeys();
 

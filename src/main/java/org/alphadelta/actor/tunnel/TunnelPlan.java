@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.actor.Pace;
 import org.alphadelta.actor.tunnel.Neighbors.Distance;
 import org.alphadelta.actor.tunnel.Neighbors.Route;
 import org.alphadelta.core.PublicKey;
@@ -19,9 +20,10 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.TunnelMessage.Routes;
 
 /**
- * Opens a tunnel to each member that has no connection to this node, and exchanges routes with the
- * neighbors. Offers are unproven, so the relay with the fewest failures is tried next. An honest
- * relay is thus reached after at most a few tries of each dishonest one. Not thread-safe.
+ * Opens a tunnel to each member that has no connection to this node, or only a slow one, and
+ * exchanges routes with the neighbors. Offers are unproven, so the relay with the fewest failures
+ * is tried next. An honest relay is thus reached after at most a few tries of each dishonest one.
+ * Not thread-safe.
  */
 public final class TunnelPlan {
 
@@ -85,6 +87,9 @@ public final class TunnelPlan {
   private final Map<Target, Search> searches = new HashMap<>();
   private final Map<Neighbor, Routes> announced = new HashMap<>();
 
+  /** A member that keeps coming and going, or changing its wishes, changes the routes as often. */
+  private final Pace<Neighbor> pace = new Pace<>(Duration.ofSeconds(1), 8);
+
   public TunnelPlan(Tunnels tunnels) {
     this.tunnels = tunnels;
   }
@@ -98,7 +103,7 @@ public final class TunnelPlan {
     Map<Target, Neighbor> connected = new HashMap<>();
     for (Neighbor peer : neighbors.all()) {
       peer.pair()
-          .filter(pair -> !peer.isLost())
+          .filter(pair -> !peer.isLost() && !peer.seeksOtherPath())
           .ifPresent(
               pair -> peer.memberKeys().forEach(key -> connected.put(new Target(pair, key), peer)));
     }
@@ -109,7 +114,7 @@ public final class TunnelPlan {
       search.observe(Optional.ofNullable(connected.get(target)), nowMillis);
       search.open(neighbors, nowMillis).ifPresent(opened::add);
     }
-    announce(neighbors, wanted(neighbors, nowMillis));
+    announce(neighbors, wanted(neighbors, nowMillis), nowMillis);
     return opened;
   }
 
@@ -125,7 +130,8 @@ public final class TunnelPlan {
     return wanted;
   }
 
-  private void announce(Neighbors neighbors, Set<PublicKey> wanted) {
+  private void announce(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis) {
+    pace.forgetIdle(nowMillis);
     announced.keySet().removeIf(peer -> !neighbors.all().contains(peer));
     if (wanted.isEmpty()
         && announced.isEmpty()
@@ -136,7 +142,9 @@ public final class TunnelPlan {
     Function<Neighbor, Routes> announcements = neighbors.announcements(wanted);
     for (Neighbor peer : neighbors.all()) {
       Routes routes = announcements.apply(peer);
-      if (!routes.equals(announced.getOrDefault(peer, Routes.NONE))) {
+      if (!routes.equals(announced.getOrDefault(peer, Routes.NONE))
+          && pace.allows(peer, nowMillis)) {
+        pace.count(peer, nowMillis);
         announced.put(peer, routes);
         peer.send(routes, () -> {});
       }
@@ -231,6 +239,8 @@ public final class TunnelPlan {
       Set<PublicKey> known =
           neighbors.all().stream()
               .filter(peer -> !peer.isLost() && peer.pair().equals(Optional.of(target.pair())))
+              .filter(
+                  peer -> !peer.seeksOtherPath() || !peer.memberKeys().contains(target.member()))
               .map(Neighbor::nodeKey)
               .collect(Collectors.toSet());
       return new Opened(target, route.relay(), next, patience, known);

@@ -51,7 +51,14 @@ class ConditionRulesTest {
                     observer,
                     "peers",
                     new Facts.Peers(
-                        1, Set.of(), 1, List.of(), Set.of(), Facts.Sentries.FINE, List.of()))))
+                        1,
+                        Set.of(),
+                        1,
+                        List.of(),
+                        Set.of(),
+                        Set.of(),
+                        Facts.Sentries.FINE,
+                        List.of()))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
     assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0, 0, Optional.empty())))))
@@ -227,5 +234,12 @@ class ConditionRulesTest {
     assertThat(codes(SampleFacts.notSigning(5, v(4)))).containsExactly(ConditionCode.MARGIN_LOST);
     assertThat(found(SampleFacts.notSigning(7, v(4), v(5))).getFirst().validators())
         .containsExactly(v(4), v(5));
+  }
+
+  @Test
+  void aStallNamesTheMembersBehindSlowLinks() {
+    Facts stalled = SampleFacts.stalled(List.of(), List.of());
+    Facts slow = with(stalled, "peers", with(stalled.peers(), "slow", Set.of(v(3))));
+    assertThat(found(slow).getFirst().sentence()).contains(address(3)).doesNotContain(address(2));
   }
 }

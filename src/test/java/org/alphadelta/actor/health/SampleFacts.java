@@ -62,7 +62,14 @@ public final class SampleFacts {
           Facts.Joining.DONE,
           List.of(ALPHA),
           new Facts.Peers(
-              3, Set.of(v(2), v(3), v(4)), 3, List.of(), Set.of(), Facts.Sentries.FINE, List.of()),
+              3,
+              Set.of(v(2), v(3), v(4)),
+              3,
+              List.of(),
+              Set.of(),
+              Set.of(),
+              Facts.Sentries.FINE,
+              List.of()),
           new Facts.Upgrades(
               100,
               List.of(),
@@ -87,7 +94,8 @@ public final class SampleFacts {
       new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
 
   static final Facts.Peers NO_PEERS =
-      new Facts.Peers(0, Set.of(), 3, List.of(), Set.of(), Facts.Sentries.FINE, List.of());
+      new Facts.Peers(
+          0, Set.of(), 3, List.of(), Set.of(), Set.of(), Facts.Sentries.FINE, List.of());
 
   static final AwaitedAccounts AWAITED =
       new AwaitedAccounts(

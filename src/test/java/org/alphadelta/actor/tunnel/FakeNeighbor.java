@@ -26,6 +26,7 @@ final class FakeNeighbor implements Neighbor {
   List<PublicKey> sentryOf = List.of();
   Routes routes = Routes.NONE;
   boolean isPrivatePeer;
+  boolean seeksOtherPath;
   Optional<Neighbor> relay = Optional.empty();
 
   FakeNeighbor(int validator) {
@@ -66,6 +67,11 @@ final class FakeNeighbor implements Neighbor {
   @Override
   public Optional<Neighbor> relay() {
     return relay;
+  }
+
+  @Override
+  public boolean seeksOtherPath() {
+    return seeksOtherPath;
   }
 
   @Override

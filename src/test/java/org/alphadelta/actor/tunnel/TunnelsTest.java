@@ -219,4 +219,30 @@ class TunnelsTest {
     assertThat(tunnel.isDiverted(v(16), List.of(v(6)))).isTrue();
     assertThat(tunnel.isDiverted(v(15), List.of(v(5)))).isFalse();
   }
+
+  @Test
+  void opensATunnelBesideASlowLinkWhichMayEndAtNoOtherSlowNode() {
+    liar.offering(4);
+    target.seeksOtherPath = true;
+    honest.seeksOtherPath = true;
+    TunnelPlan.Opened tunnel = nextTunnel(4);
+    assertThat(tunnel.isDiverted(target.nodeKey, List.of())).isFalse();
+    assertThat(tunnel.isDiverted(honest.nodeKey, List.of())).isTrue();
+  }
+
+  @Test
+  void aMemberThatComesAndGoesCausesOneAnnouncementASecondAndTheLastOneIsTrue() {
+    honest.routes = new Routes(List.of(), List.of(v(2)), List.of(), List.of());
+    while (nowMillis < 20_000) {
+      if (!all.remove(liar)) {
+        all.add(liar);
+      }
+      advance(4);
+    }
+    assertThat(honest.got(Routes.class)).hasSizeBetween(20, 30);
+    while (nowMillis <= 21_000) {
+      advance(4);
+    }
+    assertThat(honest.got(Routes.class).getLast().near()).containsExactly(v(2));
+  }
 }

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.NodeEnvironment;
@@ -20,6 +22,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.ListenAddress;
@@ -57,7 +60,9 @@ final class AddressBook {
   private final ServedPairs served;
   private final Map<EndpointKey, KnownEndpoint> book;
   private final BoundedMap<ListenAddress, PublicKey> nodeAt = new BoundedMap<>(MAX_FOUND);
-  private final Set<ListenAddress> archives = new LinkedHashSet<>();
+
+  /** The address of each archive, with the address of the node that has left it behind. */
+  private final Map<ListenAddress, ListenAddress> archives = new LinkedHashMap<>();
 
   AddressBook(PeerSettings settings, NodeEnvironment environment, ServedPairs served) {
     this.settings = settings;
@@ -193,13 +198,42 @@ final class AddressBook {
 
   /**
    * Records that the node at this address has been upgraded to another network, such as mainnet.
-   * Its host may still serve the old chains on {@link #ARCHIVE_PORT}, so that port is dialed from
-   * now on.
+   * Its host may still serve the old chains on {@link #ARCHIVE_PORT}, so that port is dialed too.
+   * Archives of addresses that are no longer advertised are forgotten.
    */
   void handedOver(ListenAddress node) {
-    if (archives.size() < MAX_OTHERS) {
-      archives.add(new ListenAddress(node.host(), ARCHIVE_PORT));
+    archives.values().retainAll(addresses());
+    ListenAddress archive = new ListenAddress(node.host(), ARCHIVE_PORT);
+    if (settings.peers().containsKey(node)) {
+      archives.put(archive, node);
+    } else if (archives.size() < MAX_OTHERS) {
+      archives.putIfAbsent(archive, node);
     }
+  }
+
+  /** Returns the configured or learned address because of which an address is dialed. */
+  ListenAddress source(ListenAddress dialed) {
+    return settings.peers().containsKey(dialed) ? dialed : archives.getOrDefault(dialed, dialed);
+  }
+
+  private Set<ListenAddress> addresses() {
+    return Set.copyOf(dialable(book.values().stream().map(KnownEndpoint::signed).toList()));
+  }
+
+  /** Returns the node that has answered last at each address that is still known. */
+  Set<PublicKey> reachedNodes() {
+    return Stream.concat(addresses().stream(), archives.keySet().stream())
+        .flatMap(address -> nodeAt(address).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the members and pinned governors whose endpoints name an address. */
+  List<Address> advertisers(ListenAddress address) {
+    return book.values().stream()
+        .map(known -> known.signed().endpoint())
+        .filter(one -> isPreferred(one.validator()) && one.nodes().containsKey(address))
+        .map(one -> new Address(one.network(), one.validator()))
+        .toList();
   }
 
   /**
@@ -208,7 +242,8 @@ final class AddressBook {
    * to another network but may still serve their old chains.
    */
   List<ListenAddress> ofMembers(Set<PublicKey> members, long nowMillis) {
-    return Stream.concat(dialable(lastKnown(members, nowMillis)).stream(), archives.stream())
+    return Stream.concat(
+            dialable(lastKnown(members, nowMillis)).stream(), archives.keySet().stream())
         .distinct()
         .toList();
   }

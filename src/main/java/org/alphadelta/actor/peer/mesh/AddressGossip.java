@@ -1,13 +1,21 @@
 package org.alphadelta.actor.peer.mesh;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.actor.Pace;
 import org.alphadelta.actor.SignatureChecks;
+import org.alphadelta.actor.peer.EndpointKey;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.core.chain.NetworkId;
@@ -18,13 +26,36 @@ import org.alphadelta.wire.SignedEndpoint;
 
 /**
  * Gossips validators' addresses. Each address is verified, stored in the {@link AddressBook} and
- * forwarded once.
+ * forwarded once, at a pace that is limited for each author. Of the endpoints that come too fast,
+ * the newest waits.
  *
- * <p>There is one exception. If an untrusted peer sends the address of an unknown validator, the
- * address is stored but not forwarded, and only peers that connect later receive it. Otherwise an
- * attacker could flood the network with addresses of made-up validators.
+ * <p>The address of an unknown validator is stored but not forwarded, and only peers that connect
+ * later receive it. Such keys cost nothing, so no pace would limit them.
  */
-record AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks) {
+final class AddressGossip {
+  static final Duration PACE = Duration.ofSeconds(10);
+
+  /** Enough for a start, in which a validator signs again for each sentry that it meets. */
+  static final int BURST = 8;
+
+  private record Waiting(SignedEndpoint signed, PeerConnection from) {}
+
+  private final AddressBook book;
+  private final OwnEndpoints own;
+  private final SignatureChecks checks;
+  private final Pace<EndpointKey> pace = new Pace<>(PACE, BURST);
+  private final Map<EndpointKey, Waiting> waiting = new TreeMap<>();
+
+  AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks) {
+    this.book = book;
+    this.own = own;
+    this.checks = checks;
+  }
+
+  OwnEndpoints own() {
+    return own;
+  }
+
   /** A peer's message and the result of verifying the new endpoints in it. */
   record Checked(
       PeerConnection.Received message, SignatureChecks.Checked<SignedEndpoint> endpoints) {}
@@ -46,27 +77,28 @@ record AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks)
     }
     checks.check(
         from.peerClass(),
-        from.name(),
+        from.account().orElse(from.nodeKey()).hex(),
         newEndpoints,
         SignedEndpoint::verify,
         result -> then.accept(new Checked(message, result)));
   }
 
   /**
-   * Stores and forwards the verified endpoints. The sender of a forged endpoint is disconnected,
-   * because honest nodes verify before they forward.
+   * Takes the verified endpoints; those of known validators wait for {@link #release}. The sender
+   * of a forged endpoint is disconnected, because honest nodes verify before they forward.
    */
-  void checked(Checked checked, List<PeerConnection> connections, long nowMillis) {
+  void checked(Checked checked, long nowMillis) {
     PeerConnection from = checked.message().connection();
-    List<SignedEndpoint> learned =
-        book.learn(checked.endpoints().valid(), sender(from), nowMillis).stream()
-            .filter(
-                gossiped ->
-                    from.peerClass() != PeerClass.UNTRUSTED
-                        || book.isPreferred(gossiped.endpoint().validator()))
-            .toList();
-    if (!learned.isEmpty()) {
-      tell(connections.stream().filter(c -> !c.equals(from)).toList(), learned);
+    for (SignedEndpoint signed : checked.endpoints().valid()) {
+      if (book.isPreferred(signed.endpoint().validator())) {
+        waiting.merge(
+            EndpointKey.of(signed),
+            new Waiting(signed, from),
+            BinaryOperator.maxBy(
+                Comparator.comparingLong(one -> one.signed().endpoint().serial())));
+      } else {
+        book.learn(List.of(signed), sender(from), nowMillis);
+      }
     }
     if (checked.endpoints().forged().isPresent()) {
       from.close(GoodbyeReason.MISBEHAVED, "an address has an invalid signature");
@@ -74,16 +106,38 @@ record AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks)
     checked.message().done();
   }
 
+  /** Stores and forwards the waiting endpoints that are due. Returns whether there were any. */
+  boolean release(Supplier<List<PeerConnection>> connections, long nowMillis) {
+    pace.forgetIdle(nowMillis);
+    Map<PeerConnection, List<SignedEndpoint>> bySender = new LinkedHashMap<>();
+    for (Waiting next : List.copyOf(waiting.values())) {
+      EndpointKey author = EndpointKey.of(next.signed());
+      if (pace.allows(author, nowMillis)) {
+        waiting.remove(author);
+        List<SignedEndpoint> learned =
+            book.learn(List.of(next.signed()), sender(next.from()), nowMillis);
+        if (!learned.isEmpty()) {
+          pace.count(author, nowMillis);
+          bySender.computeIfAbsent(next.from(), first -> new ArrayList<>()).addAll(learned);
+        }
+      }
+    }
+    bySender.forEach(
+        (from, learned) ->
+            tell(connections.get().stream().filter(c -> !c.equals(from)).toList(), learned));
+    return !bySender.isEmpty();
+  }
+
   /**
    * Returns the identity under which a peer's gossiped endpoints count towards its quota in the
-   * address book. This is normally its node key. For an untrusted inbound peer it is the IP range,
-   * because such a peer can change its key at will.
+   * address book. This is its validator, or else its node key. For an untrusted inbound peer it is
+   * the IP range, because such a peer can change its key at will.
    */
   private static Object sender(PeerConnection from) {
     Optional<AddressRange> range = from.standing().range();
-    return from.peerClass() == PeerClass.UNTRUSTED && range.isPresent()
+    return from.peerClass() == PeerClass.UNTRUSTED && range.isPresent() && from.account().isEmpty()
         ? range.get()
-        : from.nodeKey();
+        : from.account().orElse(from.nodeKey());
   }
 
   /**
@@ -98,9 +152,14 @@ record AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks)
                     signed -> signed.endpoint().network(), TreeMap::new, Collectors.toList()));
     networks.forEach(
         (network, some) ->
-            PeerConnection.broadcast(
-                connections.stream().filter(c -> c.wanted().network() == network).toList(),
-                GenesisMessage.Endpoints.fitting(some)));
+            GenesisMessage.Endpoints.batches(some)
+                .forEach(
+                    batch ->
+                        PeerConnection.broadcast(
+                            connections.stream()
+                                .filter(c -> c.wanted().network() == network)
+                                .toList(),
+                            batch)));
   }
 
   /** Sends the known endpoints to a newly connected peer, with this validator's own first. */

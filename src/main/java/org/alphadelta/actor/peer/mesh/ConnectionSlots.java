@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.actor.peer.socket.RoundTrip;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Scope;
@@ -280,10 +281,17 @@ record ConnectionSlots(PublicKey self, int limit) {
    *
    * <p>A node's new tunnel always replaces its earlier one. The relay of that one can hide its end,
    * and keep it from falling silent with data that it has held back.
+   *
+   * <p>Both ends follow a dialer's {@code LinkChoice}, unless both have just chosen a replacement.
    */
   private boolean replaces(PeerConnection newer, PeerConnection older) {
     boolean reopened = newer.isTunnel() && older.isTunnel() && newer.inbound() == older.inbound();
+    boolean crossed =
+        newer.inbound() != older.inbound()
+            && older.standing().isReplacement()
+            && older.standing().roundTrip().ageTicks() < RoundTrip.SLOW_TICKS;
     return older.standing().silence().isSuspect()
+        || (newer.standing().isReplacement() && !crossed)
         || reopened
         || (newer.isTunnel() == older.isTunnel()
             ? isPreferred(newer) && !isPreferred(older)

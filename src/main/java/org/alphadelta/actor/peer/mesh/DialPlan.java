@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.NodeEnvironment;
@@ -155,6 +156,22 @@ final class DialPlan {
         .toList();
   }
 
+  /**
+   * Returns the dialed connections to close because no known address leads to their nodes any more.
+   * A few may stay. A member could otherwise fill all slots, by answering with ever new node keys.
+   */
+  List<PeerConnection> abandoned(List<PeerConnection> connected) {
+    List<PeerConnection> dialed =
+        connected.stream()
+            .filter(c -> !c.inbound() && !c.isTunnel() && c.account().isEmpty())
+            .toList();
+    if (dialed.size() <= MAX_GOSSIPED) {
+      return List.of();
+    }
+    Set<PublicKey> reached = book.reachedNodes();
+    return dialed.stream().filter(c -> !reached.contains(c.nodeKey())).skip(MAX_GOSSIPED).toList();
+  }
+
   private long busy(Wanted wanted, Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     return book.gossiped(nowMillis).stream()
         .map(address -> new Dialing.Attempt(address, wanted))
@@ -179,7 +196,7 @@ final class DialPlan {
   /**
    * Returns whether dialing is unnecessary, because the address belongs to this node itself or to a
    * node that is already connected for the requested chains or genesis. A connection that is
-   * probably dead does not count, and neither does a tunnel.
+   * probably dead does not count, and neither does one for which this address may be a better path.
    */
   boolean isConnected(Dialing.Attempt attempt, Collection<ConnectionSlots.Slot> connected) {
     return book.nodeAt(attempt.address())
@@ -188,9 +205,15 @@ final class DialPlan {
                 node.equals(settings.nodeKey())
                     || connected.stream()
                         .map(ConnectionSlots.Slot::connection)
-                        .filter(c -> !c.isLost() && !c.isTunnel())
-                        .anyMatch(
-                            c -> c.nodeKey().equals(node) && c.wanted().equals(attempt.wanted())))
+                        .filter(
+                            c -> c.nodeKey().equals(node) && c.wanted().equals(attempt.wanted()))
+                        .anyMatch(c -> !c.isLost() && !mayImprove(attempt.address(), c)))
         .isPresent();
+  }
+
+  private static boolean mayImprove(ListenAddress address, PeerConnection link) {
+    return link.isTunnel()
+        || link.seeksOtherPath()
+        || (link.isUnclaimed() && link.standing().advertised().equals(Optional.of(address)));
   }
 }

@@ -105,6 +105,13 @@ final class OpenConnections {
     }
   }
 
+  /** Classifies a node again after it has answered a dial, because it may be a configured peer. */
+  void identified(PublicKey node) {
+    all().stream()
+        .filter(c -> c.nodeKey().equals(node))
+        .forEach(c -> reclassify(c, c.keys().stream()));
+  }
+
   void membersChanged() {
     for (PeerConnection connection : all()) {
       boolean wasMember = connection.member().isPresent();

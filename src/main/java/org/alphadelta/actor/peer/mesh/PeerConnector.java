@@ -21,6 +21,7 @@ import org.alphadelta.actor.peer.Dialing;
 import org.alphadelta.actor.peer.HandshakeFactory;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerBudgets;
+import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerPort;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.PeerSocket;
@@ -70,6 +71,9 @@ final class PeerConnector {
   private final ServedPairs served;
   private final KnownHosts hosts;
 
+  /** The established connections, which handshakes read on their own threads. */
+  private volatile List<PeerConnection> established = List.of();
+
   PeerConnector(
       ActorContext<Peers.Command> context,
       PeerSettings settings,
@@ -104,6 +108,10 @@ final class PeerConnector {
   void handshakeEnded(ActorRef<Peer.Command> peer) {
     handshakes.ended(peer);
     tunnelHandshakes.values().remove(peer);
+  }
+
+  void update(List<PeerConnection> connections) {
+    established = connections;
   }
 
   /** Records that a peer's actor has stopped. */
@@ -207,11 +215,12 @@ final class PeerConnector {
         "{} is banned for a minute: it sent too many TLS records without data", origin.address());
   }
 
-  void dial(Dialing.Attempt attempt, Dialing dialing) {
+  void dial(Dialing.Attempt attempt, ListenAddress source, Dialing dialing) {
     ConnectionOrigin origin =
         new ConnectionOrigin.Dialed(
             attempt,
-            Optional.ofNullable(settings.peers().get(attempt.address())).flatMap(key -> key));
+            Optional.ofNullable(settings.peers().get(attempt.address())).flatMap(key -> key),
+            source);
     if (bans.has(origin.account(), now())) {
       dialing.failed(attempt, now());
       return;
@@ -238,6 +247,7 @@ final class PeerConnector {
                         environment.keys().map(served::shown).orElse(List.of())),
                     budgets,
                     tunnels,
+                    () -> established,
                     report -> context.getSelf().tell(new Peers.Reported(report))),
                 new PeerSocket.Connection(origin, channel)),
             DispatcherSelector.fromConfig(dispatcher));

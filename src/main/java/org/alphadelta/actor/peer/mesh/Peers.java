@@ -269,11 +269,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         }
       }
       case AddressesChecked(AddressGossip.Checked checked) -> {
-        gossip.checked(checked, open.all(), now());
-        if (checked.endpoints().valid().stream()
-            .anyMatch(one -> served.isMember(one.endpoint().validator()))) {
-          open.all().forEach(book::classifySentry);
-        }
+        gossip.checked(checked, now());
+        releaseEndpoints();
       }
       case Reported(PeerReport report) -> reported(report);
       case Incoming incoming -> connector.accept(incoming.connection());
@@ -311,11 +308,31 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           LogCode.PEER_SELF.log("the configured peer {} is this node itself", address);
         }
       }
+      case PeerReport.AlreadyConnected(ListenAddress address, PublicKey node) -> {
+        book.found(address, node);
+        open.identified(node);
+      }
+      case PeerReport.Misled(ListenAddress address, PublicKey node) ->
+          book.advertisers(address)
+              .forEach(
+                  validator ->
+                      LogCode.PEER_MISLEADING.log(
+                          "validator {} advertises {}, but node {} answers there and does not claim that address",
+                          validator,
+                          address,
+                          node.brief()));
       case PeerReport.Ban(ConnectionOrigin origin) -> connector.ban(origin);
     }
   }
 
+  private void releaseEndpoints() {
+    if (gossip.release(open::all, now())) {
+      open.all().forEach(book::classifySentry);
+    }
+  }
+
   private void maintainConnections() {
+    releaseEndpoints();
     unreachable.update();
     saved.update(now());
     open.all().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
@@ -327,6 +344,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     plan.exhausted(open.slots(), now())
         .forEach(
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "trying other peers for the genesis"));
+    plan.abandoned(open.all())
+        .forEach(
+            peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "no known address leads to this node"));
     dial();
     open.moveSentries();
     tunnels.update(neighbors());
@@ -336,7 +356,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void dial() {
-    plan.due(open.slots(), now()).forEach(attempt -> connector.dial(attempt, dialing));
+    plan.due(open.slots(), now())
+        .forEach(attempt -> connector.dial(attempt, book.source(attempt.address()), dialing));
   }
 
   private Neighbors neighbors() {
@@ -366,8 +387,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void serve(Serve serve) {
+    Set<PublicKey> joining = joining(serve.members().keys());
     List<Recipient<?>> fresh = served.serve(serve);
-    membersChanged();
+    membersChanged(joining);
     if (fresh.isEmpty()) {
       return; // a second Opened event would reset a recipient's state for the connection
     }
@@ -379,19 +401,22 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void follow(GenesisPairId pair, Members members) {
-    Set<PublicKey> joining =
-        members.keys().stream().filter(key -> !served.isMember(key)).collect(Collectors.toSet());
+    Set<PublicKey> joining = joining(members.keys());
     served.follow(pair, members);
-    membersChanged();
-    // These endpoints were not forwarded while their keys were unknown.
-    AddressGossip.tell(open.all(), book.endpoints(joining::contains, now()));
+    membersChanged(joining);
     dial();
   }
 
-  private void membersChanged() {
+  private Set<PublicKey> joining(List<PublicKey> members) {
+    return members.stream().filter(key -> !served.isMember(key)).collect(Collectors.toSet());
+  }
+
+  private void membersChanged(Set<PublicKey> joining) {
     book.forgetUnwanted();
     showKeys();
     open.membersChanged();
+    // These endpoints were not forwarded while their keys were unknown.
+    AddressGossip.tell(open.all(), book.endpoints(joining::contains, now()));
   }
 
   /** Proves and advertises this validator's keys, if they have changed or a renewal is due. */
@@ -430,6 +455,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       return;
     }
     tunnels.update(neighbors());
+    connector.update(open.all());
     gossip.own().met(connection);
     settings.interceptor().opened(connection);
     introduce(connection, served.recipients(connection));
@@ -448,6 +474,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void closed(PeerConnection connection) {
     tunnels.update(neighbors());
+    connector.update(open.all());
     roster.closed(connection);
     settings.interceptor().closed(connection, connection.standing().departure());
     served.recipients(connection).forEach(to -> to.tell(new PeerConnection.Closed(connection)));

@@ -3,6 +3,7 @@ package org.alphadelta.actor.peer.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import com.google.common.collect.Iterables;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -11,9 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.KeySigning;
 import org.alphadelta.actor.peer.KnownEndpoint;
 import org.alphadelta.actor.peer.NoPeers;
@@ -31,6 +34,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.wire.Endpoint;
+import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
@@ -283,5 +287,65 @@ class AddressBookTest {
         Records.with(member, "nodeKey", key(host).publicKey()),
         "standing",
         new PeerClassification(peerClass, member.keys(), Optional.of(range)));
+  }
+
+  @Test
+  void aMemberThatKeepsMovingLeavesOneArchive() {
+    KeyPair liar = Actors.pair(1);
+    for (int i = 1; i <= 5; i++) {
+      ListenAddress address = new ListenAddress("10.0.1." + i, 1);
+      learns(
+          SignedEndpoint.sign(
+              Records.with(endpoint(liar, 1, i).endpoint(), "address", Optional.of(address)), liar),
+          "a",
+          0);
+      book.handedOver(address);
+    }
+    assertThat(book.ofMembers(Set.copyOf(MEMBERS.keys()), 0))
+        .hasSize(2)
+        .map(book::source)
+        .containsOnly(new ListenAddress("10.0.1.5", 1));
+  }
+
+  @Test
+  void ofTheEndpointsThatComeTooFastTheNewestIsPassedOnLaterAndOtherAuthorsDoNotWait()
+      throws Exception {
+    AddressGossip gossip =
+        new AddressGossip(
+            book,
+            new OwnEndpoints(settings(Optional.empty()), SERVED),
+            Pairs.observer(Path.of("home"), PAIR).checks());
+    TestInbox<Peer.Command> inbox = TestInbox.create();
+    List<PeerConnection> listener = List.of(FakePeer.ofMember(inbox.getRef(), 3, PAIR));
+    List<SignedEndpoint> flood =
+        IntStream.rangeClosed(1, 20).mapToObj(i -> endpoint(Actors.pair(1), i, i)).toList();
+    SignedEndpoint honest = endpoint(Actors.pair(2), 100, 1);
+    SignedEndpoint madeUp = endpoint(key(100), 200, 1);
+    int host = 0;
+    for (SignedEndpoint signed : Iterables.concat(flood, List.of(flood.get(15), madeUp, honest))) {
+      gossip.checked(
+          new AddressGossip.Checked(
+              new PeerConnection.Received(
+                  from(++host, 1, PeerClass.MEMBER),
+                  new GenesisMessage.Endpoints(List.of(signed)),
+                  1),
+              new SignatureChecks.Checked<>(List.of(signed), Optional.empty())),
+          0);
+      gossip.release(() -> listener, 0);
+    }
+    assertThat(passedOn(inbox))
+        .hasSize(AddressGossip.BURST + 1)
+        .endsWith(honest)
+        .doesNotContain(madeUp);
+    assertThat(ports(book.trusted(0))).containsExactlyInAnyOrder(AddressGossip.BURST, 100);
+    gossip.release(() -> listener, AddressGossip.PACE.toMillis());
+    assertThat(passedOn(inbox)).containsExactly(flood.getLast());
+  }
+
+  private static List<SignedEndpoint> passedOn(TestInbox<Peer.Command> inbox) {
+    return inbox.getAllReceived().stream()
+        .map(sent -> (GenesisMessage.Endpoints) ((Peer.Send) sent).frame().message())
+        .flatMap(message -> message.endpoints().stream())
+        .toList();
   }
 }

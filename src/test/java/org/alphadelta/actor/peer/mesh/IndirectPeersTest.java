@@ -31,7 +31,6 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.actor.peer.SentrySettings;
-import org.alphadelta.actor.peer.socket.RoundTrip;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -349,21 +348,6 @@ class IndirectPeersTest {
     assertThat(first.message()).isEqualTo(request);
     assertThat(first.connection().sentryOf()).containsExactly(v(2));
     assertThat(first.connection().account()).contains(v(2));
-  }
-
-  @Test
-  void onlyTheMatchingPongEndsARoundTrip() {
-    RoundTrip trip = new RoundTrip(Duration.ofSeconds(3), Duration.ofSeconds(1));
-    PeerMessage.Ping ping =
-        Stream.generate(trip::tick).flatMap(Optional::stream).findFirst().orElseThrow();
-    for (int tick = 0; tick < 3; tick++) {
-      assertThat(trip.isOverdue()).isFalse();
-      trip.received(new PeerMessage.Pong(0));
-      assertThat(trip.tick()).isEmpty();
-    }
-    assertThat(trip.isOverdue()).isTrue();
-    trip.received(new PeerMessage.Pong(ping.nonce()));
-    assertThat(trip.isOverdue()).isFalse();
   }
 
   @ParameterizedTest

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
@@ -31,6 +33,7 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -197,5 +200,23 @@ class PeersTest extends ActorSystemTest {
     peers.tell(new Peers.Reported(new PeerReport.Established(connection)));
     hearsOf(connection);
     refused.expectNoMessage(ActorSystemRun.SILENCE);
+  }
+
+  @Test
+  void dialedNodesToWhichNoAddressLeadsDoNotPileUp() {
+    serve();
+    List<PeerConnection> dialed =
+        IntStream.rangeClosed(0, DialPlan.MAX_GOSSIPED)
+            .mapToObj(i -> Records.with(another(Actors.v(10 + i)), "inbound", false))
+            .toList();
+    dialed.forEach(one -> peers.tell(new Peers.Reported(new PeerReport.Established(one))));
+    assertThat(connected().all()).isEqualTo(dialed);
+    life.time.timePasses(Duration.ofMillis(200));
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> dialed.getLast().standing().departure(),
+            Departure.byThisNode(GoodbyeReason.SLOT_NEEDED)::equals);
+    assertThat(dialed.getFirst().standing().departure()).isEqualTo(Departure.LOST);
   }
 }
