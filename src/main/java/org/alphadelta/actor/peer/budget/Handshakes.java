@@ -1,11 +1,12 @@
 package org.alphadelta.actor.peer.budget;
 
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.actor.Pace;
 import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.PeerClass;
 
@@ -51,7 +52,7 @@ public final class Handshakes<C, P> {
 
   private final GroupedQueue<C> waiting = new GroupedQueue<>();
   private final Map<P, Running> running = new LinkedHashMap<>();
-  private final Map<AddressRange, Long> paidMillis = new HashMap<>();
+  private final Pace<Object> pace = new Pace<>(Duration.ofMillis(PACE_MILLIS), BURST_OF_KNOWN);
   private long nextMillis;
 
   public Handshakes(long nowMillis) {
@@ -76,16 +77,15 @@ public final class Handshakes<C, P> {
 
   /**
    * Returns whether a handshake with one of the {@code KnownHosts} may bypass the queue. If so,
-   * counts the handshake against that host's rate limit. Known hosts need a rate limit too, because
-   * an untrusted peer may have the same IP address.
+   * counts the handshake against the rate limit of the host's {@code payer}. Known hosts need a
+   * rate limit too, because an untrusted peer may have the same IP address.
    */
-  public boolean admitsKnown(AddressRange host, long nowMillis) {
-    paidMillis.values().removeIf(until -> until <= nowMillis);
-    long until = paidMillis.getOrDefault(host, nowMillis) + PACE_MILLIS;
-    if (count(true) >= MAX_PER_KIND || until - nowMillis > BURST_OF_KNOWN * PACE_MILLIS) {
+  public boolean admitsKnown(Object payer, long nowMillis) {
+    pace.forgetIdle(nowMillis);
+    if (count(true) >= MAX_PER_KIND || !pace.allows(payer, nowMillis)) {
       return false;
     }
-    paidMillis.put(host, until);
+    pace.count(payer, nowMillis);
     return true;
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.peer.mesh;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -317,12 +319,24 @@ final class AddressBook {
 
   /**
    * Returns the IP ranges of configured peers, committee members and validators that the operator
-   * trusts. Addresses that are DNS names are skipped.
+   * trusts. Each comes with the validators that name it, and a configured one with itself.
+   * Addresses that are DNS names are skipped.
    */
-  Set<AddressRange> knownHosts(long nowMillis) {
-    Set<AddressRange> known = new HashSet<>();
-    dialable(this::isPreferred, nowMillis)
-        .forEach(address -> AddressRange.ofLiteral(address.host()).ifPresent(known::add));
+  SetMultimap<AddressRange, Object> knownHosts(long nowMillis) {
+    SetMultimap<AddressRange, Object> known = HashMultimap.create();
+    for (ListenAddress peer : settings.peers().keySet()) {
+      AddressRange.ofLiteral(peer.host()).ifPresent(range -> known.put(range, range));
+    }
+    for (SignedEndpoint signed : endpoints(this::isPreferred, nowMillis)) {
+      signed
+          .endpoint()
+          .nodes()
+          .forEach(
+              (address, node) ->
+                  AddressRange.ofLiteral(address.host())
+                      .filter(range -> !node.equals(settings.nodeKey()))
+                      .ifPresent(range -> known.put(range, signed.endpoint().validator())));
+    }
     return known;
   }
 

@@ -77,7 +77,7 @@ final class AddressGossip {
     }
     checks.check(
         from.peerClass(),
-        from.account().orElse(from.nodeKey()).hex(),
+        from.owner(),
         newEndpoints,
         SignedEndpoint::verify,
         result -> then.accept(new Checked(message, result)));

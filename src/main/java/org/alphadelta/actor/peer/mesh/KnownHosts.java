@@ -1,7 +1,10 @@
 package org.alphadelta.actor.peer.mesh;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +34,7 @@ final class KnownHosts {
 
   private final AddressBook book;
   private final Map<PublicKey, Map<AddressRange, Long>> learned = new HashMap<>();
-  private Set<AddressRange> named = Set.of();
+  private SetMultimap<AddressRange, Object> named = HashMultimap.create();
 
   KnownHosts(AddressBook book, long nowMillis) {
     this.book = book;
@@ -46,7 +49,23 @@ final class KnownHosts {
   }
 
   boolean isNamed(AddressRange range) {
-    return named.contains(range);
+    return named.containsKey(range);
+  }
+
+  /**
+   * Returns who pays for the handshakes of a known host: its validator, so that more hosts earn no
+   * more handshakes. A host that several name pays for itself, or one could use up the others'
+   * quota.
+   */
+  Object payer(AddressRange range) {
+    Set<Object> owners = new HashSet<>(named.get(range));
+    learned.forEach(
+        (validator, hosts) -> {
+          if (hosts.containsKey(range)) {
+            owners.add(validator);
+          }
+        });
+    return owners.size() == 1 ? owners.iterator().next() : range;
   }
 
   boolean isKnown(AddressRange range) {

@@ -123,7 +123,7 @@ final class PeerConnector {
     AddressRange range = AddressRange.of(connection.from().getAddress());
     if (!settings.sentries().accepts(connection.from().getAddress())) {
       PeerPort.close(connection.channel());
-    } else if (hosts.isKnown(range) && handshakes.admitsKnown(range, now())) {
+    } else if (hosts.isKnown(range) && handshakes.admitsKnown(hosts.payer(range), now())) {
       begin(connection, true);
     } else {
       handshakes.offer(range, connection).ifPresent(late -> PeerPort.close(late.channel()));

@@ -89,6 +89,15 @@ class AddressBookTest {
         .containsExactly(other.endpoint().address().orElseThrow());
   }
 
+  @Test
+  void aValidatorPaysForTheHandshakesOfAHostThatOnlyItNames() {
+    AddressRange host = AddressRange.ofLiteral("10.0.0.1").orElseThrow();
+    book.learn(List.of(endpoint(Actors.pair(1), 1, 1)), "peer", 0);
+    assertThat(new KnownHosts(book, 0).payer(host)).isEqualTo(Actors.v(1));
+    book.learn(List.of(endpoint(Actors.pair(2), 2, 1)), "peer", 0);
+    assertThat(new KnownHosts(book, 0).payer(host)).isEqualTo(host);
+  }
+
   private static KeyPair key(int number) {
     byte[] seed = new byte[KeyPair.SEED_LENGTH];
     seed[0] = (byte) number;
@@ -224,7 +233,7 @@ class AddressBookTest {
     served.follow(next, new Members(rest, rest.keys(), Set.of(Actors.v(1)), Map.of()));
     own.forgetUnwanted();
     assertThat(served.isMember(Actors.v(1))).isFalse();
-    assertThat(own.knownHosts(0)).isEmpty();
+    assertThat(own.knownHosts(0).keySet()).isEmpty();
     assertThat(own.learn(List.of(endpoint(Actors.pair(1), 1, 2)), "a", 0)).isEmpty();
   }
 
@@ -246,9 +255,9 @@ class AddressBookTest {
   @Test
   void onlyHostsOfMembersAreKnown() {
     learns(endpoint(key(100), 2, 1), "a", 0);
-    assertThat(book.knownHosts(0)).isEmpty();
+    assertThat(book.knownHosts(0).keySet()).isEmpty();
     learns(endpoint(Actors.pair(1), 1, 1), "a", 0);
-    assertThat(book.knownHosts(0))
+    assertThat(book.knownHosts(0).keySet())
         .containsExactly(AddressRange.ofLiteral("10.0.0.1").orElseThrow());
   }
 
