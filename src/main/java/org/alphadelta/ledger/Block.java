@@ -2,6 +2,7 @@ package org.alphadelta.ledger;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
@@ -22,7 +23,7 @@ public final class Block implements Canonical {
    * The size limit for decoding a block, in bytes. {@link BlockLimits} has the stricter limits for
    * a valid block.
    */
-  public static final int MAX_BYTES = 4 * 1024 * 1024;
+  public static final int MAX_BYTES = ConsensusMessage.MAX_BODY_BYTES;
 
   public static final Codec<Block> CODEC =
       Codec.of(Fields.class, "block", MAX_BYTES)

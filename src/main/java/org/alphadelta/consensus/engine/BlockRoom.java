@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.consensus.round.DriverOutput;
@@ -19,7 +20,7 @@ import org.alphadelta.core.Hash;
 /** Chooses the block bodies that a height keeps (consensus rule 33). */
 final class BlockRoom {
   /** No valid block has more bytes. The blocks without reserved room share this many. */
-  static final int BLOCK_BYTES = (2048 + 64) * 1024;
+  static final int BLOCK_BYTES = ConsensusMessage.MAX_BODY_BYTES;
 
   private BlockRoom() {}
 

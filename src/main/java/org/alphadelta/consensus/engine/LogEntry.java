@@ -27,7 +27,7 @@ import org.alphadelta.core.codec.Field;
  */
 public sealed interface LogEntry extends Canonical {
   /** The size limit of an entry in bytes. The largest entry holds a block body. */
-  int MAX_BYTES = ConsensusMessage.MAX_BODY_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
+  int MAX_BYTES = ConsensusMessage.MAX_ANSWER_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
 
   Codec<LogEntry> CODEC = Codec.oneOf("log entry", MAX_BYTES, family());
 

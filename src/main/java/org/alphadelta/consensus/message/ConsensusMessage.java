@@ -14,7 +14,7 @@ import org.alphadelta.core.codec.Field;
  */
 public sealed interface ConsensusMessage extends Canonical {
   /** The size limit of a block body, in bytes. */
-  int MAX_BODY_BYTES = 4 * 1024 * 1024;
+  int MAX_BODY_BYTES = (2048 + 64) * 1024;
 
   /** The size limit of a proposal with its block body and polka certificate, in bytes. */
   int MAX_PROPOSAL_BYTES = MAX_BODY_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;

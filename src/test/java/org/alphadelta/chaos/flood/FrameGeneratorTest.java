@@ -37,7 +37,7 @@ class FrameGeneratorTest {
     for (FrameKind kind :
         List.of(
             FrameKind.VALUE_RESPONSE, FrameKind.MISSING_RESPONSE, FrameKind.PARAMETERS_RESPONSE)) {
-      assertThat(GENERATOR.frame(kind, true).length).isGreaterThan(1 << 20);
+      assertThat(GENERATOR.frame(kind, true).length).isGreaterThan(1_000_000);
     }
   }
 }

@@ -18,7 +18,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 
@@ -44,7 +43,7 @@ public final class PeerMemory {
   public static final int RESERVED_BYTES = 4 * CONNECTION_BYTES;
 
   /** The bytes of a full proposal, as a frame and as a message. */
-  static final int PROPOSAL_BYTES = 2 * (BlockLimits.MAX_BLOCK_BYTES + Limits.UNASKED_BYTES);
+  static final int PROPOSAL_BYTES = 2 * Limits.PROPOSAL_MESSAGE_BYTES;
 
   /** The room that is kept free for a proposal on each chain. */
   public static final int CONSENSUS_BYTES = 2 * PROPOSAL_BYTES;
