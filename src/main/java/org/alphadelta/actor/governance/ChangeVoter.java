@@ -20,6 +20,7 @@ import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Printable;
@@ -260,11 +261,12 @@ public final class ChangeVoter
       ActorRef<CommandResult> replyTo) {
     sent.sent(payload, alpha.head().height());
     unanswered.add(payload);
-    context.<ChainPair.Command, CommandResult>ask(
-        CommandResult.class,
-        alpha.pair(),
-        REPLY_TIMEOUT,
-        mempool -> new ChainPair.Submit(ChainKind.ALPHA, payload, Optional.of(mempool)),
+    context.pipeToSelf(
+        Replies.<ChainPair.Command, CommandResult>ask(
+            alpha.pair(),
+            mempool -> new ChainPair.Submit(ChainKind.ALPHA, payload, Optional.of(mempool)),
+            REPLY_TIMEOUT,
+            context.getSystem().scheduler()),
         (result, late) -> {
           if (result instanceof CommandResult.Refused refused) {
             String why = Printable.line(Rejection.describe(refused.found(), refused.expected()));
