@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import org.alphadelta.actor.peer.budget.CostOwner;
@@ -31,9 +32,14 @@ import org.alphadelta.wire.Side;
  * must run on a {@link SocketLoop}.
  */
 public final class PeerSocket {
-  /** A tunnel, or a TCP connection that is open or still being dialed. */
+  /**
+   * A tunnel, or a TCP connection that is open or still being dialed. {@code tlsTasks} runs the
+   * cryptography of its handshake.
+   */
   public record Connection(
-      ConnectionOrigin origin, CompletableFuture<? extends ByteChannel> channel) {
+      ConnectionOrigin origin,
+      CompletableFuture<? extends ByteChannel> channel,
+      Executor tlsTasks) {
     SSLEngine engine(NodeTls tls) {
       return origin.side() == Side.DIALER ? tls.clientEngine() : tls.serverEngine();
     }
@@ -71,6 +77,7 @@ public final class PeerSocket {
 
   private final CompletableFuture<? extends ByteChannel> channel;
   private final SSLEngine engine;
+  private final Executor tlsTasks;
   private final TlsRecords records;
   private final Runnable due;
   private final AtomicBoolean wakePending = new AtomicBoolean();
@@ -95,6 +102,7 @@ public final class PeerSocket {
   PeerSocket(Connection connection, NodeTls tls, TlsRecords records, Runnable due) {
     this.channel = connection.channel();
     this.engine = connection.engine(tls);
+    this.tlsTasks = connection.tlsTasks();
     this.records = records;
     this.due = due;
     channel.whenComplete((connected, failure) -> wake());
@@ -179,7 +187,7 @@ public final class PeerSocket {
           readable = true;
           wake();
         };
-    TlsChannel tls = new TlsChannel(connected, engine);
+    TlsChannel tls = new TlsChannel(connected, engine, tlsTasks, this::wake);
     if (connected instanceof TunnelChannel tunnel) {
       return new Open(tls, (reads, writes) -> tunnel.await(reads, writes, ready));
     }
@@ -241,7 +249,7 @@ public final class PeerSocket {
         return false;
       }
     }
-    return true;
+    return !tls.isBusy();
   }
 
   /**

@@ -46,8 +46,8 @@ public final class TlsFuzzer {
         SocketChannel accepted = listener.accept()) {
       dialed.configureBlocking(false);
       accepted.configureBlocking(false);
-      TlsChannel client = new TlsChannel(dialed, TLS.clientEngine());
-      TlsChannel server = new TlsChannel(accepted, TLS.serverEngine());
+      TlsChannel client = new TlsChannel(dialed, TLS.clientEngine(), Runnable::run, () -> {});
+      TlsChannel server = new TlsChannel(accepted, TLS.serverEngine(), Runnable::run, () -> {});
       int flights = input[0] & HANDSHAKE_FLIGHTS;
       for (int flight = 0; flight < flights; flight++) {
         drain(client);

@@ -48,11 +48,15 @@ public final class Handshakes<C, P> {
    */
   public static final int BURST_OF_KNOWN = 128;
 
+  /** The burst for all hosts of one validator together, after which it gets two a second. */
+  public static final int BURST_OF_VALIDATOR = 16;
+
   private record Running(boolean known, long sinceMillis) {}
 
   private final GroupedQueue<C> waiting = new GroupedQueue<>();
   private final Map<P, Running> running = new LinkedHashMap<>();
-  private final Pace<Object> pace = new Pace<>(Duration.ofMillis(PACE_MILLIS), BURST_OF_KNOWN);
+  private final Pace<Object> ofHosts = new Pace<>(Duration.ofMillis(PACE_MILLIS), BURST_OF_KNOWN);
+  private final Pace<Object> ofValidators = new Pace<>(Duration.ofMillis(500), BURST_OF_VALIDATOR);
   private long nextMillis;
 
   public Handshakes(long nowMillis) {
@@ -81,6 +85,7 @@ public final class Handshakes<C, P> {
    * rate limit too, because an untrusted peer may have the same IP address.
    */
   public boolean admitsKnown(Object payer, long nowMillis) {
+    Pace<Object> pace = payer instanceof AddressRange ? ofHosts : ofValidators;
     pace.forgetIdle(nowMillis);
     if (count(true) >= MAX_PER_KIND || !pace.allows(payer, nowMillis)) {
       return false;

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.ConnectionOrigin;
 import org.alphadelta.actor.peer.Dial;
@@ -35,6 +36,7 @@ import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.actor.tunnel.TunnelChannel;
 import org.alphadelta.actor.tunnel.TunnelPlan;
 import org.alphadelta.actor.tunnel.Tunnels;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
@@ -46,7 +48,8 @@ import org.alphadelta.wire.ListenAddress;
 final class PeerConnector {
   /**
    * The dispatcher for connections from untrusted hosts. It has its own thread, so that decrypting
-   * and decoding their traffic never delays a vote.
+   * and decoding their traffic never delays a vote. It also runs the cryptography of all TLS
+   * handshakes.
    */
   private static final String UNTRUSTED_DISPATCHER = "adn-untrusted-dispatcher";
 
@@ -96,11 +99,7 @@ final class PeerConnector {
 
     for (String loop : List.of(MEMBERS_DISPATCHER, UNTRUSTED_DISPATCHER)) {
       // Start the socket loops now, because they need file descriptors that may run out later.
-      context
-          .getSystem()
-          .dispatchers()
-          .lookup(DispatcherSelector.fromConfig(loop))
-          .execute(() -> {});
+      thread(loop).execute(() -> {});
     }
   }
 
@@ -125,9 +124,23 @@ final class PeerConnector {
       PeerPort.close(connection.channel());
     } else if (hosts.isKnown(range) && handshakes.admitsKnown(hosts.payer(range), now())) {
       begin(connection, true);
+    } else if (isConnectedValidator(range)) {
+      PeerPort.close(connection.channel()); // the queue would add to its quota
     } else {
       handshakes.offer(range, connection).ifPresent(late -> PeerPort.close(late.channel()));
     }
+  }
+
+  /**
+   * Anybody can advertise a host. Only a connection from there shows that it is the validator's.
+   */
+  private boolean isConnectedValidator(AddressRange host) {
+    return hosts.payer(host) instanceof PublicKey validator
+        && established.stream()
+            .anyMatch(
+                peer ->
+                    peer.standing().range().equals(Optional.of(host))
+                        && peer.account().equals(Optional.of(validator)));
   }
 
   /**
@@ -249,11 +262,15 @@ final class PeerConnector {
                     tunnels,
                     () -> established,
                     report -> context.getSelf().tell(new Peers.Reported(report))),
-                new PeerSocket.Connection(origin, channel)),
+                new PeerSocket.Connection(origin, channel, thread(UNTRUSTED_DISPATCHER))),
             DispatcherSelector.fromConfig(dispatcher));
     alive++;
     context.watchWith(peer, new Peers.Ended(peer, attempt));
     return peer;
+  }
+
+  private Executor thread(String dispatcher) {
+    return context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(dispatcher));
   }
 
   private long now() {

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -52,6 +54,11 @@ public final class TlsChannel {
 
   private final ByteChannel channel;
   private final SSLEngine engine;
+  private final Executor tasks;
+  private final Runnable tasksDone;
+
+  /** The cryptography of the handshake, while another thread runs it and holds the engine. */
+  private Optional<CompletableFuture<Void>> running = Optional.empty();
 
   /**
    * The encrypted bytes that were read from the socket and not yet decrypted. Between method calls,
@@ -66,7 +73,16 @@ public final class TlsChannel {
   private boolean hungUp;
   private int controlBytes;
 
-  public TlsChannel(ByteChannel channel, SSLEngine engine) throws SSLException {
+  /**
+   * Starts the handshake.
+   *
+   * @param tasks runs its cryptography, which would delay the votes on this thread by milliseconds
+   * @param tasksDone runs on any thread, and must cause a call of {@link #flush}
+   */
+  public TlsChannel(ByteChannel channel, SSLEngine engine, Executor tasks, Runnable tasksDone)
+      throws SSLException {
+    this.tasks = tasks;
+    this.tasksDone = tasksDone;
     this.channel = channel;
     this.engine = engine;
     this.in = ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).flip();
@@ -85,6 +101,11 @@ public final class TlsChannel {
     unsent = bytes.asByteBuffer();
   }
 
+  /** Returns whether the handshake waits for its tasks. */
+  public boolean isBusy() {
+    return running.isPresent();
+  }
+
   /** Returns whether all output has been written to the socket. */
   public boolean isFlushed() {
     return !out.hasRemaining() && !unsent.hasRemaining();
@@ -97,7 +118,11 @@ public final class TlsChannel {
 
   /** Writes as much as the socket accepts. Application data is written only after the handshake. */
   public void flush() throws IOException {
+    running = running.filter(task -> !task.isDone());
     while (!out.hasRemaining() || (channel.write(out) > 0 && !out.hasRemaining())) {
+      if (isBusy()) {
+        return;
+      }
       boolean due =
           engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP
               || (peerKey.isPresent() && unsent.hasRemaining());
@@ -147,6 +172,9 @@ public final class TlsChannel {
    * engine must first send a message of its own.
    */
   public Optional<Decrypted> next() throws SSLException {
+    if (isBusy()) {
+      return Optional.empty();
+    }
     // Otherwise the engine would queue a reply to every key update from a peer that never reads.
     boolean owes = awaitsSocket() && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP;
     if (!in.hasRemaining() || engine.isInboundDone() || owes) {
@@ -187,11 +215,17 @@ public final class TlsChannel {
       throw tooLong(); // the record violates RFC 8446, 5.2; do not grow the buffers
     }
     if (result.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
-      for (Runnable task; (task = engine.getDelegatedTask()) != null; ) {
-        task.run();
-      }
+      running = Optional.of(CompletableFuture.runAsync(this::runTasks, tasks));
+      running.get().whenComplete((done, failure) -> tasksDone.run());
     } else if (result.getHandshakeStatus() == HandshakeStatus.FINISHED && peerKey.isEmpty()) {
       peerKey = Optional.of(NodeTls.peerKey(engine.getSession()));
+    }
+  }
+
+  /** The engine reports a failure of these tasks at its next use. */
+  private void runTasks() {
+    for (Runnable task; (task = engine.getDelegatedTask()) != null; ) {
+      task.run();
     }
   }
 
@@ -201,6 +235,9 @@ public final class TlsChannel {
 
   /** Sends the TLS close notification or error alert, if that is possible without blocking. */
   public void sendCloseAlert() {
+    if (running.filter(task -> task.cancel(false)).isPresent()) {
+      return;
+    }
     try {
       unsent = ByteBuffer.allocate(0);
       engine.closeOutbound();

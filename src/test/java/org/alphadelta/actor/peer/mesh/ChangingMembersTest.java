@@ -1,6 +1,7 @@
 package org.alphadelta.actor.peer.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
@@ -132,6 +133,31 @@ class ChangingMembersTest {
     }
     assertThat(node.member(2).read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
     assertThat(node.report().exhausted()).containsExactly(Actors.v(1));
+  }
+
+  @Test
+  void aConnectedValidatorGetsNoHandshakesBeyondItsPace() throws IOException {
+    String host = "127.0.2.4";
+    try (ListeningNode timeless =
+            new ListeningNode(
+                environment,
+                ListeningNode.Patience.USUAL,
+                List.of(),
+                PeerInterceptor.NONE,
+                settings -> Records.with(settings, "ticks", (MonotonicClock) () -> 0),
+                Actors.pair(20));
+        Dialer first = Dialer.established(host, timeless.port, Optional.of(Actors.pair(1)))) {
+      first.read(PeerMessage.Goodbye.class); // the node has learned the host
+      try (Dialer kept = Dialer.established(host, timeless.port, Optional.of(Actors.pair(1)))) {
+        kept.read(Recognition.class);
+        for (int i = 1; i < Handshakes.BURST_OF_VALIDATOR; i++) {
+          Dialer.encrypted(host, timeless.port).close();
+        }
+        assertThatIOException()
+            .isThrownBy(() -> Dialer.encrypted(host, timeless.port))
+            .isNotInstanceOf(SocketTimeoutException.class);
+      }
+    }
   }
 
   @Test
