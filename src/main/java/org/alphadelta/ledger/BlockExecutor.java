@@ -70,7 +70,8 @@ public final class BlockExecutor {
 
   /** Makes room for a block, by giving up the oldest. */
   public void admit(Hash id) {
-    if (newest.add(id) && newest.size() > MAX_BLOCKS) {
+    newest.addLast(id);
+    if (newest.size() > MAX_BLOCKS) {
       Hash oldest = newest.removeFirst();
       checked.remove(oldest);
       waiting.removeIf(held -> held.candidate().id().equals(oldest));

@@ -1,7 +1,10 @@
 package org.alphadelta.consensus.engine;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,16 +74,25 @@ final class BlockRoom {
 
   /**
    * Returns the blocks that may be needed later, the most important first. A member that has
-   * precommitted a block is locked on it, and may lose its own copy (consensus rule 23).
+   * precommitted a block is locked on it, and may lose its own copy (consensus rule 23). Anybody
+   * can precommit, so the prevotes rank those blocks.
    */
   private static List<Hash> spare(HeightState height) {
     VoteKeeper votes = height.driver.votes;
-    List<Hash> spare = new ArrayList<>();
+    Map<Hash, Long> prevotes = new LinkedHashMap<>();
     for (int round : votes.rounds().reversed()) {
-      votes.count(VoteType.PRECOMMIT, round).values().keySet().stream()
-          .filter(height.bodies::containsKey)
-          .forEach(spare::add);
+      for (Hash value : votes.count(VoteType.PRECOMMIT, round).values().keySet()) {
+        boolean refused = height.driver.validated(value) && !height.driver.isValid(value);
+        if (height.bodies.containsKey(value) && round <= height.timedRound() && !refused) {
+          prevotes.merge(
+              value,
+              votes.count(VoteType.PREVOTE, round).values().getOrDefault(value, 0L),
+              Math::max);
+        }
+      }
     }
+    List<Hash> spare = new ArrayList<>(prevotes.keySet());
+    spare.sort(Comparator.comparing(value -> -prevotes.getOrDefault(value, 0L)));
     int next = height.driver.round().round().map(round -> round + 1).orElse(0);
     for (int age = 0; age <= 2 * RecentRounds.KEPT; age++) {
       spare.addAll(proposed(height, next - age));

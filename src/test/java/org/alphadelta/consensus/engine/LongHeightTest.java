@@ -69,6 +69,18 @@ class LongHeightTest {
   }
 
   @Test
+  void aLonePrecommitDoesNotPushOutABlockWithMorePrevotes() {
+    Bytes full = Bytes.of(new byte[ConsensusMessage.MAX_BODY_BYTES]);
+    stage
+        .hearsProposal(0, BODY_A)
+        .hearsVotes(PREVOTE, 0, Optional.of(A), 2)
+        .hearsVotes(PRECOMMIT, 0, Optional.of(A), 2);
+    skipTo(1).hearsProposal(1, full).hearsVotes(PRECOMMIT, 1, Optional.of(Sha256.plain(full)), 1);
+    skipTo(2);
+    assertThat(held(List.of(BODY_A, full))).containsExactly(0);
+  }
+
+  @Test
   void decidesAForgottenRound() {
     stage.hearsProposal(0, BODY_A).hearsVotes(PRECOMMIT, 0, Optional.of(A), 0);
     skipTo(100).powerLoss().ready().hearsVotes(PRECOMMIT, 0, Optional.of(A), 1, 2);
