@@ -43,6 +43,10 @@ final class PendingTransactions implements AutoCloseable {
   private final UnpaidGossip unpaid = new UnpaidGossip();
   private final TransactionTracker tracker;
   private final TransactionPool pool;
+
+  /** Who pays for the last dropped transaction, and for the later ones that fall with it. */
+  private Optional<Share> debtor = Optional.empty();
+
   private final MempoolFile file;
   private final ChainKind kind;
   private final MempoolMetrics metrics;
@@ -75,10 +79,16 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   private void dropped(SignedTransaction signed, Rejection reason) {
-    // An evicted transfer stays valid, so a node that has received it can still make it pay.
-    if (!reason.equals(DropReasons.EVICTED)) {
-      tracker.asOffer(signed).from().ifPresent(peer -> unpaid.dropped(peer.share(), clock.nanos()));
+    if (!reason.equals(DropReasons.EARLIER_DROPPED)) {
+      // An evicted transfer stays valid, so a node that has received it can still make it pay.
+      debtor =
+          tracker
+              .asOffer(signed)
+              .from()
+              .map(Source::share)
+              .filter(share -> !reason.equals(DropReasons.EVICTED));
     }
+    debtor.ifPresent(share -> unpaid.dropped(share, clock.nanos()));
     tracker.dropped(signed, reason, clock.millis());
     metrics.dropped(kind, reason);
   }
