@@ -105,7 +105,7 @@ final class OpenConnections {
     }
   }
 
-  /** Classifies a node again after it has answered a dial, because it may be a configured peer. */
+  /** Classifies a node again because it may have become, or ceased to be, a configured peer. */
   void identified(PublicKey node) {
     all().stream()
         .filter(c -> c.nodeKey().equals(node))

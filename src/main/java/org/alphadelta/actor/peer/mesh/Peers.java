@@ -308,10 +308,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           LogCode.PEER_SELF.log("the configured peer {} is this node itself", address);
         }
       }
-      case PeerReport.AlreadyConnected(ListenAddress address, PublicKey node) -> {
-        book.found(address, node);
-        open.identified(node);
-      }
+      case PeerReport.AlreadyConnected(ListenAddress address, PublicKey node) ->
+          found(address, node);
       case PeerReport.Misled(ListenAddress address, PublicKey node) ->
           book.advertisers(address)
               .forEach(
@@ -323,6 +321,14 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                           node.brief()));
       case PeerReport.Ban(ConnectionOrigin origin) -> connector.ban(origin);
     }
+  }
+
+  /** An address makes one node a configured peer, so the node that answered earlier loses that. */
+  private void found(ListenAddress address, PublicKey node) {
+    Optional<PublicKey> earlier = book.nodeAt(address);
+    book.found(address, node);
+    earlier.ifPresent(open::identified);
+    open.identified(node);
   }
 
   private void releaseEndpoints() {
@@ -450,7 +456,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     connector.handshakeEnded(connection.peer());
     dialing
         .established(connection.peer())
-        .ifPresent(attempt -> book.found(attempt.address(), connection.nodeKey()));
+        .ifPresent(attempt -> found(attempt.address(), connection.nodeKey()));
     if (!open.admit(connection)) {
       return;
     }
