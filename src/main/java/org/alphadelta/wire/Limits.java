@@ -105,7 +105,10 @@ public final class Limits {
   /** The maximum size of a response with one chunk of a state tree. */
   public static final int STATE_CHUNK_BYTES = StateChunk.MAX_BYTES + KIB;
 
-  public static final int HEIGHT_ANSWER_BYTES = ConsensusMessage.MAX_ANSWER_BYTES;
+  public static final int HEIGHT_ANSWER_BYTES = PROPOSAL_MESSAGE_BYTES;
+
+  /** The room in a height answer for its proposals, and again for its polkas. */
+  static final int ANSWERED_CERTIFICATES_BYTES = 384 * KIB;
 
   /**
    * The maximum size of a block sync response. A server adds blocks until the response reaches

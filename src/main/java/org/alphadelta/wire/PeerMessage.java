@@ -52,7 +52,7 @@ public sealed interface PeerMessage extends WireMessage
     /**
      * Wraps a consensus message for sending, and shortens it if it would not fit in one frame. Only
      * a {@link ConsensusMessage.HeightAnswer}, which lists the proposals, votes and polkas of one
-     * height, can be too long. Each list that exceeds its limit loses its first elements.
+     * height, can be too long. It keeps its first proposals, and its last votes and polkas.
      */
     public static ConsensusFrame fitting(ChainKind chain, ConsensusMessage message) {
       return message instanceof ConsensusMessage.HeightAnswer answer
@@ -60,9 +60,16 @@ public sealed interface PeerMessage extends WireMessage
               chain,
               new ConsensusMessage.HeightAnswer(
                   answer.height(),
-                  Batches.last(answer.proposals(), Limits.MAX_ANSWERED_PROPOSALS),
+                  Batches.first(
+                      answer.proposals(),
+                      Limits.MAX_ANSWERED_PROPOSALS,
+                      Limits.ANSWERED_CERTIFICATES_BYTES),
                   Batches.last(answer.votes(), Limits.MAX_ANSWERED_VOTES),
-                  Batches.last(answer.polkas(), Limits.MAX_ANSWERED_POLKAS)))
+                  Batches.first(
+                          answer.polkas().reversed(),
+                          Limits.MAX_ANSWERED_POLKAS,
+                          Limits.ANSWERED_CERTIFICATES_BYTES)
+                      .reversed()))
           : new ConsensusFrame(chain, message);
     }
 

@@ -84,7 +84,7 @@ class LimitsTest {
             Collections.nCopies(Limits.MAX_ANSWERED_PROPOSALS, proposal()),
             Collections.nCopies(Limits.MAX_ANSWERED_VOTES, vote(0)),
             Collections.nCopies(Limits.MAX_ANSWERED_POLKAS, polka()));
-    assertSent(full);
+    assertSent(PeerMessage.ConsensusFrame.fitting(ChainKind.ALPHA, full).message());
     List<SignedVote> votes =
         IntStream.range(0, Limits.MAX_ANSWERED_VOTES + 5).mapToObj(LimitsTest::vote).toList();
     var longer = new ConsensusMessage.HeightAnswer(7, List.of(), votes, List.of());

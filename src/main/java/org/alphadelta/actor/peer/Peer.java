@@ -188,7 +188,15 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     this.other = new RemotePeer(connection.origin(), self);
     this.log = new ConnectionLog(other);
     this.memory =
-        shared.budgets().memory().connection(other.holder(), () -> self.tell(new Evicted()));
+        shared
+            .budgets()
+            .memory()
+            .open(
+                other.holder(),
+                connection.origin() instanceof ConnectionOrigin.Tunneled
+                    ? PeerMemory.Kind.TUNNELED_CONNECTION
+                    : PeerMemory.Kind.CONNECTION,
+                () -> self.tell(new Evicted()));
     this.reader =
         new PeerReader(
             other,
@@ -248,7 +256,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       case Evicted evicted -> {
         log.slow();
         departs(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
-        return gone("the peer has exhausted its share of memory");
+        return gone("other peers need its memory");
       }
       case Send send -> offer(send.frame(), send.written().orElse(() -> {}));
       case Transmit transmit -> send(transmit.frame(), transmit.written());

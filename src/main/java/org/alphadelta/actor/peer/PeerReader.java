@@ -55,7 +55,14 @@ final class PeerReader {
    */
   private static final int INSTALMENT_BYTES = 16 * 1024;
 
+  /**
+   * A validator that has exhausted its share keeps a quarter of its CPU budget, ample for its
+   * votes.
+   */
+  private static final int EXHAUSTED_PRICE = 4;
+
   private final RemotePeer other;
+  private final PeerMemory.Holder memory;
   private final Connection connection;
   private final WorkBudget work;
   private final MonotonicClock clock;
@@ -88,6 +95,7 @@ final class PeerReader {
     this.other = other;
     this.connection = connection;
     this.work = work;
+    this.memory = memory;
     this.gate = new ReadGate(memory);
     this.clock = clock;
     this.receiver = new FrameReceiver(memory, other::peerClass, other::isAwaited, memoryGranted);
@@ -286,7 +294,8 @@ final class PeerReader {
    */
   Duration spend(long workNanos) {
     CostOwner holder = other.holder();
-    return work.spend(holder.peerClass(), holder.account(), workNanos, clock.nanos());
+    long price = memory.hasExhaustedShare() && !other.isOwnMachine() ? EXHAUSTED_PRICE : 1;
+    return work.spend(holder.peerClass(), holder.account(), price * workNanos, clock.nanos());
   }
 
   private void charge(long workNanos) {

@@ -122,7 +122,7 @@ public final class Tunnels {
 
   /** Returns the memory for the data that a leg receives. The budget may end the tunnel. */
   PeerMemory.Holder memoryOf(Carrier.Leg leg, PublicKey opener) {
-    return memory.tunnel(CostOwner.validator(opener), () -> evict(leg));
+    return memory.open(CostOwner.validator(opener), PeerMemory.Kind.TUNNEL, () -> evict(leg));
   }
 
   private synchronized void evict(Carrier.Leg leg) {

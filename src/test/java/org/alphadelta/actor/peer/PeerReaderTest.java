@@ -1,4 +1,6 @@
 package org.alphadelta.actor.peer;
+import org.alphadelta.actor.peer.budget.CostOwner;
+import org.alphadelta.governance.Actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class PeerReaderTest {
   private final List<Duration> pauses = new ArrayList<>();
 
+  private final SmallBudget budget = new SmallBudget(1 << 30);
   private final WorkBudget work = new WorkBudget();
   private final PeerReader reader = connection();
 
@@ -56,7 +59,7 @@ class PeerReaderTest {
           @Override
           public void close(GoodbyeReason reason, String text) {}
         },
-        new SmallBudget(1 << 30).holder,
+        budget.holder,
         work,
         () -> 0,
         () -> {});
@@ -70,6 +73,16 @@ class PeerReaderTest {
     assertThat(pauses)
         .singleElement()
         .satisfies(pause -> assertThat(pause).isGreaterThan(Duration.ofMillis(150)));
+  }
+
+  @Test
+  void aValidatorThatHasExhaustedItsSharePaysMore() {
+    reader.sending(answer(500_000));
+    assertThat(pauses).isEmpty();
+    budget.holder.belongTo(CostOwner.validator(Actors.v(1)));
+    budget.memory.exhaustedBy(CostOwner.validator(Actors.v(1)));
+    reader.sending(answer(500_000));
+    assertThat(pauses).hasSize(1);
   }
 
   @Test

@@ -16,7 +16,10 @@ final class SmallBudget {
     var size = new PeerMemory.Size(8 << 20, leaseBytes);
     memory = new PeerMemory(size, size, nowNanos::get);
     holder =
-        memory.connection(new CostOwner(PeerClass.UNTRUSTED, CostAccount.single("peer")), () -> {});
+        memory.open(
+            new CostOwner(PeerClass.UNTRUSTED, CostAccount.single("peer")),
+            PeerMemory.Kind.CONNECTION,
+            () -> {});
   }
 
   /** Returns the bytes of the leases, by dropping those of unhandled messages. */

@@ -48,7 +48,7 @@ public final class Handshakes<C, P> {
    */
   public static final int BURST_OF_KNOWN = 128;
 
-  /** The burst for all hosts of one validator together, after which it gets two a second. */
+  /** The burst for all hosts of one validator together, after which it gets one a second. */
   public static final int BURST_OF_VALIDATOR = 16;
 
   private record Running(boolean known, long sinceMillis) {}
@@ -56,7 +56,7 @@ public final class Handshakes<C, P> {
   private final GroupedQueue<C> waiting = new GroupedQueue<>();
   private final Map<P, Running> running = new LinkedHashMap<>();
   private final Pace<Object> ofHosts = new Pace<>(Duration.ofMillis(PACE_MILLIS), BURST_OF_KNOWN);
-  private final Pace<Object> ofValidators = new Pace<>(Duration.ofMillis(500), BURST_OF_VALIDATOR);
+  private final Pace<Object> ofValidators = new Pace<>(Duration.ofSeconds(1), BURST_OF_VALIDATOR);
   private long nextMillis;
 
   public Handshakes(long nowMillis) {

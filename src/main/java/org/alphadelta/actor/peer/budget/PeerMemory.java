@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,12 +58,22 @@ public final class PeerMemory {
   /** The size of one part of the budget, in bytes. */
   public record Size(long shares, long leases) {}
 
+  /** The kinds of {@link Holder}. */
+  public enum Kind {
+    CONNECTION,
+    /** It has a separate quota of frames, or the connection that carries it could wait for it. */
+    TUNNELED_CONNECTION,
+    /** An owner loses these first, and is not reported for them, because it may only be a relay. */
+    TUNNEL
+  }
+
   /**
    * The purpose of a lease. A trusted owner may hold {@link #PROPOSAL_BYTES}, or one lease, for
    * each.
    */
   enum Use {
     FRAME,
+    TUNNELED_FRAME,
     ANSWER,
     /** A frame from the validator whose block consensus is waiting for. */
     AWAITED_BLOCK,
@@ -92,14 +103,12 @@ public final class PeerMemory {
     this.halvedMillis = clock.millis();
   }
 
-  /** Registers a connection. {@code evict} runs at most once, on any thread, and must close it. */
-  public synchronized Holder connection(CostOwner owner, Runnable evict) {
-    return new Holder(owner, false, evict);
-  }
-
-  /** Registers a tunnel. An owner loses its tunnels before its connections. */
-  public synchronized Holder tunnel(CostOwner opener, Runnable evict) {
-    return new Holder(opener, true, evict);
+  /**
+   * Registers a connection or a tunnel. {@code evict} runs at most once, on any thread, and must
+   * close it.
+   */
+  public synchronized Holder open(CostOwner owner, Kind kind, Runnable evict) {
+    return new Holder(owner, kind, evict);
   }
 
   /** Evicts a slow peer if others wait for its memory. Call this several times a second. */
@@ -108,6 +117,7 @@ public final class PeerMemory {
         () -> {
           boolean halves = clock.millis() - halvedMillis > HALF_LIFE_MILLIS;
           halvedMillis = halves ? clock.millis() : halvedMillis;
+          exhaustedMillis.values().removeIf(at -> clock.millis() - at > REPORT_MILLIS);
           trusted.tick(halves);
           untrusted.tick(halves);
         });
@@ -122,7 +132,7 @@ public final class PeerMemory {
 
   /** Returns the keys of the validators that have exhausted their share within the last minute. */
   public synchronized List<PublicKey> exhausted() {
-    exhaustedMillis.values().removeIf(at -> clock.millis() - at > REPORT_MILLIS);
+
     return exhaustedMillis.keySet().stream()
         .map(owner -> owner.account().holder())
         .filter(PublicKey.class::isInstance)
@@ -153,15 +163,15 @@ public final class PeerMemory {
 
   /** The memory of one connection or tunnel. */
   public final class Holder {
-    private final boolean isTunnel;
+    private final Kind kind;
     private final Runnable evict;
     private Share share;
     private long buffered;
     private long unhandled;
     private volatile boolean closed;
 
-    private Holder(CostOwner owner, boolean isTunnel, Runnable evict) {
-      this.isTunnel = isTunnel;
+    private Holder(CostOwner owner, Kind kind, Runnable evict) {
+      this.kind = kind;
       this.evict = evict;
       this.share = join(owner);
     }
@@ -224,7 +234,8 @@ public final class PeerMemory {
      * @param granted runs if the lease had to wait, once it is held
      */
     public Lease forFrame(long bytes, BooleanSupplier awaited, Runnable granted) {
-      return request(new Lease(this, Use.FRAME, bytes, new Object()), awaited, granted);
+      Use use = kind == Kind.CONNECTION ? Use.FRAME : Use.TUNNELED_FRAME;
+      return request(new Lease(this, use, bytes, new Object()), awaited, granted);
     }
 
     /** Requests memory for a large response that this node is about to build. */
@@ -283,6 +294,13 @@ public final class PeerMemory {
       return lease;
     }
 
+    /** Returns whether the owner is among the {@link PeerMemory#exhausted} validators. */
+    public boolean hasExhaustedShare() {
+      synchronized (PeerMemory.this) {
+        return exhaustedMillis.containsKey(share.owner);
+      }
+    }
+
     /** Returns whether this holder was closed or evicted. It must then take no more memory. */
     public boolean isClosed() {
       return closed;
@@ -310,11 +328,14 @@ public final class PeerMemory {
       }
     }
 
-    /** A tunnel's opener is not reported, because it may only be a relay. */
-    private void evict() {
-      if (!isTunnel) {
+    private void evictAndReport() {
+      if (kind != Kind.TUNNEL) {
         exhaustedBy(share.owner);
       }
+      evict();
+    }
+
+    private void evict() {
       free();
       callbacks.add(evict);
     }
@@ -366,6 +387,14 @@ public final class PeerMemory {
           });
     }
 
+    private boolean isAwaited() {
+      return use == Use.AWAITED_BLOCK && awaited.getAsBoolean();
+    }
+
+    private boolean isOverdue() {
+      return clock.millis() - sinceMillis > use.graceMillis();
+    }
+
     private void end() {
       arrived();
       part.held.remove(this);
@@ -401,9 +430,9 @@ public final class PeerMemory {
     void shrink() {
       Collections.max(
               holders,
-              Comparator.comparing((Holder one) -> one.isTunnel && one.buffered > 0)
+              Comparator.comparing((Holder one) -> one.kind == Kind.TUNNEL && one.buffered > 0)
                   .thenComparingLong(one -> one.buffered))
-          .evict();
+          .evictAndReport();
     }
   }
 
@@ -476,18 +505,39 @@ public final class PeerMemory {
                   && (this == untrusted
                       ? lease.holder == next.holder
                       : lease.owner.equals(next.owner));
-      evictOldest(unread, () -> leased(unread) + next.bytes > CONSENSUS_BYTES);
-    }
-
-    void evictOldest(Predicate<Lease> among, BooleanSupplier needed) {
-      for (Lease lease : slow().filter(among).toList()) {
-        if (!needed.getAsBoolean()) {
-          return;
-        }
-        if (!lease.holder.closed) {
-          lease.holder.evict();
+      for (Lease lease : slow().filter(unread).toList()) {
+        if (!lease.holder.closed && leased(unread) + next.bytes > CONSENSUS_BYTES) {
+          lease.holder.evictAndReport();
         }
       }
+    }
+
+    /**
+     * Returns the oldest slow lease of the owner that holds the most. Peers split a shared block.
+     */
+    Optional<Lease> heaviest(Predicate<Lease> among) {
+      Map<Object, Integer> sharers = new IdentityHashMap<>();
+      held.forEach(lease -> sharers.merge(lease.content, 1, Integer::sum));
+      Map<CostOwner, Long> bytes = new HashMap<>();
+      slow()
+          .forEach(
+              lease ->
+                  bytes.merge(
+                      lease.owner,
+                      lease.bytes / sharers.getOrDefault(lease.content, 1),
+                      Long::sum));
+      return slow()
+          .filter(lease -> !lease.holder.closed)
+          .filter(among)
+          .max(Comparator.comparing(lease -> bytes.getOrDefault(lease.owner, 0L)));
+    }
+
+    /** An owner within its quota is merely slow, and is not reported. */
+    void evict(Lease slow) {
+      if (leased(lease -> lease.owner.equals(slow.owner)) > PROPOSAL_BYTES) {
+        exhaustedBy(slow.owner);
+      }
+      slow.holder.evict();
     }
 
     void hold(Lease lease) {
@@ -496,9 +546,13 @@ public final class PeerMemory {
       lease.sinceMillis = clock.millis();
       addHeldMillis(lease.owner, 1);
       callbacks.add(lease.granted);
-      if (lease.use.isForConsensus()) {
-        evictOldest(
-            other -> other.holder != lease.holder, () -> leased(any -> true) > size.leases());
+      while (lease.use.isForConsensus() && leased(any -> true) > size.leases()) {
+        Optional<Lease> victim =
+            heaviest(other -> other.content != lease.content && !other.isAwaited());
+        if (victim.isEmpty()) {
+          return;
+        }
+        evict(victim.get());
       }
     }
 
@@ -552,10 +606,9 @@ public final class PeerMemory {
         heldMillis.values().removeIf(millis -> millis == 0);
       }
       if (serve()) {
-        slow()
-            .filter(lease -> clock.millis() - lease.sinceMillis > lease.use.graceMillis())
-            .max(Comparator.comparingLong(lease -> lease.bytes))
-            .ifPresent(lease -> lease.holder.evict());
+        heaviest(lease -> !lease.use.isForConsensus() || lease.isOverdue())
+            .filter(Lease::isOverdue)
+            .ifPresent(this::evict);
       }
     }
   }

@@ -29,14 +29,17 @@ class PeerMemoryTest {
   }
 
   private PeerMemory.Holder member(int number) {
-    PeerMemory.Holder holder = memory.connection(CostOwner.validator(key(number)), () -> {});
+    PeerMemory.Holder holder =
+        memory.open(CostOwner.validator(key(number)), PeerMemory.Kind.CONNECTION, () -> {});
     holder.addBuffered(PeerMemory.CONNECTION_BYTES);
     return holder;
   }
 
   private PeerMemory.Holder outsider(String address) {
-    return memory.connection(
-        new CostOwner(PeerClass.UNTRUSTED, CostAccount.single(address)), () -> {});
+    return memory.open(
+        new CostOwner(PeerClass.UNTRUSTED, CostAccount.single(address)),
+        PeerMemory.Kind.CONNECTION,
+        () -> {});
   }
 
   private static PeerMemory.Lease frame(PeerMemory.Holder from, long bytes) {
@@ -70,7 +73,8 @@ class PeerMemoryTest {
     }
     assertThat(honest).noneMatch(PeerMemory.Holder::isClosed);
     assertThat(memory.exhausted())
-        .hasSameElementsAs(IntStream.range(0, liars).mapToObj(PeerMemoryTest::key).toList());
+        .isNotEmpty()
+        .isSubsetOf(IntStream.range(0, liars).mapToObj(PeerMemoryTest::key).toList());
   }
 
   @Test
@@ -81,6 +85,40 @@ class PeerMemoryTest {
     assertThat(frame(slow, 2 * BLOCK).isHeld()).isTrue();
     pass(60_000);
     assertThat(slow.isClosed()).isFalse();
+  }
+
+  @Test
+  void theOwnerThatHoldsTheMostMakesRoomForAProposal() {
+    Object block = new Object();
+    List<PeerMemory.Holder> honest = IntStream.range(1, 40).mapToObj(this::member).toList();
+    honest.forEach(one -> one.queueBlock(block, BLOCK));
+    PeerMemory.Holder liar = member(0);
+    assertThat(frame(liar, 16 * MIB).isHeld()).isTrue();
+    assertThat(member(0).forFrame(4 * BLOCK, () -> true, () -> {}).isHeld()).isTrue();
+    assertThat(liar.isClosed()).isTrue();
+    assertThat(honest).noneMatch(PeerMemory.Holder::isClosed);
+  }
+
+  @Test
+  void aMemberThatHoldsMoreCannotHaveASlowReaderEvicted() {
+    PeerMemory.Holder slow = member(1);
+    PeerMemory.Holder liar = member(0);
+    slow.queueAnswer(BLOCK);
+    pass(5_000);
+    frame(liar, 4 * BLOCK);
+    assertThat(liar.forAnswer(8 * MIB, () -> {}).isHeld()).isFalse();
+    pass(1);
+    pass(5_000);
+    assertThat(liar.isClosed()).isTrue();
+    assertThat(slow.isClosed()).isFalse();
+  }
+
+  @Test
+  void aSentryDoesNotWaitForAFrameThatItCarries() {
+    frame(
+        memory.open(CostOwner.validator(key(1)), PeerMemory.Kind.TUNNELED_CONNECTION, () -> {}),
+        2 * BLOCK);
+    assertThat(frame(member(1), 2 * BLOCK).isHeld()).isTrue();
   }
 
   @Test
