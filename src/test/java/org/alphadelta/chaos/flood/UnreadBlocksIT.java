@@ -68,7 +68,9 @@ class UnreadBlocksIT {
     LiveMember hidden = network.proposer(3);
     LiveMember sentry = network.standIn(network.proposer(1));
     set(hidden, "sentries", sentry.nodeKeys().publicKey().hex() + "@127.0.0.1:" + sentry.p2pPort());
-    set(hidden, "peers", sentry.nodeKeys().publicKey().hex() + "@127.0.0.1:" + sentry.p2pPort());
+    for (LiveMember node : List.of(exposed, hidden, network.proposer(4))) {
+      set(node, "peers", "127.0.0.1:" + sentry.p2pPort());
+    }
     set(sentry, "guarded-peers", hidden.nodeKeys().publicKey().hex());
     List<LiveMember> victims = List.of(exposed, hidden, sentry);
     victims.forEach(network::startWithDefaultHeap);

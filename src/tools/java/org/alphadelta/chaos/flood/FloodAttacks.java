@@ -49,6 +49,7 @@ final class FloodAttacks {
   /** The attacker's copy of the Alpha chain, which is downloaded only once. */
   private final Supplier<FullBlocks> fullBlocks;
 
+  private Optional<FloodAttack> everyFrame = Optional.empty();
   private Optional<FloodGovernance> governance = Optional.empty();
 
   FloodAttacks(FloodTarget target, Optional<Prepared> prepared) {
@@ -113,8 +114,7 @@ final class FloodAttacks {
       case MISSING_REQUESTS -> new FloodCompact(target, working).requests();
       case MISSING_RESPONSES -> new FloodCompact(target, working).responses();
       case FULL_BLOCKS -> new FloodBlocks(fullBlocks.get());
-      case EVERY_FRAME ->
-          new FloodEveryFrame(new FrameGenerator(target, working, parameters), fullBlocks.get());
+      case EVERY_FRAME -> everyFrame(working);
       case SIZE_LIAR -> FloodDeadlines.oversizedFrames();
       case SLOW_LORIS -> FloodDeadlines.endlessFrames();
       case HALF_OPEN -> FloodDeadlines.unfinishedHandshakes(accounts.getFirst());
@@ -137,6 +137,17 @@ final class FloodAttacks {
     long seed = target.seed() + victim.p2p().getPort();
     FloodSource source = new FloodSource(target.pair(), target.key(), working, seed);
     return new FloodFrames(() -> source.next(kind), FrameKind.PONG, 0);
+  }
+
+  /** Each burst continues with the kinds that the last one has not reached. */
+  private FloodAttack everyFrame(ToLongFunction<ChainKind> working) {
+    if (everyFrame.isEmpty()) {
+      everyFrame =
+          Optional.of(
+              new FloodEveryFrame(
+                  new FrameGenerator(target, working, parameters), fullBlocks.get()));
+    }
+    return everyFrame.get();
   }
 
   private FloodGovernance governance(ToLongFunction<ChainKind> working) {

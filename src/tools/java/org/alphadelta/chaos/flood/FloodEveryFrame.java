@@ -1,11 +1,16 @@
 package org.alphadelta.chaos.flood;
+import org.alphadelta.wire.PeerClass;
+import java.util.Queue;
+import java.util.ArrayDeque;
+import org.alphadelta.wire.ExpectedFrames;
+import org.alphadelta.wire.Frames;
+import org.alphadelta.wire.Phase;
 
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.FrameKind;
@@ -17,48 +22,72 @@ import org.alphadelta.wire.PeerMessage;
  * proposes full blocks. Its other connections have fresh node keys, request those blocks, and send
  * generated frames. Every second one never reads.
  *
- * <p>Some kinds end a connection. Each connection therefore sends only a few kinds, and the next
- * one continues with the following kinds.
+ * <p>The kinds take turns. A connection sends some that it may send, and ends with one that the
+ * protocol forbids.
  */
 final class FloodEveryFrame implements FloodAttack {
-  private static final int KINDS_PER_CONNECTION = 3;
-  private static final int BATCHES_PER_CONNECTION = 40;
+  private static final int KINDS_PER_CONNECTION = 5;
+  private static final int BATCHES_PER_KIND = 10;
   private static final int MIN_BATCH_BYTES = 4 * 1024;
+  private static final long MAX_REDIAL_MILLIS = 20_000;
   private static final long PAUSE_MILLIS = 50;
 
   private final FrameGenerator generator;
   private final FullBlocks chain;
   private final Map<Victim, AttackSession> proposers = new ConcurrentHashMap<>();
   private final Map<FrameKind, byte[]> large = new ConcurrentHashMap<>();
-  private final AtomicInteger connections = new AtomicInteger();
+  private final Queue<FrameKind> allowed = new ArrayDeque<>();
+  private final Queue<FrameKind> forbidden = new ArrayDeque<>();
 
   FloodEveryFrame(FrameGenerator generator, FullBlocks chain) {
     this.generator = generator;
     this.chain = chain;
-    Stream.of(FrameKind.values()).forEach(this::large);
+    for (FrameKind kind : FrameKind.values()) {
+      int length = large(kind).length - Frames.LENGTH_BYTES;
+      boolean refused =
+          new ExpectedFrames().refuse(Phase.FULL, PeerClass.MEMBER, kind, length).isPresent();
+      (refused ? forbidden : allowed).add(kind);
+    }
   }
 
   @Override
   public void at(AttackSession session) throws IOException, InterruptedException {
-    if (proposers.computeIfAbsent(session.victim(), first -> session) == session) {
+    if (proposers.merge(session.victim(), session, (old, next) -> old.isActive() ? old : next)
+        == session) {
       new FloodBlocks(chain).at(session);
       return;
     }
-    session.pause(10 * PAUSE_MILLIS); // the proposer gets its slot first
+    session.pause(5 * PAUSE_MILLIS); // the proposer gets its slot first
     try (WireClient connection = session.handshakeWithNewKey()) {
-      if (connection.next() instanceof PeerMessage.Goodbye) {
-        return;
+      if (!(connection.next() instanceof PeerMessage.Goodbye)) {
+        flood(connection, session);
       }
-      int number = connections.getAndIncrement();
-      if (ThreadLocalRandom.current().nextBoolean()) {
-        Thread.ofPlatform().daemon().name("flood-reader").start(() -> answer(connection, session));
-      }
-      for (int i = 0; i < BATCHES_PER_CONNECTION && session.isActive(); i++) {
-        FrameKind kind =
-            FrameKind.values()[(number + i % KINDS_PER_CONNECTION) % FrameKind.values().length];
-        send(connection, session, i % 2 == 0 ? large(kind) : generator.frame(kind, false));
+    } finally {
+      // Together, the sessions still dial three times as often as a victim allows.
+      session.pause(ThreadLocalRandom.current().nextLong(MAX_REDIAL_MILLIS));
+    }
+  }
+
+  private void flood(WireClient connection, AttackSession session)
+      throws IOException, InterruptedException {
+    if (ThreadLocalRandom.current().nextBoolean()) {
+      Thread.ofPlatform().daemon().name("flood-reader").start(() -> answer(connection, session));
+    }
+    for (int kinds = ThreadLocalRandom.current().nextInt(KINDS_PER_CONNECTION + 1);
+        kinds > 0;
+        kinds--) {
+      FrameKind kind = next(allowed);
+      for (int i = 0; i < BATCHES_PER_KIND; i++) {
+        send(connection, session, i % 2 == 0 ? generator.frame(kind, false) : large(kind));
       }
     }
+    send(connection, session, large(next(forbidden)));
+  }
+
+  private synchronized FrameKind next(Queue<FrameKind> kinds) {
+    FrameKind kind = kinds.remove();
+    kinds.add(kind);
+    return kind;
   }
 
   private byte[] large(FrameKind kind) {

@@ -1,4 +1,5 @@
 package org.alphadelta.chaos.flood;
+import org.alphadelta.core.chain.GenesisPairId;
 
 import static com.google.common.base.Preconditions.checkState;
 
@@ -54,6 +55,7 @@ final class FrameGenerator {
 
   private final FloodTarget target;
   private final ToLongFunction<ChainKind> working;
+  private final GenesisPairId pair;
   private final Cid file;
   private final Random random;
   private final Map<FrameKind, Class<?>> types = new EnumMap<>(FrameKind.class);
@@ -67,6 +69,7 @@ final class FrameGenerator {
   FrameGenerator(FloodTarget target, ToLongFunction<ChainKind> working, Cid file) {
     this.target = target;
     this.working = working;
+    this.pair = target.pair();
     this.file = file;
     this.random = new Random(target.seed());
     Stream.concat(records(WireMessage.class), records(ConsensusMessage.class))
@@ -121,9 +124,9 @@ final class FrameGenerator {
     }
     Object[] known = {
       chain,
-      target.pair(),
-      target.pair().network(),
-      target.pair().chain(chain),
+      pair,
+      pair.network(),
+      pair.chain(chain),
       file,
       "flood",
       FloodStatements.anyHash(random),
@@ -139,7 +142,7 @@ final class FrameGenerator {
 
   private Object signed(Class<?> type) {
     Signer key = target.key();
-    ChainId id = target.pair().chain(chain);
+    ChainId id = pair.chain(chain);
     if (type == SignedTransaction.class) {
       Payload transfer = new Payload.TransferPublic(target.impersonated(), 1);
       return SignedTransaction.sign(
