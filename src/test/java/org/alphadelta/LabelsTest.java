@@ -10,6 +10,7 @@ import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.actor.node.NodePhase;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
@@ -144,7 +145,9 @@ class LabelsTest {
     assertThat(numbers(Correlation.Subject.values()))
         .isEqualTo("PROPOSAL=1 UPGRADE=2 JOIN=3 CHANGE=4");
     assertThat(numbers(TimeoutKind.values()))
-        .isEqualTo("PROPOSE=1 PREVOTE=2 PRECOMMIT=3 REPAIR=4 PAUSE=5 FETCH=6");
+        .isEqualTo("PROPOSE=1 PREVOTE=2 PRECOMMIT=3 REPAIR=4 PAUSE=5 FETCH=6 QUOTA=7");
+    assertThat(numbers(Step.values()))
+        .isEqualTo("UNSTARTED=1 PROPOSE=2 PREVOTE=3 PRECOMMIT=4 DECIDED=5");
     assertThat(numbers(ProposalStatus.values()))
         .isEqualTo("OPEN=1 WITHDRAWN=2 REJECTED=3 LAPSED=4 APPROVED=5");
     assertThat(numbers(Ballot.values())).isEqualTo("YES=1 NO=2 ABSTAIN=3");

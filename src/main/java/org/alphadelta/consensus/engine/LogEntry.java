@@ -26,7 +26,7 @@ import org.alphadelta.core.codec.Field;
  * that this validator signed. Replaying the entries in order rebuilds the state of the height.
  */
 public sealed interface LogEntry extends Canonical {
-  /** The size limit of an entry in bytes. The largest entry holds a block body. */
+  /** The size limit of an entry in bytes. The largest entry is a checkpoint. */
   int MAX_BYTES = ConsensusMessage.MAX_ANSWER_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
 
   Codec<LogEntry> CODEC = Codec.oneOf("log entry", MAX_BYTES, family());

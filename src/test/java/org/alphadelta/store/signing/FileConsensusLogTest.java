@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
+import org.alphadelta.consensus.round.RecentRounds;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.store.disk.DiskFile;
@@ -237,8 +238,11 @@ class FileConsensusLogTest {
   }
 
   @Test
-  void aRecordHoldsAFrameOfAPeerAndNoMore() {
-    assertThat(LogRecords.MAX_CONTENT).isEqualTo(Limits.PROPOSAL_MESSAGE_BYTES);
+  void aRecordHoldsAProposalOrACheckpointAndNoMore() {
+    assertThat(LogRecords.MAX_CONTENT)
+        .isEqualTo(LogEntry.MAX_BYTES)
+        .isGreaterThan(Limits.PROPOSAL_MESSAGE_BYTES)
+        .isGreaterThan(RecentRounds.CODEC.cap());
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,11 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.BlockLimits;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.ListenAddress;
@@ -161,6 +167,33 @@ class ChangingMembersTest {
             .isThrownBy(() -> Dialer.encrypted(host, timeless.port))
             .isNotInstanceOf(SocketTimeoutException.class);
       }
+    }
+  }
+
+  @Test
+  void aMemberThatLeavesTransactionsUnreadIsToldToAskForTheWholeBlock() throws IOException {
+    Dialer member = node.member(1);
+    PeerConnection slow = node.next(PeerConnection.Opened.class).connection();
+    node.connections();
+    SignedTransaction transfer =
+        SignedTransaction.sign(
+            new Transaction(
+                ListeningNode.PAIR.id().chain(ChainKind.ALPHA),
+                Actors.v(1),
+                0,
+                new Payload.TransferPublic(Actors.v(2), 1)),
+            Actors.pair(1));
+    var full =
+        new CompactMessage.MissingResponse(
+            ChainKind.ALPHA,
+            ListeningNode.PAIR.id().alpha(),
+            Collections.nCopies(BlockLimits.MAX_TRANSACTIONS, transfer));
+    PeerConnection.broadcast(Collections.nCopies(12, slow), full);
+    member.send(new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1));
+    node.next(PeerConnection.Received.class);
+    assertThat(member.read(CompactMessage.MissingResponse.class).transactions()).isNotEmpty();
+    while (!member.read(CompactMessage.MissingResponse.class).transactions().isEmpty()) {
+      // Those that had room come first.
     }
   }
 
