@@ -1,6 +1,4 @@
 package org.alphadelta.consensus.round;
-import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.Bytes;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +11,8 @@ import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Step;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 

@@ -1,8 +1,8 @@
 package org.alphadelta.consensus.round;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.codec.Canonical;
 
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 

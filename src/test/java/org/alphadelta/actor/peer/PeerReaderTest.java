@@ -1,6 +1,4 @@
 package org.alphadelta.actor.peer;
-import org.alphadelta.actor.peer.budget.CostOwner;
-import org.alphadelta.governance.Actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,10 +8,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.actor.peer.budget.WorkBudget;
 import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;

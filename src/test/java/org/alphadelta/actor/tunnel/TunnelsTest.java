@@ -182,10 +182,10 @@ class TunnelsTest {
   void aFullRelayDropsTheTunnelsOfTheHeaviestOpener() {
     opens(honest, 1, 1);
     sends(honest, 1, FRAMES_PER_WINDOW);
-    for (int i = 0; i < (16 << 20) / (4 * FULL.length()); i++) {
+    for (int i = 0; i < 64; i++) {
       nowMillis += 100;
       opens(liar, 2L * i + 1, 1);
-      sends(liar, 2L * i + 1, 4);
+      sends(liar, 2L * i + 1, FRAMES_PER_WINDOW);
     }
     assertThat(causes(liar)).containsOnly(Cause.BACKLOG);
     assertThat(causes(honest)).isEmpty();

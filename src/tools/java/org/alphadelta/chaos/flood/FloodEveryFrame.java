@@ -1,21 +1,21 @@
 package org.alphadelta.chaos.flood;
-import org.alphadelta.wire.PeerClass;
-import java.util.Queue;
-import java.util.ArrayDeque;
-import org.alphadelta.wire.ExpectedFrames;
-import org.alphadelta.wire.Frames;
-import org.alphadelta.wire.Phase;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.alphadelta.harness.WireClient;
+import org.alphadelta.wire.ExpectedFrames;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.FrameRead;
+import org.alphadelta.wire.Frames;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.Phase;
 
 /**
  * The attack of {@link FloodKind#EVERY_FRAME}. On one connection to each victim, the member

@@ -1,5 +1,4 @@
 package org.alphadelta.chaos.flood;
-import org.alphadelta.core.chain.GenesisPairId;
 
 import static com.google.common.base.Preconditions.checkState;
 
@@ -30,6 +29,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.Payload;
