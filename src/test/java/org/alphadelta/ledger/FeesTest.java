@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionPool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * account 100. Keys 1 to 4 start with 1000 credits, and key 9 has no account.
  */
 class FeesTest {
-  private static final TransactionPool.Source MEMBER = new TransactionPool.Source("member", true);
+  private static final TransactionPool.Source MEMBER =
+      new TransactionPool.Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
 
   private TestChains chains = chains(2);
 

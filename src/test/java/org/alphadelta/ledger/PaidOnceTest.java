@@ -20,6 +20,7 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionPool;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
@@ -31,7 +32,8 @@ class PaidOnceTest {
   private static final ChainParameters PRICES =
       Records.with(TestChains.PARAMETERS, "newAccountFee", 100L);
   private static final TransferPublic INVOICE = payOnce(v(2), 250, "invoice 17");
-  private static final Source UNTRUSTED = new Source("stranger", false);
+  private static final Source UNTRUSTED =
+      new Source("stranger", false, new Share(Share.Kind.UNTRUSTED, "stranger"));
 
   private final TestChains chains = TestChains.with(Actors.committee(4, 0), PRICES);
   private final List<String> drops = new ArrayList<>();
@@ -185,7 +187,12 @@ class PaidOnceTest {
   void anOutsiderCannotHaveATransferRelayedThatIsAboutToExpire() {
     assertThat(add(0, payUntil(v(2), 1, 2), UNTRUSTED)).isEqualTo("expires-too-soon");
     assertThat(add(0, payUntil(v(2), 1, 3), UNTRUSTED)).isEqualTo("accepted");
-    assertThat(add(1, payUntil(v(2), 1, 1), new Source("member", true))).isEqualTo("accepted");
+    assertThat(
+            add(
+                1,
+                payUntil(v(2), 1, 1),
+                new Source("member", true, new Share(Share.Kind.VALIDATOR, "member"))))
+        .isEqualTo("accepted");
   }
 
   @Test

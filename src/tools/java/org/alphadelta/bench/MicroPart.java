@@ -21,6 +21,7 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Execution;
 import org.alphadelta.ledger.ExecutionResult;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionPool;
 import org.alphadelta.store.leveldb.NativeLibrary;
 
@@ -64,7 +65,8 @@ enum MicroPart {
     Work poolCheck() {
       TransactionPool pool =
           new TransactionPool(TRANSFERS, head.state(), context, (dropped, reason) -> {});
-      TransactionPool.Source source = new TransactionPool.Source("bench", true);
+      TransactionPool.Source source =
+          new TransactionPool.Source("bench", true, new Share(Share.Kind.VALIDATOR, "bench"));
       return new Work(TRANSFERS, () -> pool.check(all, source));
     }
 

@@ -201,8 +201,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         new PeerReader(
             other,
             new Read(),
-            memory,
-            shared.budgets().work(),
+            new PeerReader.Budgets(memory, shared.budgets().work()),
             settings.ticks(),
             () -> self.tell(new MemoryGranted()));
     this.socket =

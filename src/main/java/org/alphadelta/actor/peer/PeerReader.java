@@ -29,6 +29,9 @@ import org.alphadelta.wire.WireMessage;
  * bytes only as fast as this node can handle them.
  */
 final class PeerReader {
+  /** What the connection draws on. */
+  record Budgets(PeerMemory.Holder memory, WorkBudget work) {}
+
   /** The callbacks through which the reader acts on its connection. */
   interface Connection {
     /** Reports each complete frame, before it is decoded. */
@@ -88,14 +91,13 @@ final class PeerReader {
   PeerReader(
       RemotePeer other,
       Connection connection,
-      PeerMemory.Holder memory,
-      WorkBudget work,
+      Budgets budgets,
       MonotonicClock clock,
       Runnable memoryGranted) {
     this.other = other;
     this.connection = connection;
-    this.work = work;
-    this.memory = memory;
+    this.work = budgets.work();
+    this.memory = budgets.memory();
     this.gate = new ReadGate(memory);
     this.clock = clock;
     this.receiver = new FrameReceiver(memory, other::peerClass, other::isAwaited, memoryGranted);

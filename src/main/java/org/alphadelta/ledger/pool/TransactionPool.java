@@ -51,11 +51,6 @@ public final class TransactionPool {
     /** The clients on the node's own machine, which have a quota of their own. */
     public static final Source LOCAL = ofClients("local", false);
 
-    /** Creates a member or an untrusted peer that is the only holder of its share. */
-    public Source(String name, boolean member) {
-      this(name, member, new Share(member ? Share.Kind.VALIDATOR : Share.Kind.UNTRUSTED, name));
-    }
-
     public static Source ofClients(String name, boolean member) {
       return new Source(name, member, new Share(Share.Kind.CLIENTS, name));
     }

@@ -118,11 +118,6 @@ public final class BlockSync<P> {
   private long advancedAtMillis;
   private long silentUntilMillis;
 
-  /** Creates the sync state for peers that have one connection each. */
-  public BlockSync(Predicate<PublicKey> own, Predicate<P> untrusted, long nowMillis) {
-    this(own, untrusted, peer -> peer, nowMillis);
-  }
-
   /**
    * Creates the sync state of one chain.
    *

@@ -20,6 +20,7 @@ import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
@@ -82,7 +83,11 @@ class GossipRoutesTest {
   @Test
   void anObserverDoesNotEchoAMember() {
     connect("standby", PeerClass.PINNED);
-    Source member = new Source(members.getFirst().name(), true);
+    Source member =
+        new Source(
+            members.getFirst().name(),
+            true,
+            new Share(Share.Kind.VALIDATOR, members.getFirst().name()));
     assertThat(observer.fresh(member).apply(transfer)).isEmpty();
     assertThat(observer.overdue(member, List.of(transfer))).isEmpty();
   }

@@ -59,8 +59,7 @@ class PeerReaderTest {
           @Override
           public void close(GoodbyeReason reason, String text) {}
         },
-        budget.holder,
-        work,
+        new PeerReader.Budgets(budget.holder, work),
         () -> 0,
         () -> {});
   }

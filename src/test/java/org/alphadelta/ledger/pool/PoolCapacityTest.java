@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
  */
 class PoolCapacityTest {
   private static final Hash PROPOSAL = Sha256.plain(Bytes.EMPTY);
-  private static final TransactionPool.Source MEMBER = new TransactionPool.Source("member", true);
+  private static final TransactionPool.Source MEMBER =
+      new TransactionPool.Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
 
   private final TestChains chains = new TestChains(committee(4, 0), 0);
   private final PoolCapacity room = new PoolCapacity(10 * PoolCapacity.MAX_PER_SENDER);

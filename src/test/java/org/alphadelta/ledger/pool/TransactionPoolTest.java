@@ -42,9 +42,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class TransactionPoolTest {
   private static final int MAX = 100;
-  private static final TransactionPool.Source MEMBER = new TransactionPool.Source("member", true);
-  private static final TransactionPool.Source UNTRUSTED = new TransactionPool.Source("one", false);
-  private static final TransactionPool.Source OTHER = new TransactionPool.Source("other", false);
+  private static final TransactionPool.Source MEMBER =
+      new TransactionPool.Source("member", true, new Share(Share.Kind.VALIDATOR, "member"));
+  private static final TransactionPool.Source UNTRUSTED =
+      new TransactionPool.Source("one", false, new Share(Share.Kind.UNTRUSTED, "one"));
+  private static final TransactionPool.Source OTHER =
+      new TransactionPool.Source("other", false, new Share(Share.Kind.UNTRUSTED, "other"));
 
   private final TestChains chains = new TestChains(committee(4, 0), 0);
   private final AtomicInteger checked = new AtomicInteger();

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** The limits on the tracker's traffic and memory. */
 class TransactionTrackerTest {
-  private static final TransactionPool.Source PEER = new TransactionPool.Source("peer", false);
+  private static final TransactionPool.Source PEER =
+      new TransactionPool.Source("peer", false, new Share(Share.Kind.UNTRUSTED, "peer"));
   private static final SignedTransaction MODEL =
       TestChains.sign(
           new TestChains(Actors.committee(4, 0), 0).alpha,

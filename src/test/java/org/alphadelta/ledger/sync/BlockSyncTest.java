@@ -18,7 +18,8 @@ class BlockSyncTest {
   private static final long START = 1_000;
 
   private final TestChains chains = new TestChains(committee(4, 1), 0);
-  private final BlockSync<String> sync = new BlockSync<>(key -> false, peer -> false, 0);
+  private final BlockSync<String> sync =
+      new BlockSync<>(key -> false, peer -> false, peer -> peer, 0);
   private final ChainHead genesis = chains.alpha;
 
   @Test
@@ -37,7 +38,8 @@ class BlockSyncTest {
 
   @Test
   void neitherOutsidersNorAMinorityCanFakeALag() {
-    BlockSync<String> picky = new BlockSync<>(key -> false, peer -> peer.startsWith("s"), 0);
+    BlockSync<String> picky =
+        new BlockSync<>(key -> false, peer -> peer.startsWith("s"), peer -> peer, 0);
     List<Long> lags = new ArrayList<>();
     for (String peer : List.of("s1", "s2", "honest", "liar")) {
       picky.joined(peer);
@@ -50,7 +52,7 @@ class BlockSyncTest {
 
   @Test
   void findsTheOneArchiveAmongPrunedPeers() {
-    BlockSync<String> picky = new BlockSync<>(key -> false, "archive"::equals, 0);
+    BlockSync<String> picky = new BlockSync<>(key -> false, "archive"::equals, peer -> peer, 0);
     for (String peer : List.of("a", "b", "archive")) {
       picky.joined(peer);
       picky.claimed(peer, FAR);
@@ -238,7 +240,7 @@ class BlockSyncTest {
   @Test
   void anUntrustedPeerIsNotAskedAhead() {
     chains.alphaTo(2);
-    BlockSync<String> wary = new BlockSync<>(key -> false, peer -> true, 0);
+    BlockSync<String> wary = new BlockSync<>(key -> false, peer -> true, peer -> peer, 0);
     wary.joined("a");
     wary.claimed("a", 9);
     assertThat(wary.due(genesis, START)).isPresent();
@@ -305,7 +307,7 @@ class BlockSyncTest {
   }
 
   private static boolean asks(PublicKey self, ChainHead head) {
-    BlockSync<String> own = new BlockSync<>(self::equals, peer -> false, 0);
+    BlockSync<String> own = new BlockSync<>(self::equals, peer -> false, peer -> peer, 0);
     own.joined("a");
     own.claimed("a", FAR);
     return own.due(head, START).isPresent();

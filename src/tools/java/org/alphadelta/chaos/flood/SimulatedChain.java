@@ -33,6 +33,7 @@ import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionPool;
 import org.alphadelta.wire.PeerMessage;
 
@@ -50,7 +51,8 @@ final class SimulatedChain {
 
   private static final int REAL_VOTERS = 3;
   private static final int POOL_SIZE = 10_000;
-  private static final TransactionPool.Source GOSSIP = new TransactionPool.Source("gossip", true);
+  private static final TransactionPool.Source GOSSIP =
+      new TransactionPool.Source("gossip", true, new Share(Share.Kind.VALIDATOR, "gossip"));
 
   /** The number of past heights for which a lagging node still gets the votes. */
   private static final int KEPT_HEIGHTS = 2;

@@ -31,7 +31,9 @@ final class SimSync {
     this.node = node;
     this.chain = chain;
     this.announcedMillis = world.time.now();
-    this.sync = new BlockSync<>(node::holds, end -> !end.peer.isMember(end.pair), world.time.now());
+    this.sync =
+        new BlockSync<>(
+            node::holds, end -> !end.peer.isMember(end.pair), end -> end, world.time.now());
   }
 
   void connected(Links.End end) {

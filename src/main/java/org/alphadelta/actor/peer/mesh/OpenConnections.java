@@ -14,7 +14,6 @@ import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.actor.peer.budget.CostOwner;
-import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
@@ -33,29 +32,32 @@ final class OpenConnections {
   private final AddressBook book;
   private final KnownHosts hosts;
   private final PeerRoster roster;
-  private final PeerMemory memory;
-  private final Consumer<ActorRef<Peer.Command>> evicted;
+
+  private final Listener listener;
   private final ConnectionSlots slots;
   private final Map<ActorRef<Peer.Command>, ConnectionSlots.Slot> connections =
       new LinkedHashMap<>();
 
   /**
-   * {@code evicted} receives each connection that is closed for lack of a slot, and must {@link
-   * #remove} it.
+   * Hears of the connections that get no slot.
+   *
+   * @param evicted receives each one that is closed, and must {@link #remove} it
+   * @param overQuota receives each validator that opens more than it may have
    */
+  record Listener(Consumer<ActorRef<Peer.Command>> evicted, Consumer<CostOwner> overQuota) {}
+
   OpenConnections(
       PeerSettings settings,
       AddressBook book,
       KnownHosts hosts,
       PeerRoster roster,
-      PeerMemory memory,
-      Consumer<ActorRef<Peer.Command>> evicted) {
+      Listener listener) {
     this.settings = settings;
     this.book = book;
     this.hosts = hosts;
     this.roster = roster;
-    this.memory = memory;
-    this.evicted = evicted;
+
+    this.listener = listener;
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
   }
 
@@ -163,7 +165,7 @@ final class OpenConnections {
     List<ConnectionSlots.Slot> others =
         slots().stream().filter(other -> !other.connection().equals(slot.connection())).toList();
     if (ConnectionSlots.exceedsQuota(slot, others)) {
-      slot.connection().account().map(CostOwner::validator).ifPresent(memory::exhaustedBy);
+      slot.connection().account().map(CostOwner::validator).ifPresent(listener.overQuota());
     }
     return slots.allocate(slot, others);
   }
@@ -190,7 +192,7 @@ final class OpenConnections {
     for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
       PeerConnection leaving = eviction.connection();
       leaving.close(eviction.reason(), eviction.text());
-      evicted.accept(leaving.peer());
+      listener.evicted().accept(leaving.peer());
     }
   }
 

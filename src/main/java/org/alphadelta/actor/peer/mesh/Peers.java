@@ -219,7 +219,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.tunnelPlan = new TunnelPlan(tunnels);
     this.roster = new PeerRoster(settings.clock(), this::changed);
     this.open =
-        new OpenConnections(settings, book, hosts, roster, connector.memory(), this::hungUp);
+        new OpenConnections(
+            settings,
+            book,
+            hosts,
+            roster,
+            new OpenConnections.Listener(this::hungUp, connector.memory()::exhaustedBy));
     this.stale = new StaleNodes(settings.nodeKey());
     this.unreachable =
         new UnreachablePeers(settings.peers().keySet(), open::isReached, LogCode::log);
