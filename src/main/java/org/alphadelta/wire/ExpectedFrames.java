@@ -21,6 +21,9 @@ public final class ExpectedFrames {
 
   /** Records a sent frame. If it is a request, the peer may now send the response. */
   public void asked(FrameKind sent) {
+    if (sent.answerBytes() == 0) {
+      return;
+    }
     for (FrameKind kind : FrameKind.values()) {
       if (kind.question().equals(Optional.of(sent))) {
         missing.merge(kind, kind.answers(), (old, more) -> Math.min(MAX_MISSING, old + more));

@@ -47,6 +47,10 @@ final class PoolCapacity {
   private final Map<Share, SequencedSet<PooledTransaction>> shares = new LinkedHashMap<>();
 
   private final Multiset<Share.Kind> holders = EnumMultiset.create(Share.Kind.class);
+
+  /** The largest share, until the shares change. A full mempool needs it for every newcomer. */
+  private Optional<Share> largest = Optional.empty();
+
   private int ofPeers;
   private int remote;
   private int own;
@@ -121,9 +125,15 @@ final class PoolCapacity {
   }
 
   private Optional<Share> largest() {
-    return shares.entrySet().stream()
-        .max(Comparator.comparingLong(one -> weight(one.getKey().kind(), one.getValue().size(), 0)))
-        .map(Map.Entry::getKey);
+    if (largest.isEmpty()) {
+      largest =
+          shares.entrySet().stream()
+              .max(
+                  Comparator.comparingLong(
+                      one -> weight(one.getKey().kind(), one.getValue().size(), 0)))
+              .map(Map.Entry::getKey);
+    }
+    return largest;
   }
 
   private long weight(Share.Kind kind, long transfers, int newHolders) {
@@ -199,6 +209,7 @@ final class PoolCapacity {
   }
 
   private void index(Share share, PooledTransaction one, boolean added) {
+    largest = Optional.empty();
     SequencedSet<PooledTransaction> held =
         shares.computeIfAbsent(share, first -> new LinkedHashSet<>());
     if (added) {

@@ -79,6 +79,10 @@ public final class WorkBudget {
     }
 
     TimeDebt of(CostAccount holder, long now) {
+      TimeDebt known = accounts.get(holder);
+      if (known != null) {
+        return known;
+      }
       // An account with full credit is the same as a new account, so it can be dropped.
       accounts.values().removeIf(debt -> debt.owedNanos(now) == -BURST_NANOS);
       return accounts.computeIfAbsent(holder, unknown -> new TimeDebt(BURST_NANOS, now));

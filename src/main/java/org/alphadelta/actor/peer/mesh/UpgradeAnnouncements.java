@@ -36,11 +36,14 @@ public record UpgradeAnnouncements(
   public Optional<Long> activation() {
     Map<Long, SortedSet<PublicKey>> said = new TreeMap<>();
     for (PeerConnection peer : peers) {
-      Optional<PublicKey> member = peer.keyIn(members);
-      Optional<Long> height = peer.standing().activation();
-      if (member.isPresent() && height.isPresent()) {
-        said.computeIfAbsent(height.get(), key -> new TreeSet<>()).add(member.get());
-      }
+      peer.standing()
+          .activation()
+          .ifPresent(
+              height ->
+                  peer.keyIn(members)
+                      .ifPresent(
+                          member ->
+                              said.computeIfAbsent(height, key -> new TreeSet<>()).add(member)));
     }
     return own.or(
         () ->
@@ -63,8 +66,8 @@ public record UpgradeAnnouncements(
    * height.
    */
   public boolean isStale(PeerConnection peer) {
-    return peers.contains(peer)
-        && activation().isPresent()
+    return activation().isPresent()
+        && peers.contains(peer)
         && !activation().equals(peer.standing().activation());
   }
 }
