@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
+import org.alphadelta.core.ProcessLocal;
 
 /**
  * Asks actors. The stages that Akka returns run every continuation on the JDK's common pool, which
@@ -19,12 +20,14 @@ public final class Replies {
    * Continuations read the disk. A fork-join pool also replaces a thread that waits for another
    * reply.
    */
-  private static final Executor THREADS =
-      new ForkJoinPool(
-          Math.max(4, Runtime.getRuntime().availableProcessors()),
-          ForkJoinPool.defaultForkJoinWorkerThreadFactory,
-          null,
-          true);
+  private static final ProcessLocal<Executor> THREADS =
+      new ProcessLocal<>(
+          () ->
+              new ForkJoinPool(
+                  Math.max(4, Runtime.getRuntime().availableProcessors()),
+                  ForkJoinPool.defaultForkJoinWorkerThreadFactory,
+                  null,
+                  true));
 
   private Replies() {}
 
@@ -38,6 +41,6 @@ public final class Replies {
       Duration timeout,
       Scheduler scheduler) {
     return AskPattern.ask(actor, message, timeout, scheduler)
-        .whenCompleteAsync((reply, failure) -> {}, THREADS);
+        .whenCompleteAsync((reply, failure) -> {}, THREADS.get());
   }
 }

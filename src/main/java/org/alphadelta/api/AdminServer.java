@@ -7,7 +7,7 @@ import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.ConnectionEviction;
 import org.alphadelta.api.http.HttpGateway;
-import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.http.Status;
@@ -55,8 +55,10 @@ public final class AdminServer {
   }
 
   /** Starts serving on 127.0.0.1. Port 0 picks any free port. */
-  public HttpServer bind(int port) {
-    return HttpServer.listen(LOOPBACK, port, gateway, SLOTS).serve();
+  public <P extends HttpPort> P bind(HttpPort.Binder<P> binder, int port) {
+    P bound = binder.listen(LOOPBACK, port, gateway, SLOTS, Optional.empty());
+    bound.serve();
+    return bound;
   }
 
   /**

@@ -11,6 +11,7 @@ import org.alphadelta.api.console.VerifierFiles;
 import org.alphadelta.api.feed.FeedRoutes;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpOperation;
+import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.journal.BrowsingRoutes;
@@ -74,12 +75,12 @@ public final class RestServer {
    * @throws org.alphadelta.api.http.BindFailure if the port is in use or the host is not local
    */
   public HttpServer bind(String host, int port) {
-    return listen(host, port).serve();
+    return listen(HttpServer::listen, host, port).serve();
   }
 
   /** Binds the port without serving yet. Clients wait until {@link HttpServer#serve} is called. */
-  public HttpServer listen(String host, int port) {
-    return HttpServer.listen(
+  public <P extends HttpPort> P listen(HttpPort.Binder<P> binder, String host, int port) {
+    return binder.listen(
         host, port, gateway, settings.connections(), settings.tls().map(PemTls::context));
   }
 

@@ -10,7 +10,7 @@ import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.AdminServer;
 import org.alphadelta.api.RestServer;
 import org.alphadelta.api.RestSettings;
-import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.config.NodeConfig;
@@ -22,7 +22,12 @@ import org.alphadelta.wire.ListenAddress;
  * Opens a node's public and admin HTTP ports, and writes the file from which the command line finds
  * them.
  */
-record HttpPorts(CliContext context, NodeConfig config, HomeLayout home, NodeShutdown shutdown) {
+record HttpPorts(
+    CliContext context,
+    NodeConfig config,
+    HomeLayout home,
+    NodeShutdown shutdown,
+    HttpPort.Binder<?> binder) {
   private static final int TOKEN_BYTES = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -33,12 +38,12 @@ record HttpPorts(CliContext context, NodeConfig config, HomeLayout home, NodeShu
       ValidatorPort validator,
       RestSettings settings)
       throws IOException {
-    HttpServer rest =
+    HttpPort rest =
         new RestServer(node, context.codecs(), context.checks(), settings)
-            .listen(config.rest().host(), config.rest().port());
+            .listen(binder, config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
     String token = token();
-    HttpServer admin = new AdminServer(node, validator, token).bind(config.adminPort());
+    HttpPort admin = new AdminServer(node, validator, token).bind(binder, config.adminPort());
     shutdown.closeFirst(system, admin);
     AdminFile.write(
         home.admin(),

@@ -363,7 +363,7 @@ final class NodeProcess {
             states,
             new LiveNode.Stores(new ParameterStore(disk, home), archive));
     ListenAddress rest =
-        new HttpPorts(context, config, home, shutdown)
+        new HttpPorts(context, config, home, shutdown, wiring.http())
             .open(system, node, storage.others().commands().apply(node), restSettings);
     ProcessLog.listening(
         network, peers.listen(), config.rest().scheme() + rest, restSettings.hasConsole());

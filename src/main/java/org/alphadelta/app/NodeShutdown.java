@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.node.Node;
-import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.core.ExitCode;
 
 /**
@@ -64,7 +64,7 @@ final class NodeShutdown {
    * Closes an HTTP port early in the shutdown, while the actors can still serve requests in
    * progress.
    */
-  void closeFirst(ActorSystem<Node.Command> system, HttpServer server) {
+  void closeFirst(ActorSystem<Node.Command> system, HttpPort server) {
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseServiceUnbind(),

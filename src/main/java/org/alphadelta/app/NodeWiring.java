@@ -2,6 +2,8 @@ package org.alphadelta.app;
 
 import java.time.InstantSource;
 import org.alphadelta.actor.peer.PeerInterceptor;
+import org.alphadelta.api.http.HttpPort;
+import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.store.disk.Disk;
@@ -16,17 +18,25 @@ import org.alphadelta.store.disk.FileDisk;
  * @param clock the wall clock
  */
 public record NodeWiring(
-    Disk disk, SignatureVerifier verifier, InstantSource clock, PeerInterceptor peers) {
+    Disk disk,
+    SignatureVerifier verifier,
+    InstantSource clock,
+    PeerInterceptor peers,
+    HttpPort.Binder<?> http) {
   public static NodeWiring standard() {
     return new NodeWiring(
-        new FileDisk(), Ed25519.verifier(), InstantSource.system(), PeerInterceptor.NONE);
+        new FileDisk(),
+        Ed25519.verifier(),
+        InstantSource.system(),
+        PeerInterceptor.NONE,
+        HttpServer::listen);
   }
 
   public NodeWiring with(Disk other) {
-    return new NodeWiring(other, verifier, clock, peers);
+    return new NodeWiring(other, verifier, clock, peers, http);
   }
 
   public NodeWiring with(SignatureVerifier other) {
-    return new NodeWiring(disk, other, clock, peers);
+    return new NodeWiring(disk, other, clock, peers, http);
   }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
+import org.alphadelta.core.ProcessLocal;
 
 /**
  * The threads that help to verify signatures, one for each further core. The JDK's common pool
@@ -15,20 +16,22 @@ import java.util.function.Predicate;
  */
 public final class SpareCores {
   private static final int THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
-  private static final ThreadPoolExecutor POOL =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          0,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().name("adn-spare-core-", 1).daemon().factory());
+  private static final ProcessLocal<ThreadPoolExecutor> POOL =
+      new ProcessLocal<>(
+          () ->
+              new ThreadPoolExecutor(
+                  THREADS,
+                  THREADS,
+                  0,
+                  TimeUnit.SECONDS,
+                  new LinkedBlockingQueue<>(),
+                  Thread.ofPlatform().name("adn-spare-core-", 1).daemon().factory()));
 
   private SpareCores() {}
 
   /** Runs a task in the background. The caller must limit the number of its waiting tasks. */
   public static void execute(Runnable task) {
-    POOL.execute(task);
+    POOL.get().execute(task);
   }
 
   /**
@@ -54,10 +57,10 @@ public final class SpareCores {
           }
         };
     for (int helper = 0; helper < Math.min(THREADS, items.size() - 1); helper++) {
-      POOL.execute(work);
+      POOL.get().execute(work);
     }
     work.run();
-    POOL.getQueue().removeIf(work::equals);
+    POOL.get().getQueue().removeIf(work::equals);
     working.writeLock().lock(); // waits for the items that helpers have begun
     try {
       return passed.get() == items.size();

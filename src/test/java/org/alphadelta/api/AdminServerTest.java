@@ -206,7 +206,8 @@ class AdminServerTest {
   @Test
   void listensOnLoopbackAlone() {
     try (HttpServer server =
-        new AdminServer(servers.node, servers.node, LoopbackServers.TOKEN).bind(0)) {
+        new AdminServer(servers.node, servers.node, LoopbackServers.TOKEN)
+            .bind(HttpServer::listen, 0)) {
       assertThat(server.toString()).startsWith("127.0.0.1:");
     }
   }

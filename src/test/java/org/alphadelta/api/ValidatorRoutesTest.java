@@ -84,7 +84,7 @@ class ValidatorRoutesTest {
   void refusesAYesAndADepartureWithoutAQuorumInSightUnlessForced() {
     servers.node.pruned = true; // without certificates, a node sees itself and its peer v2
     AdminServer fresh = new AdminServer(servers.node, servers.node, LoopbackServers.TOKEN);
-    try (HttpServer admin = fresh.bind(0)) {
+    try (HttpServer admin = fresh.bind(HttpServer::listen, 0)) {
       String base = "http://" + admin;
       LoopbackServers.problem(
           servers.postAdmin(base + VOTE, "{\"ballot\":\"yes\"}"), 409, ChangeOutlook.NO_QUORUM);

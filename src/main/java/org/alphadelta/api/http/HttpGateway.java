@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.config.RestKeys;
 import org.alphadelta.core.Bytes;
@@ -101,6 +102,29 @@ public final class HttpGateway {
 
   ClientPolicy policy() {
     return policy;
+  }
+
+  /**
+   * Responds to a request that has not come over a connection, so that no limit for clients
+   * applies.
+   *
+   * @param headers returns the value of a request header by its name
+   */
+  public Answer answerUnlimited(Call call, Function<String, Optional<String>> headers)
+      throws InterruptedException {
+    Optional<Answer> refused = gate.refuse(headers.apply(gate.header()));
+    if (refused.isPresent()) {
+      return refused.get();
+    }
+    if (!(routes.find(call.method(), call.segments()) instanceof RouteTable.Found.Route route)) {
+      return RouteTable.notFound(call);
+    }
+    HttpOperation operation = route.operation().forOneRequest();
+    Answer answer;
+    do {
+      answer = result(operation, call.at(route.parameters()));
+    } while (answer.equals(HttpOperation.InTurns.UNFINISHED));
+    return answer;
   }
 
   /** Logs the first sender of forwarding headers that may be the operator's own proxy. */

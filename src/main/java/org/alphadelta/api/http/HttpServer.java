@@ -32,7 +32,7 @@ import org.eclipse.jetty.util.thread.VirtualThreadPool;
  * One HTTP port, served by Jetty. It stays open until it is closed, whatever clients do and however
  * few file descriptors are left.
  */
-public final class HttpServer implements AutoCloseable {
+public final class HttpServer implements HttpPort {
   /** How long requests in progress may take to finish once the port closes. */
   static final Duration DRAIN = Duration.ofSeconds(3);
 
@@ -153,6 +153,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /** Starts accepting connections, and returns this server. */
+  @Override
   public synchronized HttpServer serve() {
     if (connector.isOpen()) { // a shutdown may have closed the port already
       LifeCycle.start(jetty);
@@ -161,6 +162,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /** Returns the bound TCP port. */
+  @Override
   public int port() {
     return address.port();
   }

@@ -34,7 +34,7 @@ public enum Status {
     return this == TOO_MANY_REQUESTS || this == UNAVAILABLE;
   }
 
-  int code() {
+  public int code() {
     return code;
   }
 

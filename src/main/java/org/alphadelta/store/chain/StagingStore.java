@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.ProcessLocal;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.tree.StateTree;
@@ -35,8 +36,9 @@ final class StagingStore {
    * One instance per directory. LevelDB can be opened only once, and the source chains' actors hand
    * the open database to those of the target chains.
    */
-  private static final LoadingCache<Path, StagingStore> BY_DIRECTORY =
-      CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(StagingStore::new));
+  private static final ProcessLocal<LoadingCache<Path, StagingStore>> BY_DIRECTORY =
+      new ProcessLocal<>(
+          () -> CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(StagingStore::new)));
 
   private final Path directory;
   private final ReentrantLock lock = new ReentrantLock();
@@ -47,7 +49,7 @@ final class StagingStore {
   }
 
   static StagingStore at(Path directory) {
-    return BY_DIRECTORY.getUnchecked(directory);
+    return BY_DIRECTORY.get().getUnchecked(directory);
   }
 
   Path directory() {

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.ProcessLocal;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.ledger.tree.StateChunk;
@@ -45,7 +46,8 @@ public final class StateFiles {
    * A snapshot's chunks are written before the outline that lists them. Its writer holds the read
    * lock, so that they are not deleted as unlisted in between.
    */
-  private static final ReadWriteLock UNLISTED = new ReentrantReadWriteLock();
+  private static final ProcessLocal<ReadWriteLock> UNLISTED =
+      new ProcessLocal<>(ReentrantReadWriteLock::new);
 
   private final Disk disk;
   private final Path directory;
@@ -167,24 +169,24 @@ public final class StateFiles {
 
   /** Runs code that writes chunks before their outline. No unlisted chunk is deleted meanwhile. */
   public static void writing(Runnable trees) {
-    UNLISTED.readLock().lock();
+    UNLISTED.get().readLock().lock();
     try {
       trees.run();
     } finally {
-      UNLISTED.readLock().unlock();
+      UNLISTED.get().readLock().unlock();
     }
   }
 
   /** Runs a deletion and returns true, unless another thread is in {@link #writing}. */
   static boolean unlessWriting(Runnable deletion) {
-    if (!UNLISTED.writeLock().tryLock()) {
+    if (!UNLISTED.get().writeLock().tryLock()) {
       return false;
     }
     try {
       deletion.run();
       return true;
     } finally {
-      UNLISTED.writeLock().unlock();
+      UNLISTED.get().writeLock().unlock();
     }
   }
 

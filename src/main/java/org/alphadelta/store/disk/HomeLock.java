@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ProcessLocal;
 import org.alphadelta.core.Rejection;
 
 /**
@@ -30,7 +31,8 @@ public final class HomeLock implements AutoCloseable {
    * one a second time: POSIX releases a lock as soon as the process closes any descriptor of the
    * file.
    */
-  private static final Set<Path> HELD = new ConcurrentSkipListSet<>();
+  private static final ProcessLocal<Set<Path>> HELD =
+      new ProcessLocal<>(ConcurrentSkipListSet::new);
 
   private final Path file;
   private final FileChannel channel;
@@ -78,12 +80,12 @@ public final class HomeLock implements AutoCloseable {
   public static Outcome take(HomeLayout home) {
     try {
       Path file = realPath(home);
-      if (!HELD.add(file)) {
+      if (!HELD.get().add(file)) {
         return new InUse(home.home(), OptionalLong.of(ProcessHandle.current().pid()));
       }
       Optional<FileChannel> channel = lock(file);
       if (channel.isEmpty()) {
-        HELD.remove(file);
+        HELD.get().remove(file);
         return new InUse(home.home(), holder(file));
       }
       return new Taken(new HomeLock(file, channel.get()));
@@ -126,7 +128,7 @@ public final class HomeLock implements AutoCloseable {
     }
     try {
       Path file = realPath(home);
-      if (HELD.contains(file)) {
+      if (HELD.get().contains(file)) {
         return Optional.of(new InUse(home.home(), OptionalLong.of(ProcessHandle.current().pid())));
       }
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
@@ -147,7 +149,7 @@ public final class HomeLock implements AutoCloseable {
     } catch (IOException e) {
       throw new IllegalStateException("cannot release the lock " + file, e);
     }
-    HELD.remove(file);
+    HELD.get().remove(file);
   }
 
   private static Path realPath(HomeLayout home) throws IOException {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.core.ProcessLocal;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -25,8 +26,9 @@ public final class NativeLibrary {
   private static final String PREFIX = "adn-leveldb";
 
   /** The directories to try, in order. */
-  private static final List<Path> PLACES =
-      new ArrayList<>(List.of(Path.of(System.getProperty("java.io.tmpdir"))));
+  private static final ProcessLocal<List<Path>> PLACES =
+      new ProcessLocal<>(
+          () -> new ArrayList<>(List.of(Path.of(System.getProperty("java.io.tmpdir")))));
 
   private static final Supplier<Boolean> LOADED =
       Suppliers.memoize(() -> unpack(NativeLibrary::loadFrom));
@@ -43,8 +45,8 @@ public final class NativeLibrary {
     disk.list(scratch).stream()
         .filter(name -> name.startsWith(PREFIX))
         .forEach(name -> new FileTree(disk, scratch.resolve(name)).delete());
-    PLACES.remove(scratch);
-    PLACES.addFirst(scratch);
+    PLACES.get().remove(scratch);
+    PLACES.get().addFirst(scratch);
   }
 
   /**
@@ -62,7 +64,7 @@ public final class NativeLibrary {
    * @param spares existing directories to try last
    */
   public static synchronized boolean unpack(Predicate<Path> loader, Path... spares) {
-    for (Path place : Stream.concat(PLACES.stream(), Stream.of(spares)).toList()) {
+    for (Path place : Stream.concat(PLACES.get().stream(), Stream.of(spares)).toList()) {
       Optional<Path> folder = executableFolderIn(place);
       if (folder.isPresent()) {
         try {

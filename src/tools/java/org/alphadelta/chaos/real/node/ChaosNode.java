@@ -76,7 +76,11 @@ public final class ChaosNode {
     return Main.start(
         context,
         new NodeWiring(
-            faults.disk(real.disk()), real.verifier(), faults.clock(real.clock()), peers),
+            faults.disk(real.disk()),
+            real.verifier(),
+            faults.clock(real.clock()),
+            peers,
+            real.http()),
         arguments);
   }
 
