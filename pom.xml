@@ -41,7 +41,9 @@
       Older JDKs refuse the last option, hence the first. LevelDB's native code and Akka's use of Unsafe would otherwise
       print warnings into every test log on 24 and newer.
     -->
-    <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</adn.test.jvm>
+    <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${adn.test.simulator}</adn.test.jvm>
+    <!-- Sandbox.JVM_OPTIONS, and room for the compiled code of its second copy of adn. -->
+    <adn.test.simulator>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.locks=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:ReservedCodeCacheSize=240m</adn.test.simulator>
     <adn.test.heap>-Xmx1g</adn.test.heap>
     <adn.test.log>WARN</adn.test.log>
     <!-- Tests finish before the optimizing compiler pays off: it took 40 % of their processor time. -->
@@ -99,6 +101,7 @@
     <archunit.version>1.5.0</archunit.version>
     <tlatools.version>1.1.0</tlatools.version>
     <jmh.version>1.37</jmh.version>
+    <asm.version>9.9.1</asm.version>
     <playwright.version>1.58.0</playwright.version>
     <axe.version>4.10.1</axe.version>
 
@@ -533,6 +536,13 @@
       <scope>runtime</scope>
     </dependency>
 
+    <!-- Rewrites classes for the simulator. Only the tools jar uses it. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>${asm.version}</version>
+    </dependency>
+
     <!-- For `adn bench micro` alone: GPL with the Classpath Exception, and on no node's class path. -->
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -548,6 +558,11 @@
     </dependency>
 
     <!-- Tests. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-commons</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

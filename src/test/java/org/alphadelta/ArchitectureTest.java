@@ -193,7 +193,8 @@ public class ArchitectureTest {
   static final ArchRule onlyActorsUseAkka =
       noClasses()
           .that()
-          .resideOutsideOfPackages(in("actor", "serial", "swap", "app", "chaos", "bench"))
+          .resideOutsideOfPackages(
+              in("actor", "serial", "swap", "app", "harness.simulator", "chaos", "bench"))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("akka..", "scala..")

@@ -21,6 +21,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NotInMainnetBuild
 @Tag("full")
+@Simulated
 class LaggardIT {
   /**
    * Short consensus timeouts, because the stopped validator is the proposer of every fourth block.

@@ -7,7 +7,11 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.alphadelta.core.ProcessLocal;
+import org.alphadelta.harness.simulator.Simulation;
 
 /**
  * Finds free TCP ports on loopback. The ports lie below the ephemeral range, so no outgoing
@@ -23,6 +27,9 @@ public final class Ports {
    * listens on them yet.
    */
   private static final List<DatagramSocket> GIVEN = new ArrayList<>();
+
+  /** A simulated machine has only one run, which needs no reservations. */
+  private static final ProcessLocal<Set<Integer>> SIMULATED = new ProcessLocal<>(HashSet::new);
 
   private Ports() {}
 
@@ -51,6 +58,9 @@ public final class Ports {
   }
 
   private static boolean reserve(int port) {
+    if (Simulation.isActive()) {
+      return SIMULATED.get().add(port);
+    }
     try {
       return GIVEN.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
     } catch (SocketException given) {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.alphadelta.harness.simulator.SimulatedProcess;
 
 /**
  * A small shell process that stops and continues nodes, which Java cannot do. It also kills all
@@ -54,7 +55,9 @@ final class Signals implements AutoCloseable {
   }
 
   synchronized void freeze(Process process, boolean frozen) {
-    if (process.isAlive() && alive.contains(process.pid())) {
+    if (process instanceof SimulatedProcess simulated) {
+      simulated.pause(frozen);
+    } else if (process.isAlive() && alive.contains(process.pid())) {
       send((frozen ? "STOP " : "CONT ") + process.pid());
     }
   }

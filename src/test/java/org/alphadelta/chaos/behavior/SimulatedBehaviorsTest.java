@@ -13,7 +13,7 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ScenarioReader;
-import org.alphadelta.chaos.search.SimulatedRunner;
+import org.alphadelta.chaos.search.EngineRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,7 +40,7 @@ class SimulatedBehaviorsTest {
   }
 
   private Result run(String text) {
-    return SimulatedRunner.of(Behaviors.consensus(), List::of)
+    return EngineRunner.of(Behaviors.consensus(), List::of)
         .run(
             ScenarioReader.read("test", SMALL + text, CATALOG),
             entry -> events.add(entry.event()),

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests progress, a scenario's expectations, and the reasons for the verdict unknown. */
 class ExpectationsTest {
-  private final HandMadeRun run = new HandMadeRun(Mode.SIM, "v4");
+  private final HandMadeRun run = new HandMadeRun(Mode.ENGINE, "v4");
 
   private static Scenario.Expectations sometimes(String situation) {
     return new Scenario.Expectations(
@@ -43,7 +43,7 @@ class ExpectationsTest {
   })
   void aTimeLimitIsAViolationOnlyIfASoundAndQuietNetworkStalled(
       String byzantine, long idleMillis, boolean faultIsOn, Verdict verdict) {
-    HandMadeRun slow = new HandMadeRun(Mode.SIM, byzantine.split(" "));
+    HandMadeRun slow = new HandMadeRun(Mode.ENGINE, byzantine.split(" "));
     slow.add(new Event.RuleStarted("drop"));
     slow.pass(60_000);
     if (!faultIsOn) {
@@ -111,7 +111,7 @@ class ExpectationsTest {
   @CsvSource({"v4, 7, 3, VALID", "v4, 8, 3, INVALID", "v4, 7, 4, INVALID", "v3 v4, 9, 9, UNKNOWN"})
   void roundsCountFromTheStartOfTheCalmPeriod(
       String byzantine, int first, int second, Verdict verdict) {
-    HandMadeRun slow = new HandMadeRun(Mode.SIM, byzantine.split(" "));
+    HandMadeRun slow = new HandMadeRun(Mode.ENGINE, byzantine.split(" "));
     slow.expecting(
         new Scenario.Expectations(List.of(), List.of(), OptionalInt.of(4), Optional.empty()));
     slow.votes(ALPHA, prevote(1, 3), null, "v1");

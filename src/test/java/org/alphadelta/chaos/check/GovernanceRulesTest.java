@@ -28,7 +28,7 @@ class GovernanceRulesTest {
   private static final Hash ID =
       TERMS.id(HandMadeRun.SOURCE.alpha().header().chain(), HandMadeRun.key("v1"), 0);
 
-  private final HandMadeRun run = new HandMadeRun(Mode.SIM, "v3");
+  private final HandMadeRun run = new HandMadeRun(Mode.ENGINE, "v3");
   private long height;
 
   private void block(SignedTransaction... transactions) {

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that each property can fail, with histories that correct nodes never produce. */
 class SafetyPropertiesTest {
-  private final HandMadeRun run = new HandMadeRun(Mode.SIM, "v4");
+  private final HandMadeRun run = new HandMadeRun(Mode.ENGINE, "v4");
   private final HandMadeRun real = new HandMadeRun(Mode.REAL, "v4");
 
   @Test
@@ -57,7 +57,7 @@ class SafetyPropertiesTest {
 
   @Test
   void aForkNamesBothEquivocators() {
-    HandMadeRun fork = new HandMadeRun(Mode.SIM, "v3", "v4");
+    HandMadeRun fork = new HandMadeRun(Mode.ENGINE, "v3", "v4");
     Block one = fork.next(ALPHA);
     fork.store(ALPHA, fork.certify(ALPHA, one, 0, "v1", "v3", "v4"), "v1");
     fork.store(

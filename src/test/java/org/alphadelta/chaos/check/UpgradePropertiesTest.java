@@ -36,7 +36,7 @@ class UpgradePropertiesTest {
   private static final Hash STAYERS = HandMadeRun.committee("v4").hash();
   private static final String[] EVERYBODY = {"v1", "v2", "v3", "v4"};
 
-  private final HandMadeRun run = new HandMadeRun(Mode.SIM, "v2");
+  private final HandMadeRun run = new HandMadeRun(Mode.ENGINE, "v2");
   private long deltaHeight;
   private long anchored;
 

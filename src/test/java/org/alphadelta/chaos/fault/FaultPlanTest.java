@@ -88,7 +88,7 @@ class FaultPlanTest implements Scheduler, Machines {
         Stream.of("v1", "v2", "v3", "v4")
             .map(name -> new Roster.Node(name, Roster.Part.GOVERNOR, key(name), false))
             .toList();
-    history.record(new Event.RunStarted(Mode.SIM, new Roster(nodes)));
+    history.record(new Event.RunStarted(Mode.ENGINE, new Roster(nodes)));
     plan.begin();
     return plan;
   }

@@ -162,20 +162,20 @@ class ChaosRunTest {
             note -> {});
     RunDirectory files = new RunDirectory(directory);
 
-    assertThat(runner.run(tiny(), Mode.SIM, files).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(runner.run(tiny(), Mode.ENGINE, files).verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(Files.readAllLines(files.history()).getLast()).contains("run-ended", "interrupted");
     assertThat(files.report()).isRegularFile();
   }
 
   @Test
   void differentVerdictsInTheTwoModesAreAFailure() {
-    Outcome valid = outcome(Mode.SIM, Verdict.VALID);
+    Outcome valid = outcome(Mode.ENGINE, Verdict.VALID);
     List<Outcome> differing = List.of(valid, outcome(Mode.REAL, Verdict.UNKNOWN));
 
     assertThat(Batch.disagreements(differing)).hasSize(1);
     assertThat(Batch.exitCode(differing)).isEqualTo(ExitCode.NO);
     assertThat(Batch.exitCode(List.of(valid, outcome(Mode.REAL, Verdict.VALID)))).isZero();
-    assertThat(Batch.exitCode(List.of(valid, outcome(Mode.SIM, Verdict.UNKNOWN))))
+    assertThat(Batch.exitCode(List.of(valid, outcome(Mode.ENGINE, Verdict.UNKNOWN))))
         .isEqualTo(ExitCode.CANNOT_TELL);
   }
 
@@ -185,7 +185,7 @@ class ChaosRunTest {
     Outcome run =
         new Outcome(
             tiny(),
-            Mode.SIM,
+            Mode.ENGINE,
             new Result(Verdict.VALID, "", List.of(idle), List.of()),
             Optional.empty(),
             "");

@@ -31,7 +31,7 @@ class ShippedScenariosTest {
 
   static List<String> simulated() {
     return ScenarioSource.SHIPPED.stream()
-        .filter(name -> CATALOG.modes(read(name)).contains(Mode.SIM))
+        .filter(name -> CATALOG.modes(read(name)).contains(Mode.ENGINE))
         .toList();
   }
 
@@ -49,7 +49,7 @@ class ShippedScenariosTest {
       Scenario scenario =
           CATALOG.read(
               ScenarioSource.shipped(name),
-              Set.of(SIMULATED_ONLY.contains(name) ? Mode.SIM : Mode.REAL));
+              Set.of(SIMULATED_ONLY.contains(name) ? Mode.ENGINE : Mode.REAL));
 
       assertThat(scenario.about()).as(name).isNotEmpty();
       assertThat(ScenarioSource.shipped(name).text()).contains("# Look for: ");
@@ -62,7 +62,7 @@ class ShippedScenariosTest {
   @MethodSource("simulated")
   @Tag("campaign")
   void theSimulatorGivesThePromisedVerdict(String name) {
-    Result result = CATALOG.simulator().run(read(name), entry -> {}, () -> false);
+    Result result = CATALOG.engine().run(read(name), entry -> {}, () -> false);
 
     assertThat(result.verdict()).as(result.summary()).isEqualTo(expected(name));
   }

@@ -68,7 +68,7 @@ class ScenarioReaderTest {
 
   private static CatalogEntry entry(String name, Category category, Set<Need> needs) {
     List<Parameter> sides = List.of(Parameter.optional("sides", Parameter.Type.SIDES, ""));
-    return new CatalogEntry(name, category, "", "", CatalogEntry.BOTH, sides, needs);
+    return new CatalogEntry(name, category, "", "", CatalogEntry.EVERYWHERE, sides, needs);
   }
 
   private static Scenario read(String text) {
@@ -79,7 +79,7 @@ class ScenarioReaderTest {
     OperatorError error =
         catchThrowableOfType(
             OperatorError.class,
-            () -> ScenarioReader.read("a.conf", text, catalog(), CatalogEntry.BOTH));
+            () -> ScenarioReader.read("a.conf", text, catalog(), CatalogEntry.EVERYWHERE));
     assertThat(error).isNotNull();
     assertThat(error.exitCode()).isEqualTo(ExitCode.USAGE);
     return error.lines();

@@ -53,7 +53,7 @@ public enum BugHunt implements Function<long[], List<Object>> {
 
   @Override
   public List<Object> apply(long[] arguments) {
-    Runner runner = ChaosCatalog.builtIn().simulator();
+    Runner runner = ChaosCatalog.builtIn().engine();
     ScenarioGenerator generator =
         new ScenarioGenerator(ChaosCatalog.builtIn().behaviors().entries());
     Optional<Failure> found = Optional.empty();

@@ -91,7 +91,7 @@ class CampaignTest {
             calm { height = 20, at-latest = 60s }
             end { height = 21, at-most = 600s }
             """);
-    Runner simulator = ChaosCatalog.builtIn().simulator();
+    Runner simulator = ChaosCatalog.builtIn().engine();
     for (long seed = 1; seed <= 5; seed++) {
       assertThat(simulator.run(scenario.withSeed(seed), entry -> {}, () -> false).violated())
           .isEmpty();
@@ -117,7 +117,7 @@ class CampaignTest {
             calm { height = 8, at-latest = 60s }
             end { height = 9, at-most = 400s }
             """);
-    Runner simulator = ChaosCatalog.builtIn().simulator();
+    Runner simulator = ChaosCatalog.builtIn().engine();
     for (long seed = 1; seed <= SEEDS; seed++) {
       assertThat(simulator.run(scenario.withSeed(seed), entry -> {}, () -> false).violated())
           .as("seed " + seed)

@@ -78,7 +78,7 @@ class ChangesTest {
     List<Event> events = new ArrayList<>();
     Result result =
         ChaosCatalog.builtIn()
-            .simulator()
+            .engine()
             .run(
                 read(
                     """
@@ -114,7 +114,7 @@ class ChangesTest {
   void theHonestValidatorsWithstand(String file) throws IOException {
     String text =
         Resources.toString(Resources.getResource(ChangesTest.class, file), StandardCharsets.UTF_8);
-    Result result = ChaosCatalog.builtIn().simulator().run(read(text), entry -> {}, () -> false);
+    Result result = ChaosCatalog.builtIn().engine().run(read(text), entry -> {}, () -> false);
     assertThat(result.verdict()).as(result.summary()).isEqualTo(Verdict.VALID);
   }
 }

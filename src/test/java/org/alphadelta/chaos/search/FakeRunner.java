@@ -44,7 +44,7 @@ record FakeRunner(Function<Scenario, Optional<String>> violation) implements Run
                     CatalogEntry.Category.BEHAVIOUR,
                     "",
                     "",
-                    CatalogEntry.BOTH,
+                    CatalogEntry.EVERYWHERE,
                     List.of(),
                     Set.of()))
         .toList();

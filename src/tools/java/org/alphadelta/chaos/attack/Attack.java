@@ -12,7 +12,6 @@ import org.alphadelta.wire.PeerMessage;
 
 /** A behaviour of this package, with its entry in the catalogue. */
 abstract class Attack extends BuiltIn {
-  static final Set<Mode> REAL = Set.of(Mode.REAL);
 
   private final String name;
   private final Set<Mode> runsOn;

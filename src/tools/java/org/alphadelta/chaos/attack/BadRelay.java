@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.Bytes;
@@ -39,7 +40,7 @@ final class BadRelay extends Attack {
         "bad-relay",
         "As a validator or sentry, offers a route to every validator, and disturbs the tunnels that it gets.",
         "The validators close those tunnels, take another relay, and keep deciding.",
-        REAL,
+        CatalogEntry.ON_NODES,
         Need.SENTRIES,
         Need.LIFE);
   }

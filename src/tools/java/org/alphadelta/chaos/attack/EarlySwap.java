@@ -42,7 +42,7 @@ final class EarlySwap extends Attack {
         "early-swap",
         "Announces before the activation height that the upgrade takes effect now, signs for the new Alpha, and offers a forged upgrade certificate.",
         "No honest node leaves the old chains or starts the new ones before the activation block is final.",
-        CatalogEntry.BOTH,
+        CatalogEntry.EVERYWHERE,
         Need.MEMBER,
         Need.UPGRADE);
   }

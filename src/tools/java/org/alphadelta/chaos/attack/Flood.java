@@ -17,6 +17,7 @@ import org.alphadelta.chaos.flood.Victim;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.PublicKey;
@@ -45,7 +46,7 @@ final class Flood extends Attack {
         entry.name(),
         entry.description(),
         entry.mustHold(),
-        REAL,
+        Set.of(Mode.REAL),
         entry.needs().toArray(Need[]::new));
     this.kind = kind;
   }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Signer;
@@ -31,7 +32,7 @@ final class ForgedSnapshot extends Attack {
         Attacks.FORGED_SNAPSHOT,
         "Offers a joiner a snapshot from far ahead in which all accounts are gone, with a certificate that only it has signed.",
         "The joiner starts only from certified state.",
-        REAL,
+        CatalogEntry.ON_NODES,
         Need.JOINER);
   }
 

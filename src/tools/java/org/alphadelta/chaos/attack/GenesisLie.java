@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -34,7 +35,7 @@ abstract class GenesisLie extends Attack {
   private Optional<Forgery> last = Optional.empty();
 
   private GenesisLie(String name, String description) {
-    super(name, description, RIGHT_OR_NONE, REAL, Need.JOINER);
+    super(name, description, RIGHT_OR_NONE, CatalogEntry.ON_NODES, Need.JOINER);
   }
 
   /** Returns the pair that this joiner is shown instead of the real one. */

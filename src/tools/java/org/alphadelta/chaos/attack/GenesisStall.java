@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.wire.GenesisMessage;
@@ -17,7 +18,7 @@ abstract class GenesisStall extends Attack {
         name,
         description,
         "The joiner turns to other peers and gets the right genesis.",
-        REAL,
+        CatalogEntry.ON_NODES,
         Need.JOINER);
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
@@ -26,7 +27,7 @@ abstract class GovernanceAttack extends Attack {
 
   GovernanceAttack(
       Standing.Source source, String name, String description, String mustHold, Need... needs) {
-    super(name, description, mustHold, REAL, needs);
+    super(name, description, mustHold, CatalogEntry.ON_NODES, needs);
     this.source = source;
   }
 

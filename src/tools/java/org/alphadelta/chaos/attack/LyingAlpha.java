@@ -32,7 +32,7 @@ final class LyingAlpha extends Attack {
         "lying-alpha",
         "Claims that Alpha is far ahead. As a validator, it also proposes Delta's first block before the gate, and Delta blocks that refer to an Alpha block that does not exist.",
         "Delta starts only when Alpha has really reached the gate, and refers only to final Alpha blocks.",
-        CatalogEntry.BOTH);
+        CatalogEntry.EVERYWHERE);
   }
 
   @Override

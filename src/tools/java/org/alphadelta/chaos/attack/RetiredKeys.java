@@ -12,6 +12,7 @@ import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -47,7 +48,7 @@ final class RetiredKeys extends Attack {
         Rule.RETIRED_KEYS,
         "Steals every key that leaves a chain, and goes on voting and proposing with it there. With a quorum of an earlier committee, it shows joiners a second history and a forged upgrade.",
         "The keys count for nothing and stop nobody, and a joiner with a recent pin gets the true chains.",
-        REAL,
+        CatalogEntry.ON_NODES,
         Need.LIFE);
     this.stolen = stolen;
   }

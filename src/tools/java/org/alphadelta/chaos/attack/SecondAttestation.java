@@ -9,6 +9,7 @@ import java.util.Set;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -38,7 +39,7 @@ final class SecondAttestation extends Attack {
         "double-attestation",
         "Attests a second genesis for the running network to all its peers.",
         "The true attestation still counts, and the nodes keep both as evidence and pass them on.",
-        REAL,
+        CatalogEntry.ON_NODES,
         Need.GOVERNOR);
   }
 

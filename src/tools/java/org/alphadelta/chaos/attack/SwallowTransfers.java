@@ -5,6 +5,7 @@ import org.alphadelta.chaos.behavior.BuiltIn;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.history.MessageKind;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
 
 /** A member that censors the transfers for which an observer has chosen it as the entry. */
@@ -18,7 +19,7 @@ final class SwallowTransfers extends BuiltIn {
   /** The simulator's mempool is a model that sends to every peer. */
   @Override
   public Set<Mode> runsOn() {
-    return Set.of(Mode.REAL);
+    return CatalogEntry.ON_NODES;
   }
 
   @Override

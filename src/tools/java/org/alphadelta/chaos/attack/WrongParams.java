@@ -2,6 +2,7 @@ package org.alphadelta.chaos.attack;
 
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -16,7 +17,7 @@ final class WrongParams extends Attack {
         "wrong-params",
         "Answers requests for a proposal's parameter files with other valid parameters.",
         "No node uses a file that does not match its content id, so all compute the proposed genesis.",
-        REAL,
+        CatalogEntry.ON_NODES,
         Need.UPGRADE);
   }
 

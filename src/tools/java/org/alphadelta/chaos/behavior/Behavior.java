@@ -59,7 +59,7 @@ public interface Behavior {
    * Returns the modes in which the behaviour works. One with threads or sockets is not simulated.
    */
   default Set<Mode> runsOn() {
-    return CatalogEntry.BOTH;
+    return CatalogEntry.EVERYWHERE;
   }
 
   /** Returns what a scenario must contain, so that the behaviour can act. */

@@ -42,7 +42,7 @@ abstract class KeyAttacks extends BuiltIn {
 
   @Override
   public Set<Mode> runsOn() {
-    return Set.of(Mode.SIM);
+    return Set.of(Mode.ENGINE);
   }
 
   static final class DepartedKey extends KeyAttacks {

@@ -143,7 +143,7 @@ public final class Checker implements Consumer<Entry> {
         category,
         property.description(),
         "",
-        CatalogEntry.BOTH,
+        CatalogEntry.EVERYWHERE,
         List.of(),
         Set.of());
   }

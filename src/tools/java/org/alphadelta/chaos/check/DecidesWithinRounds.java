@@ -88,7 +88,7 @@ final class DecidesWithinRounds extends NamedProperty {
           && !run.isDamaged(node)
           && (!open.contains(new Copy(node, chain.name()))
               // A real process needs much longer to catch up than its rounds take.
-              || (!run.isSimulated() && lags(node, chain, run))
+              || (!run.isEngineOnly() && lags(node, chain, run))
               || (chain.name().kind() == ChainKind.DELTA
                   && lags(node, run.alphaOf(chain.name()), run)))) {
         return true;

@@ -25,8 +25,8 @@ final class DeltaGated extends NamedProperty {
     String node = sighting.shownBy().get();
     ObservedChain alpha = run.alphaOf(sighting.chain());
     // A real node's blocks are reported late, but the votes that decide them are not.
-    long reached = run.isSimulated() ? alpha.stored(node) : alpha.frontier();
-    boolean visible = run.isSimulated() || (run.hasMessages() && alpha.founders().size() > 1);
+    long reached = run.isEngineOnly() ? alpha.stored(node) : alpha.frontier();
+    boolean visible = run.isEngineOnly() || (run.hasMessages() && alpha.founders().size() > 1);
     long gate = gate(sighting.chain(), run);
     findings.checked();
     if (visible && reached < gate && !run.isDamaged(node)) {

@@ -72,7 +72,7 @@ final class FinalIsKept extends NamedProperty {
     long height = stored.block().block().height();
     long before = heights.getOrDefault(copy, 0L);
     heights.put(copy, height);
-    if (run.isSimulated() && height != before + 1) {
+    if (run.isEngineOnly() && height != before + 1) {
       String clause =
           "stored " + FindingPhrases.at(copy.chain(), height) + " after height " + before;
       findings.blame(copy.node(), copy.chain(), height, clause);
@@ -92,7 +92,7 @@ final class FinalIsKept extends NamedProperty {
   private void opened(Event.ChainOpened opened, RunFacts run, PropertyFindings findings) {
     String node = opened.node();
     Copy copy = new Copy(node, opened.chain());
-    long had = (run.isSimulated() ? heights : heightsAtStop).getOrDefault(copy, 0L);
+    long had = (run.isEngineOnly() ? heights : heightsAtStop).getOrDefault(copy, 0L);
     heights.put(copy, opened.height());
     if (rebuilt.remove(copy) || run.isDamaged(node)) {
       return;
@@ -140,7 +140,7 @@ final class FinalIsKept extends NamedProperty {
   /** A real run may end between a client's answer and the report of its block. */
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (run.isSimulated() && run.ranItsCourse()) {
+    if (run.isEngineOnly() && run.ranItsCourse()) {
       promises.forEach(
           promise -> broken(promise, "no honest node has stored that block", findings));
     }

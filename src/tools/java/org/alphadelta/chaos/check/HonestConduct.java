@@ -37,7 +37,7 @@ final class HonestConduct extends NamedProperty {
         chain,
         any ->
             new ConductRules(
-                run.chain(chain).votes(), Proposers.ROTATING, run.isSimulated(), run::identity));
+                run.chain(chain).votes(), Proposers.ROTATING, run.isEngineOnly(), run::identity));
   }
 
   @Override
@@ -87,7 +87,7 @@ final class HonestConduct extends NamedProperty {
   private void delivered(Transmission delivered, RunFacts run) {
     if (delivered.message() instanceof PeerMessage.ConsensusFrame frame
         && frame.message() instanceof ConsensusMessage.HeightAnswer answer
-        && run.isSimulated()
+        && run.isEngineOnly()
         && run.isHonest(delivered.to())) {
       ValidatorHistory history =
           of(ChainName.of(delivered.pair(), frame.chain()), run).history(key(delivered.to(), run));
@@ -119,7 +119,7 @@ final class HonestConduct extends NamedProperty {
     List<String> complaints = of(sighting.chain(), run).signed(sighting.message(), committee);
     if (sighting.height() <= chain.height() + 1) {
       complaints.forEach(why -> report(sighting, why, findings));
-    } else if (run.isSimulated()
+    } else if (run.isEngineOnly()
         && sighting.height() > chain.stored(sighting.shownBy().get()) + 1) {
       report(sighting, "no honest node has stored the height before", findings);
     } else if (!complaints.isEmpty()) {
@@ -129,7 +129,7 @@ final class HonestConduct extends NamedProperty {
 
   /** The votes and proposals of a member's flood may justify a signature, and are not recorded. */
   private static boolean hasUnseenVotes(RunFacts run) {
-    return !run.isSimulated()
+    return !run.isEngineOnly()
         && run.scenario().rules().stream()
             .filter(Rule::isFlood)
             .flatMap(rule -> rule.actor().stream())

@@ -34,7 +34,7 @@ final class MinBlockInterval extends NamedProperty {
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(block.chain());
-    if (run.isSimulated()
+    if (run.isEngineOnly()
         && least(chain) > 0
         && block.height() > 1
         && run.isSound(block.committee())) {
@@ -51,7 +51,7 @@ final class MinBlockInterval extends NamedProperty {
   @Override
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(sighting.chain());
-    if (run.isSimulated()
+    if (run.isEngineOnly()
         || least(chain) == 0
         || sighting.message().position().step() != SigningStep.PRECOMMIT) {
       return;

@@ -17,7 +17,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
       findings.checked();
       check(recorded, run, findings);
     } else if (event instanceof Event.PeerDisconnected(String node, String peer, String reason)
-        && run.isSimulated()
+        && run.isEngineOnly()
         && run.isHonest(node)) {
       findings.checked();
       if (run.isHonest(peer)

@@ -40,7 +40,7 @@ final class OneDecisionPerProposal extends NamedProperty.GapTolerant {
           .map(Proposal::status)
           // A real node's decision may be reported before its block.
           .filter(
-              status -> status != ProposalStatus.OPEN || (run.isSimulated() && run.ranItsCourse()))
+              status -> status != ProposalStatus.OPEN || (run.isEngineOnly() && run.ranItsCourse()))
           .filter(status -> (status == ProposalStatus.APPROVED) != decided.approved())
           .forEach(
               status ->

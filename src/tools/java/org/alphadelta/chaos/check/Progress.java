@@ -192,7 +192,7 @@ final class Progress extends NamedProperty {
   }
 
   private long patienceMillis(RunFacts run) {
-    return (run.isSimulated() ? PATIENCE_MILLIS : 2 * PATIENCE_MILLIS)
+    return (run.isEngineOnly() ? PATIENCE_MILLIS : 2 * PATIENCE_MILLIS)
         + PATIENCE_PER_ROUND_MILLIS * roundWhenQuiet
         + PATIENCE_BLOCK_INTERVALS * run.scenario().network().blockInterval().toMillis();
   }

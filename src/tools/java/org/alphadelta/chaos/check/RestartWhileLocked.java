@@ -22,7 +22,7 @@ final class RestartWhileLocked extends Situation {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.RuleStarted(String id) && !run.isSimulated()) {
+    if (event instanceof Event.RuleStarted(String id) && !run.isEngineOnly()) {
       run.scenario().faults().stream()
           .filter(fault -> fault.id().equals(id) && fault.does().equals("kill"))
           .flatMap(fault -> fault.node().stream())

@@ -90,8 +90,8 @@ public final class RunFacts {
    * Returns whether the run is simulated. Only then does the history have every signature, and
    * every event at its true time. Real nodes report their blocks and steps late.
    */
-  public boolean isSimulated() {
-    return mode == Mode.SIM;
+  public boolean isEngineOnly() {
+    return mode == Mode.ENGINE;
   }
 
   /** Returns whether the history has the messages between the nodes, which only relays see. */
@@ -117,7 +117,7 @@ public final class RunFacts {
         .orElse(
             alpha.frontier() < activation
                 && alpha.replay().firstWaiting().isEmpty()
-                && (isSimulated()
+                && (isEngineOnly()
                     || isFinished()
                     || (hasMessages() && alpha.lastBeforeSplit().size() > 1)));
   }
@@ -139,7 +139,7 @@ public final class RunFacts {
    * the last message.
    */
   long workingMillisSince(long sinceMillis) {
-    if (isSimulated()) {
+    if (isEngineOnly()) {
       return millis - sinceMillis;
     }
     return starting.isEmpty() ? lastSentMillis - Math.max(sinceMillis, lastReadyMillis) : 0;
@@ -292,7 +292,8 @@ public final class RunFacts {
       case Event.CalmStarted e -> calmSinceMillis = OptionalLong.of(millis);
       case Event.RunStarted e -> begin(e);
       case Event.KeyAdded e -> enrol(roster.after(e));
-      case Event.NodeRebuilt e when !isSimulated() -> chains().forEach(one -> one.forget(e.node()));
+      case Event.NodeRebuilt e when !isEngineOnly() ->
+          chains().forEach(one -> one.forget(e.node()));
       case Event.HealthReported e when !hasMessages() -> heardFrom(e.node());
       case Event.GenesisCreated e -> create(e);
       case Event.RunEnded e -> end = Optional.of(e.cause());
@@ -402,7 +403,7 @@ public final class RunFacts {
     lastSent = null;
     ObservedChain chain = chain(opened.chain());
     // A real node's later blocks may be reported before the height at which it started.
-    boolean exact = isSimulated() || isDamaged(opened.node());
+    boolean exact = isEngineOnly() || isDamaged(opened.node());
     chain.nodeIsAt(
         opened.node(),
         exact ? opened.height() : Math.max(opened.height(), chain.stored(opened.node())));

@@ -194,7 +194,7 @@ final class SplitRules extends NamedProperty {
           "The run ended at height %s, before the upgrade's activation height %s; raise end.height."
               .formatted(alphaSeen, run.activation(pair)));
     }
-    if (stayers.isPresent() && run.isSimulated()) {
+    if (stayers.isPresent() && run.isEngineOnly()) {
       checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activation(pair), run, findings);
       closing.ifPresent(last -> checkLeavers(delta, last, run, findings));
     }

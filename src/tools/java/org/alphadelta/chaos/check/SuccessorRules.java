@@ -51,7 +51,7 @@ final class SuccessorRules extends NamedProperty {
       findings.blame(node, sighting, signed + ", but is not in its committee");
     } else if (run.lacksApproval(sighting.chain().pair())) {
       findings.blame(node, sighting, signed + " without an approved upgrade");
-    } else if (run.isSimulated() && !hasLeft(node, run)) {
+    } else if (run.isEngineOnly() && !hasLeft(node, run)) {
       findings.blame(node, sighting, signed + " before it left the old chains");
     }
   }

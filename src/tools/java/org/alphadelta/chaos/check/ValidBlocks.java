@@ -98,7 +98,7 @@ final class ValidBlocks extends NamedProperty {
               + " was not executed, because no honest node reported the block whose accounts it inherits.");
     } else if (block.height() > chain.height() + 1) {
       findings.unknown(subject + " was not executed, because no honest node reported its parent.");
-    } else if (run.isSimulated() && run.ranItsCourse()) {
+    } else if (run.isEngineOnly() && run.ranItsCourse()) {
       findings.violation(
           chain.name(),
           block.height(),

@@ -47,12 +47,14 @@ public final class ChaosRunCommand extends ChaosCommand {
   /** The values of {@code --on}. */
   enum Where implements Labeled {
     SIM,
+    ENGINE,
     REAL,
     BOTH;
 
     List<Mode> modes() {
       return switch (this) {
         case SIM -> List.of(Mode.SIM);
+        case ENGINE -> List.of(Mode.ENGINE);
         case REAL -> List.of(Mode.REAL);
         case BOTH -> List.of(Mode.SIM, Mode.REAL);
       };
@@ -74,10 +76,10 @@ public final class ChaosRunCommand extends ChaosCommand {
 
   @Option(
       names = "--on",
-      paramLabel = "sim|real|both",
+      paramLabel = "sim|engine|real|both",
       description =
-          "The simulator, real processes on this machine, or both (default: sim). With both, "
-              + "different verdicts are a failure.")
+          "Whole nodes in the simulator, only their consensus engines, or real processes (default: sim). "
+              + "A scenario that needs the engine simulator gets it. With both, which is sim and real, different verdicts are a failure.")
   private Where where = Where.SIM;
 
   @Option(
@@ -107,7 +109,7 @@ public final class ChaosRunCommand extends ChaosCommand {
   public Integer call() throws IOException {
     require(runs >= 1 && runs <= MAX_RUNS, "--runs must be from 1 to " + MAX_RUNS + ".");
     ChaosCatalog catalog = catalog();
-    List<Job> jobs = jobs(scenarios(catalog));
+    List<Job> jobs = jobs(catalog);
     RunDirectory directory = RunDirectory.create(out, jobs.getFirst().scenario().name());
     try (Interruption interruption = new Interruption();
         RunProgress progress = new RunProgress(progressLine())) {
@@ -125,7 +127,7 @@ public final class ChaosRunCommand extends ChaosCommand {
           break;
         }
         if (!noShrink
-            && run.mode() == Mode.SIM
+            && run.mode() != Mode.REAL
             && run.verdict() == Verdict.INVALID
             && batch.countLike(run) == 1) {
           shrink(run, runner, progress);
@@ -138,29 +140,25 @@ public final class ChaosRunCommand extends ChaosCommand {
   }
 
   /** Reads all scenarios before any runs, and reports the errors of all files at once. */
-  private List<Scenario> scenarios(ChaosCatalog catalog) {
-    List<Scenario> scenarios = new ArrayList<>();
+  private List<Job> jobs(ChaosCatalog catalog) {
+    List<Job> jobs = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (String name : names) {
       try {
-        scenarios.add(catalog.read(ScenarioSource.find(name), Set.copyOf(where.modes())));
+        ScenarioSource source = ScenarioSource.find(name);
+        List<Mode> modes =
+            where.modes().stream().map(mode -> catalog.choose(source, mode)).toList();
+        Scenario scenario = catalog.read(source, Set.copyOf(modes));
+        for (int i = 0; i < runs; i++) {
+          Scenario seeded = scenario.withSeed(seed.orElse(scenario.seed()) + i);
+          modes.forEach(mode -> jobs.add(new Job(seeded, mode)));
+        }
       } catch (OperatorError e) {
         problems.addAll(e.lines());
       }
     }
     if (!problems.isEmpty()) {
       throw new OperatorError(ExitCode.USAGE, problems);
-    }
-    return scenarios;
-  }
-
-  private List<Job> jobs(List<Scenario> scenarios) {
-    List<Job> jobs = new ArrayList<>();
-    for (Scenario scenario : scenarios) {
-      for (int i = 0; i < runs; i++) {
-        Scenario seeded = scenario.withSeed(seed.orElse(scenario.seed()) + i);
-        where.modes().forEach(mode -> jobs.add(new Job(seeded, mode)));
-      }
     }
     return jobs;
   }

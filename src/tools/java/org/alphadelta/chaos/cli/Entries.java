@@ -62,8 +62,9 @@ final class Entries {
   }
 
   static String where(Set<Mode> modes) {
-    if (modes.contains(Mode.SIM)) {
-      return "in the simulator" + (modes.contains(Mode.REAL) ? " and on real processes" : " only");
+    if (modes.contains(Mode.SIM) || modes.contains(Mode.ENGINE)) {
+      return (modes.contains(Mode.SIM) ? "in the simulator" : "in the engine simulator")
+          + (modes.contains(Mode.REAL) ? " and on real processes" : " only");
     }
     return modes.isEmpty() ? "in neither mode" : "on real processes only";
   }

@@ -121,11 +121,11 @@ public final class ExploreCommand extends SearchCommand {
 
   private int simulate(ChaosCatalog catalog, Duration limit) throws IOException {
     Optional<Scenario> given =
-        name.map(file -> catalog.read(ScenarioSource.find(file), Set.of(Mode.SIM)));
+        name.map(file -> catalog.read(ScenarioSource.find(file), Set.of(Mode.ENGINE)));
     checkOut();
     Explorer explorer =
         new Explorer(
-            catalog.simulator(), new ScenarioGenerator(catalog.behaviors().entries()), given, seed);
+            catalog.engine(), new ScenarioGenerator(catalog.behaviors().entries()), given, seed);
     try (Interruption interruption = new Interruption()) {
       say(
           "Exploring for %s with seed %s. Ctrl-C ends the search."
@@ -163,7 +163,7 @@ public final class ExploreCommand extends SearchCommand {
     json.put("verdict", verdict.label())
         .put("summary", summary)
         .putNull("scenario")
-        .put("mode", Mode.SIM.label())
+        .put("mode", Mode.ENGINE.label())
         .putNull("seed");
     List.of("culprits", "properties", "operations", "rules").forEach(json::putArray);
     json.putObject("fired");

@@ -114,8 +114,8 @@ public final class ReplayCommand extends ChaosCommand {
       progress.erase();
       ObjectNode json = run.json().putNull(IDENTICAL);
       boolean differs =
-          mode == Mode.SIM && Files.mismatch(stored.history(), directory.history()) >= 0;
-      if (mode == Mode.SIM) {
+          mode != Mode.REAL && Files.mismatch(stored.history(), directory.history()) >= 0;
+      if (mode != Mode.REAL) {
         json.put(IDENTICAL, !differs);
       }
       List<String> lines = new ArrayList<>(ResultText.lines(json));

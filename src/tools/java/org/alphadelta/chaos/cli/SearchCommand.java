@@ -71,7 +71,7 @@ abstract class SearchCommand extends ChaosCommand {
     Shrinker.Shrunk shrunk;
     try (ProgressLine progress = progressLine()) {
       progress.busy("Shrinking");
-      shrunk = Shrinker.shrink(found, catalog.simulator(), timeUp);
+      shrunk = Shrinker.shrink(found, catalog.engine(), timeUp);
     }
     Scenario smallest = shrunk.smallest().scenario();
     String cut = " The search was cut short, so 'adn chaos shrink' may get further.";
@@ -84,7 +84,7 @@ abstract class SearchCommand extends ChaosCommand {
     Files.writeString(
         directory.path().resolve("unshrunk.conf"), ScenarioWriter.write(found.scenario()));
     return ScenarioRunner.of(catalog)
-        .run(smallest, Mode.SIM, directory)
+        .run(smallest, Mode.ENGINE, directory)
         .json()
         .put("smallest_text", text);
   }

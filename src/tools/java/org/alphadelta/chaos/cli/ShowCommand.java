@@ -97,13 +97,16 @@ public final class ShowCommand extends ChaosCommand {
     Scenario scenario = catalog.read(source, Set.of());
     Set<Mode> modes = catalog.modes(scenario);
     if (modes.isEmpty()) {
-      catalog.read(source, CatalogEntry.BOTH);
+      catalog.read(source, CatalogEntry.EVERYWHERE);
     }
     List<String> explanation = Explanation.of(scenario, catalog.names());
     ObjectNode json = Entries.json(scenario, modes).put("text", source.text());
     explanation.stream().map(String::strip).forEach(json.putArray("explanation")::add);
     List<String> run = new ArrayList<>(List.of("run", source.name()));
-    run.addAll(modes.contains(Mode.SIM) ? List.of() : List.of("--on", "real"));
+    run.addAll(
+        modes.contains(Mode.SIM) || modes.contains(Mode.ENGINE)
+            ? List.of()
+            : List.of("--on", "real"));
     List<String> lines = new ArrayList<>();
     lines.add(source.name() + " has no errors. It runs " + Entries.where(modes) + ".");
     lines.add("");

@@ -78,12 +78,12 @@ public final class ShrinkCommand extends SearchCommand {
     if (reader.apply(Set.of()).isLife()) {
       return shrinkLife(reader.apply(Set.of(Mode.REAL)), stored, catalog);
     }
-    Scenario scenario = reader.apply(Set.of(Mode.SIM));
+    Scenario scenario = reader.apply(Set.of(Mode.ENGINE));
     List<String> violated = stored.map(ShrinkCommand::violated).orElse(List.of());
     checkOut();
     try (Interruption interruption = new Interruption()) {
       BooleanSupplier cancelled = Shrinker.after(limit.orElse(Shrinker.TIME_LIMIT), interruption);
-      Failure found = reproduce(scenario, catalog.simulator(), violated, cancelled);
+      Failure found = reproduce(scenario, catalog.engine(), violated, cancelled);
       ObjectNode json = shrinkAndRecord(found, catalog, cancelled);
       print(lines(json), json);
       return ExitCode.DONE;

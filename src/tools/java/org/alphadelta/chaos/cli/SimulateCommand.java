@@ -168,7 +168,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
     if (record) {
       Scenario scenario = campaign.scenario(failed.seed());
       RunDirectory directory = RunDirectory.createNumbered(scenario.name());
-      Outcome run = ScenarioRunner.of(ChaosCatalog.builtIn()).run(scenario, Mode.SIM, directory);
+      Outcome run = ScenarioRunner.of(ChaosCatalog.builtIn()).run(scenario, Mode.ENGINE, directory);
       err.println("report: " + directory.report());
       err.println("replay: " + run.replay());
       err.println(

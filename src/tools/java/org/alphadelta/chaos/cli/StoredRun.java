@@ -77,7 +77,7 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
   }
 
   private static Mode mode(JsonNode json) {
-    return Labeled.of(Mode.class, json.path("mode").asText()).orElse(Mode.SIM);
+    return Labeled.of(Mode.class, json.path("mode").asText()).orElse(Mode.ENGINE);
   }
 
   /** Reads the run's scenario. Jars are never loaded just because a stored file names them. */

@@ -98,8 +98,8 @@ public enum HostFault implements Labeled {
     Set<Mode> modes =
         (name().equals("POWER_LOSS") || needsCluster() || needsSigner())
                 && !Set.of("DATABASE_RESTART", "SIGNER_KILL").contains(name())
-            ? Set.of(Mode.SIM)
-            : CatalogEntry.BOTH;
+            ? Set.of(Mode.ENGINE)
+            : CatalogEntry.EVERYWHERE;
     entry =
         new CatalogEntry(
             label(), Category.HOST_FAULT, description, mustHold, modes, parameters, Set.of());

@@ -71,7 +71,7 @@ public enum NetworkFault implements Labeled {
             CatalogEntry.Category.NETWORK_FAULT,
             description,
             mustHold,
-            CatalogEntry.BOTH,
+            CatalogEntry.EVERYWHERE,
             parameters,
             Set.of());
   }

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.real;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
@@ -30,9 +31,25 @@ record RunContext(
     return homes.directory().resolveSibling("logs").resolve(name + ".log");
   }
 
-  /** Adds an event to the history. Only the loop's thread may call this. */
+  /**
+   * Adds an event to the history. Only the loop's thread may call this. Paths become relative to
+   * the run's directory, so that a replay elsewhere has the same history.
+   */
   void record(Event event) {
-    history.record(event);
+    if (event instanceof Event.NodeStopped(String node, Event.StopCause cause, String detail)) {
+      history.record(new Event.NodeStopped(node, cause, relative(detail)));
+    } else if (event
+        instanceof Event.Inspected(String node, String check, boolean ok, String detail)) {
+      history.record(new Event.Inspected(node, check, ok, relative(detail)));
+    } else if (event instanceof Event.OperationEnded(int number, Optional<String> failure)) {
+      history.record(new Event.OperationEnded(number, failure.map(this::relative)));
+    } else {
+      history.record(event);
+    }
+  }
+
+  private String relative(String text) {
+    return text.replace(homes.directory().getParent() + "/", "");
   }
 
   void subscribe(Consumer<Event> reader) {

@@ -17,6 +17,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.simulator.Simulation;
 
 /** Takes a real network through one run: the start, the scenario, the stop and the audit. */
 final class Supervisor implements AutoCloseable {
@@ -80,7 +81,8 @@ final class Supervisor implements AutoCloseable {
   void run(BooleanSupplier stop) throws InterruptedException {
     narrator.prepared(scene);
 
-    run.record(new Event.RunStarted(Mode.REAL, run.homes().roster()));
+    run.record(
+        new Event.RunStarted(Simulation.isActive() ? Mode.SIM : Mode.REAL, run.homes().roster()));
     run.homes()
         .pairs()
         .forEach((pair, genesis) -> run.record(new Event.GenesisCreated(pair, genesis)));

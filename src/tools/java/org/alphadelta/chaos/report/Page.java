@@ -78,8 +78,8 @@ final class Page {
   }
 
   private void header() {
-    boolean simulated = timeline.mode == Mode.SIM;
-    String where = simulated ? "simulated" : "on real processes";
+    boolean simulated = timeline.mode != Mode.REAL;
+    String where = timeline.mode.words();
     main.add("p", "faint").text("adn chaos report, " + where + ", seed " + scenario.seed());
     main.add("h1").text(scenario.name());
     main.add("p", "about").text(scenario.about());
@@ -297,7 +297,7 @@ final class Page {
     main.add("p", "faint")
         .text(
             "Beside this page, history.jsonl has every event, and trace.json opens in Perfetto."
-                + (timeline.mode == Mode.REAL
+                + (timeline.mode != Mode.ENGINE
                     ? " The folders logs and homes have the nodes' own files."
                     : ""));
   }

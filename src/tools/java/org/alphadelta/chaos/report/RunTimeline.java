@@ -59,7 +59,7 @@ final class RunTimeline implements Consumer<Entry> {
   /** The height of Delta's closing block, by that of the Alpha block that changes the committee. */
   final Map<Long, Long> closingBlocks = new HashMap<>();
 
-  Mode mode = Mode.SIM;
+  Mode mode = Mode.ENGINE;
   Roster roster = new Roster(List.of());
   OptionalLong calmMillis = OptionalLong.empty();
   long endMillis;

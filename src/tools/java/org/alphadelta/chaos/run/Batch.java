@@ -95,7 +95,7 @@ public final class Batch {
     for (int i = 1; i < runs.size(); i++) {
       Outcome simulated = runs.get(i - 1);
       Outcome real = runs.get(i);
-      if (simulated.mode() == Mode.SIM
+      if (simulated.mode() != Mode.REAL
           && real.mode() == Mode.REAL
           && simulated.verdict() != real.verdict()) {
         sentences.add(

@@ -18,7 +18,7 @@ import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
-import org.alphadelta.chaos.search.SimulatedRunner;
+import org.alphadelta.chaos.search.EngineRunner;
 import org.alphadelta.chaos.sim.Simulator;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
@@ -50,10 +50,8 @@ public record ChaosCatalog(
     if (more.isEmpty()) {
       return this;
     }
-    Extensions extensions = Extensions.of(more);
-    Behaviors found = Behaviors.load(extensions);
-    List<Supplier<Property>> checks = extensions.find(Property.class);
-    if (found.entries().isEmpty() && checks.isEmpty()) {
+    ChaosCatalog found = in(more);
+    if (found.behaviors.entries().isEmpty() && found.properties.isEmpty()) {
       throw OperatorError.usage(
           "No class in %s implements %s or %s. Check that it is the right jar."
               .formatted(
@@ -61,7 +59,14 @@ public record ChaosCatalog(
                   Behavior.class.getName(),
                   Property.class.getName()));
     }
-    return and(new ChaosCatalog(found, List.copyOf(checks), more));
+    return and(found);
+  }
+
+  /** Returns the behaviours and properties in these jars, which may be none. */
+  static ChaosCatalog in(List<Path> jars) {
+    Extensions extensions = Extensions.of(jars);
+    return new ChaosCatalog(
+        Behaviors.load(extensions), List.copyOf(extensions.find(Property.class)), jars);
   }
 
   ChaosCatalog and(ChaosCatalog other) {
@@ -76,7 +81,7 @@ public record ChaosCatalog(
 
   /** Returns everything that a scenario can name. */
   public Catalog names() {
-    return simulator().catalog();
+    return engine().catalog();
   }
 
   /**
@@ -103,12 +108,35 @@ public record ChaosCatalog(
     return modes;
   }
 
+  /**
+   * Returns the mode in which a scenario runs. The engine stands in for whole nodes if only it can
+   * simulate the scenario.
+   */
+  public Mode choose(ScenarioSource source, Mode wanted) {
+    try {
+      Set<Mode> possible = modes(read(source, Set.of()));
+      return wanted == Mode.SIM && !possible.contains(Mode.SIM) && possible.contains(Mode.ENGINE)
+          ? Mode.ENGINE
+          : wanted;
+    } catch (OperatorError reportedWhenItIsRead) {
+      return wanted;
+    }
+  }
+
   private static List<String> refusals(Scenario scenario, Mode mode) {
     return switch (mode) {
       case SIM ->
+          Stream.concat(
+                  RealRun.refusals(scenario).stream(),
+                  Stream.of("PostgreSQL and tokens need real processes. Use --on real.")
+                      .filter(
+                          any ->
+                              !scenario.network().clustered().isEmpty()
+                                  || !scenario.deployment().tokens().isEmpty()))
+              .toList();
+      case ENGINE ->
           scenario.isLife() || !scenario.deployment().equals(Deployment.DEFAULT)
-              ? List.of(
-                  "A life, and the settings of a deployment, need real processes. Use --on real.")
+              ? List.of("A life, and the settings of a deployment, need whole nodes. Use --on sim.")
               : Simulator.refusals(scenario);
       case REAL -> RealRun.refusals(scenario);
     };
@@ -119,8 +147,8 @@ public record ChaosCatalog(
   }
 
   /** Returns the simulator with these behaviours and properties. */
-  public SimulatedRunner simulator() {
-    return SimulatedRunner.of(behaviors, this::newProperties);
+  public EngineRunner engine() {
+    return EngineRunner.of(behaviors, this::newProperties);
   }
 
   Checker checkerOfOneNode(Scenario scenario) {

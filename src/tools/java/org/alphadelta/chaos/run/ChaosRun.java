@@ -46,7 +46,7 @@ public final class ChaosRun {
   }
 
   private static ChaosRun of(ScenarioSource source) {
-    return new ChaosRun(source, ChaosCatalog.builtIn(), Mode.SIM, OptionalLong.empty());
+    return new ChaosRun(source, ChaosCatalog.builtIn(), Mode.ENGINE, OptionalLong.empty());
   }
 
   public static ChaosRun text(String scenario) {

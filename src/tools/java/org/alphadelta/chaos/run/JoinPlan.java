@@ -111,7 +111,7 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
 
   /** Returns whether a behaviour works outside the node's own connections. */
   private boolean opensSockets() {
-    return scenario.rules().stream().anyMatch(rule -> !entry(rule).runsOn().contains(Mode.SIM));
+    return scenario.rules().stream().anyMatch(rule -> !entry(rule).runsOn().contains(Mode.ENGINE));
   }
 
   /**

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.core.Labeled;
 
 /**
  * Says in a screen of text what a run did and found. It reads the JSON of {@link Outcome#json}, so
@@ -24,7 +26,8 @@ public final class ResultText {
   public static String headline(JsonNode run) {
     return Strings.padEnd(run.path("verdict").asText().toUpperCase(Locale.ROOT), 9, ' ')
         + run.path("scenario").asText()
-        + (run.path("mode").asText().equals("sim") ? ", simulated" : ", on real processes")
+        + ", "
+        + mode(run).words()
         + ", seed "
         + run.path("seed").asText();
   }
@@ -107,13 +110,17 @@ public final class ResultText {
         .stripTrailing();
   }
 
+  private static Mode mode(JsonNode run) {
+    return Labeled.of(Mode.class, run.path("mode").asText()).orElse(Mode.REAL);
+  }
+
   private static String times(long count) {
     return count == 1 ? "once" : String.format(Locale.ROOT, "%,d times", count);
   }
 
   /** Returns the sentence that says what to do after this run. */
   public static String nextStep(JsonNode run) {
-    boolean simulated = run.path("mode").asText().equals("sim");
+    boolean simulated = mode(run) != Mode.REAL;
     return "Next: "
         + switch (run.path("verdict").asText()) {
           case "valid" ->
@@ -121,7 +128,7 @@ public final class ResultText {
                   + (simulated ? ", or try other seeds with --runs 20." : ".");
           case "invalid" ->
               "open the report in a browser. It shows the messages around the failure."
-                  + (simulated ? "" : " The nodes' logs are beside it, in logs/.");
+                  + (mode(run) == Mode.ENGINE ? "" : " The nodes' logs are beside it, in logs/.");
           default ->
               "see the lines marked UNKNOWN. "
                   + (run.path("operations").isEmpty()

@@ -21,9 +21,9 @@ import org.alphadelta.chaos.report.Report;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.search.EngineRunner;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Shrinker;
-import org.alphadelta.chaos.search.SimulatedRunner;
 import org.alphadelta.chaos.sim.VerificationCache;
 
 /**
@@ -65,16 +65,15 @@ public record ScenarioRunner(
       Scenario scenario, Mode mode, RunDirectory directory, Function<Checker, Narrator> narrators)
       throws IOException {
     Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
-    Result result;
-    try (HistoryFile.Writer file = HistoryFile.writer(directory.history())) {
-      Consumer<Entry> reader = entry -> file.andThen(watcher).accept(withTrueCause(entry));
-      result =
-          switch (mode) {
-            case SIM -> simulate(scenario, reader);
-            case REAL -> launch(scenario, reader, directory, narrators);
-          };
-    }
-    if (interrupted.getAsBoolean()) {
+    Result result =
+        switch (mode) {
+          case SIM -> SimulatedRun.run(this, scenario, directory, true);
+          case ENGINE -> withHistory(directory, reader -> simulate(scenario, reader));
+          case REAL ->
+              withHistory(directory, reader -> launch(scenario, reader, directory, narrators));
+        };
+    // The simulated machine knows only the properties that it can find in a jar.
+    if (interrupted.getAsBoolean() || (mode == Mode.SIM && !catalog.properties().isEmpty())) {
       result = check(scenario, directory.history());
     }
     return new Outcome(
@@ -93,11 +92,18 @@ public record ScenarioRunner(
 
   private Result simulate(Scenario scenario, Consumer<Entry> reader) {
     if (catalog.jars().isEmpty()) {
-      return catalog.simulator().run(scenario, reader, interrupted);
+      return catalog.engine().run(scenario, reader, interrupted);
     }
     return Watchdog.watch(
         LONGEST_STEP,
-        step -> catalog.simulator().run(scenario, reader, () -> isInterruptedAfter(step)));
+        step -> catalog.engine().run(scenario, reader, () -> isInterruptedAfter(step)));
+  }
+
+  /** Gives a run a reader that writes the history file. */
+  Result withHistory(RunDirectory directory, Function<Consumer<Entry>, Result> run) {
+    try (HistoryFile.Writer file = HistoryFile.writer(directory.history())) {
+      return run.apply(entry -> file.andThen(watcher).accept(withTrueCause(entry)));
+    }
   }
 
   private boolean isInterruptedAfter(Runnable step) {
@@ -105,7 +111,7 @@ public record ScenarioRunner(
     return interrupted.getAsBoolean();
   }
 
-  private Result launch(
+  Result launch(
       Scenario scenario,
       Consumer<Entry> reader,
       RunDirectory directory,
@@ -139,7 +145,7 @@ public record ScenarioRunner(
    * @return empty if the run was not invalid
    */
   public Optional<Shrinker.Shrunk> shrink(Outcome run, Duration limit) throws IOException {
-    SimulatedRunner simulator = catalog.simulator();
+    EngineRunner simulator = catalog.engine();
     BooleanSupplier timeUp = Shrinker.after(limit, interrupted);
     Optional<Shrinker.Shrunk> shrunk =
         Failure.of(run.scenario(), simulator, entry -> {}, property -> true, interrupted)

@@ -48,6 +48,7 @@ public record ScenarioSource(String name, String text) {
           "retired-quorum",
           "sentries",
           "payments",
+          "runbooks",
           "mission",
           "changing-validators",
           "whole-life");

@@ -50,8 +50,14 @@ record Cast(
     if (!entry.runsOn().containsAll(modes)) {
       where.refuse(
           entry.runsOn().contains(Mode.SIM)
-              ? name + "runs only in the simulator. Use --on sim."
-              : name + "runs only on real processes. Use --on real.");
+              ? name
+                  + (entry.runsOn().contains(Mode.REAL)
+                      ? "needs whole nodes"
+                      : "needs simulated nodes")
+                  + ". Use --on sim."
+              : entry.runsOn().contains(Mode.ENGINE)
+                  ? name + "runs only in the engine simulator, which has no life. Use --on engine."
+                  : name + "runs only on real processes. Use --on real.");
     }
   }
 

@@ -21,7 +21,11 @@ public record CatalogEntry(
     Set<Mode> runsOn,
     List<Parameter> parameters,
     Set<Need> needs) {
-  public static final Set<Mode> BOTH = Collections.unmodifiableSet(EnumSet.allOf(Mode.class));
+  public static final Set<Mode> EVERYWHERE = Collections.unmodifiableSet(EnumSet.allOf(Mode.class));
+
+  /** The modes that run whole nodes. */
+  public static final Set<Mode> ON_NODES =
+      Collections.unmodifiableSet(EnumSet.of(Mode.SIM, Mode.REAL));
 
   /** Where in a scenario an entry may be named. */
   public enum Category implements Labeled {

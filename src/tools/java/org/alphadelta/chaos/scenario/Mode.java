@@ -4,8 +4,22 @@ import org.alphadelta.core.Labeled;
 
 /** Where a scenario runs. */
 public enum Mode implements Labeled {
-  /** The deterministic simulator, in virtual time. */
+  /** Whole nodes, signers and commands on a simulated machine, in virtual time. */
   SIM,
+  /**
+   * Only the consensus engine and the ledger, in virtual time. It has power cuts and a cluster's
+   * seat, which {@link #SIM} lacks.
+   */
+  ENGINE,
   /** Real node processes on this machine. */
-  REAL
+  REAL;
+
+  /** Returns a phrase for reports, such as "on real processes". */
+  public String words() {
+    return switch (this) {
+      case SIM -> "simulated with whole nodes";
+      case ENGINE -> "simulated with consensus engines only";
+      case REAL -> "on real processes";
+    };
+  }
 }

@@ -115,7 +115,7 @@ public record Operation(Kind kind, Arguments arguments) {
               CatalogEntry.Category.OPERATION,
               description,
               "",
-              Set.of(Mode.REAL),
+              CatalogEntry.ON_NODES,
               List.of(parameters),
               Set.of());
     }

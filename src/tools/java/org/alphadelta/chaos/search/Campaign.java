@@ -80,6 +80,6 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
   }
 
   private Runner runner(boolean caching) {
-    return new SimulatedRunner(behaviors(), List::of, engines, caching);
+    return new EngineRunner(behaviors(), List::of, engines, caching);
   }
 }

@@ -94,7 +94,7 @@ public final class ScenarioGenerator {
   public ScenarioGenerator(List<CatalogEntry> behaviours) {
     this.behaviours =
         behaviours.stream()
-            .filter(entry -> entry.runsOn().contains(Mode.SIM))
+            .filter(entry -> entry.runsOn().contains(Mode.ENGINE))
             .filter(entry -> entry.parameters().stream().noneMatch(Parameter::required))
             .toList();
   }

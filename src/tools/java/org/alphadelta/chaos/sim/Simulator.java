@@ -73,7 +73,7 @@ public final class Simulator {
   }
 
   private void start(Behaviors behaviors) {
-    world.record(new Event.RunStarted(Mode.SIM, world.roster));
+    world.record(new Event.RunStarted(Mode.ENGINE, world.roster));
     for (PairName pair : List.of(PairName.SOURCE, PairName.TARGET)) {
       world
           .genesis

@@ -1,8 +1,9 @@
 package org.alphadelta.chaos.real.node;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Scheduler;
@@ -10,9 +11,8 @@ import org.alphadelta.core.MonotonicClock;
 
 /** One thread that runs actions in real time. Any thread may schedule an action. */
 final class HostThread implements Scheduler {
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("chaos-host").factory());
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("chaos-host").factory());
   private final long startMillis = MonotonicClock.system().millis();
   private final Consumer<Throwable> failed;
 
@@ -28,7 +28,11 @@ final class HostThread implements Scheduler {
 
   @Override
   public void after(long millis, Runnable action) {
-    Future<?> unused = thread.schedule(() -> run(action), millis, TimeUnit.MILLISECONDS);
+    Executor due =
+        millis <= 0
+            ? thread
+            : CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, thread);
+    due.execute(() -> run(action));
   }
 
   private void run(Runnable action) {

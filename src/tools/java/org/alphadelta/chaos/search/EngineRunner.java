@@ -31,12 +31,12 @@ import org.alphadelta.core.OperatorError;
  * @param properties creates the users' own properties for one run
  * @param caching whether to cache signature checks. That must not change any history.
  */
-public record SimulatedRunner(
+public record EngineRunner(
     Behaviors behaviors, Supplier<List<Property>> properties, Engines engines, boolean caching)
     implements Runner {
   /** Returns a runner for the unchanged node. */
-  public static SimulatedRunner of(Behaviors behaviors, Supplier<List<Property>> properties) {
-    return new SimulatedRunner(behaviors, properties, Engines.REAL, true);
+  public static EngineRunner of(Behaviors behaviors, Supplier<List<Property>> properties) {
+    return new EngineRunner(behaviors, properties, Engines.REAL, true);
   }
 
   @Override

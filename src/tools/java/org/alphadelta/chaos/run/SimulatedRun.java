@@ -1,0 +1,132 @@
+package org.alphadelta.chaos.run;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.EventLine;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.real.Narrator;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.simulator.Sandbox;
+import org.alphadelta.harness.simulator.Simulation;
+
+/**
+ * Runs {@link RealRun} and the checker on a simulated machine. Only classes of the JDK can pass
+ * into the {@link Sandbox}, so the scenario, the events and the result cross as text.
+ */
+final class SimulatedRun implements Function<BinaryOperator<String>, String> {
+  /** The caller hears of one block in so many, which is enough to show progress. */
+  private static final int REPORTED_BLOCKS = 10;
+
+  /**
+   * What the inside tells the outside. The reply to the first is the job, and to any other whether
+   * to stop.
+   */
+  private enum Topic {
+    READY,
+    ENTRY,
+    NOTE
+  }
+
+  private record Job(
+      String name, String scenario, List<String> jars, String directory, boolean writesHistory) {}
+
+  private record Reported(long index, long millis, String event) {}
+
+  private record Ending(Optional<Result> result, int exitCode, List<String> errors) {}
+
+  private boolean isInterrupted;
+
+  /**
+   * Runs a scenario, and leaves its homes and logs in a directory. The runner's watcher gets no
+   * messages, and only some blocks.
+   *
+   * @throws OperatorError if the network cannot be set up
+   */
+  static Result run(
+      ScenarioRunner runner, Scenario scenario, RunDirectory directory, boolean writesHistory) {
+    List<Path> jars = runner.catalog().jars();
+    Job job =
+        new Job(
+            scenario.name(),
+            ScenarioWriter.write(scenario),
+            jars.stream().map(Path::toString).toList(),
+            directory.path().toString(),
+            writesHistory);
+    BinaryOperator<String> outside =
+        (topic, text) -> {
+          switch (Topic.valueOf(topic)) {
+            case READY -> {
+              return Json.tree(job).toString();
+            }
+            case NOTE -> runner.notes().accept(text);
+            case ENTRY -> {
+              Reported entry = Json.read(text, Reported.class);
+              runner
+                  .watcher()
+                  .accept(new Entry(entry.index(), entry.millis(), EventLine.read(entry.event())));
+            }
+          }
+          return String.valueOf(runner.interrupted().getAsBoolean());
+        };
+    Ending ending =
+        Json.read(
+            Sandbox.with(jars).run(scenario.seed(), SimulatedRun.class, outside), Ending.class);
+    return ending.result().orElseThrow(() -> new OperatorError(ending.exitCode(), ending.errors()));
+  }
+
+  @Override
+  public String apply(BinaryOperator<String> outside) {
+    Job job = Json.read(tell(outside, Topic.READY, ""), Job.class);
+    RunDirectory directory = new RunDirectory(Path.of(job.directory()));
+    try {
+      ChaosCatalog catalog =
+          ChaosCatalog.builtIn().and(ChaosCatalog.in(job.jars().stream().map(Path::of).toList()));
+      Scenario scenario = ScenarioReader.read(job.name(), job.scenario(), catalog.names());
+      ScenarioRunner runner =
+          new ScenarioRunner(
+              catalog,
+              entry -> report(outside, entry),
+              () -> isInterrupted,
+              note -> tell(outside, Topic.NOTE, note));
+      Function<Consumer<Entry>, Result> run =
+          reader -> runner.launch(scenario, reader, directory, checker -> Narrator.SILENT);
+      Result result =
+          job.writesHistory() ? runner.withHistory(directory, run) : run.apply(runner.watcher());
+      return Json.tree(new Ending(Optional.of(result), ExitCode.DONE, List.of())).toString();
+    } catch (OperatorError e) {
+      return Json.tree(new Ending(Optional.empty(), e.exitCode(), e.lines())).toString();
+    }
+  }
+
+  private void report(BinaryOperator<String> outside, Entry entry) {
+    Event event = entry.event();
+    boolean isFrequent =
+        event instanceof Event.MessageSent
+            || event instanceof Event.MessageDelivered
+            || event instanceof Event.MessageLost
+            || event instanceof Event.ClientRequested
+            || event instanceof Event.ClientAnswered
+            || (event instanceof Event.BlockStored stored
+                && stored.block().block().height() % REPORTED_BLOCKS != 0);
+    if (!isFrequent) {
+      String text =
+          Json.tree(new Reported(entry.index(), entry.millis(), EventLine.write(event))).toString();
+      isInterrupted = Boolean.parseBoolean(tell(outside, Topic.ENTRY, text));
+    }
+  }
+
+  private static String tell(BinaryOperator<String> outside, Topic topic, String text) {
+    return Simulation.outside(() -> outside.apply(topic.name(), text));
+  }
+}

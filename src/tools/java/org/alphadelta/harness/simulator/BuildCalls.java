@@ -1,0 +1,68 @@
+package org.alphadelta.harness.simulator;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.actor.Journaling;
+import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.app.Upgrades;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.chain.NetworkId;
+
+/**
+ * Lets each process be the build that its {@code ADN_BUILD} names. The builds differ only in their
+ * kind and in {@link Upgrades}, so one copy of the other classes serves both.
+ */
+public final class BuildCalls {
+  private BuildCalls() {}
+
+  private static <T> T unlessMainnet(T usual, T ofMainnet) {
+    return "mainnet".equals(ProcessCalls.getenv("ADN_BUILD")) ? ofMainnet : usual;
+  }
+
+  @Replaces(BuildInfo.class)
+  public static BuildInfo ofJar(List<BuildInfo.Module> modules) {
+    return new BuildInfo(
+        present() ? BuildInfo.Kind.NETWORK_UPGRADES : BuildInfo.Kind.MAINNET,
+        BuildInfo.ofJar(modules).version(),
+        modules);
+  }
+
+  @Replaces(Upgrades.class)
+  public static boolean present() {
+    return unlessMainnet(Upgrades.present(), false);
+  }
+
+  @Replaces(Upgrades.class)
+  public static List<?> settings() {
+    return unlessMainnet(Upgrades.settings(), List.of());
+  }
+
+  @Replaces(Upgrades.class)
+  public static List<?> codecs() {
+    return unlessMainnet(Upgrades.codecs(), List.of());
+  }
+
+  @Replaces(Upgrades.class)
+  public static List<?> rules() {
+    return unlessMainnet(Upgrades.rules(), List.of());
+  }
+
+  @Replaces(Upgrades.class)
+  public static List<?> actors() {
+    return unlessMainnet(Upgrades.actors(), List.of());
+  }
+
+  @Replaces(Upgrades.class)
+  public static List<?> commands(CliContext context) {
+    return present() ? Upgrades.commands(context) : List.of();
+  }
+
+  @Replaces(Upgrades.class)
+  public static UpgradeProtocol.Upgrades succession(
+      Journaling journaling, Predicate<NetworkId> runs) {
+    return unlessMainnet(
+        Upgrades.succession(journaling, runs), (node, environment) -> Optional.empty());
+  }
+}

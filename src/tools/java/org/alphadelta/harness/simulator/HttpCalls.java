@@ -1,0 +1,233 @@
+package org.alphadelta.harness.simulator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import javax.net.ssl.SSLSession;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.BindFailure;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.EventStream;
+import org.alphadelta.api.http.HttpGateway;
+import org.alphadelta.api.http.HttpPort;
+import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.app.NodeWiring;
+import org.alphadelta.core.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * HTTP without Jetty. A request becomes a call of the real routes, on a thread of the serving
+ * process. TLS and the limits for clients are left out.
+ */
+public final class HttpCalls {
+
+  private static final Duration STREAM_POLL = Duration.ofMillis(250);
+
+  private HttpCalls() {}
+
+  @Replaces(NodeWiring.class)
+  public static NodeWiring standard() {
+    NodeWiring real = NodeWiring.standard();
+    return new NodeWiring(
+        real.disk(),
+        real.verifier(),
+        real.clock(),
+        real.peers(),
+        (host, port, gateway, slots, tls) -> {
+          try {
+            return new Server(
+                Simulation.current().network.listen(new InetSocketAddress(host, port)), gateway);
+          } catch (IOException e) {
+            throw new BindFailure(host, port, e);
+          }
+        });
+  }
+
+  @Replaces(HttpServer.class)
+  public static void preload() {}
+
+  private record Server(Loopback.Port listening, HttpGateway gateway) implements HttpPort {
+    @Override
+    public HttpPort serve() {
+      listening.gateway = Optional.of(gateway);
+      listening.changes.wakeAll();
+      return this;
+    }
+
+    @Override
+    public int port() {
+      return ((InetSocketAddress) listening.address).getPort();
+    }
+
+    @Override
+    public void close() {
+      listening.close();
+    }
+  }
+
+  /** A real client would start a thread. None is needed, because every call on it is replaced. */
+  @Replaces(HttpClient.Builder.class)
+  public static @Nullable HttpClient build(HttpClient.Builder self) {
+    return null;
+  }
+
+  @Replaces(HttpClient.class)
+  public static void shutdownNow(@Nullable HttpClient self) {}
+
+  /** Supports only the body handler for an input stream. */
+  @Replaces(HttpClient.class)
+  public static HttpResponse<InputStream> send(
+      @Nullable HttpClient self, HttpRequest request, HttpResponse.BodyHandler<InputStream> handler)
+      throws IOException, InterruptedException {
+    Loopback.Port port =
+        Simulation.current()
+            .network
+            .find(new InetSocketAddress(request.uri().getHost(), request.uri().getPort()))
+            .orElseThrow(ConnectException::new);
+    Loopback.End body = Loopback.pipe();
+    body.belongTo(port.process);
+    CompletableFuture<Answer> head = new CompletableFuture<>();
+    port.process.execute(() -> serve(port, request, head, body));
+    if (!body.peer()
+        .changes
+        .await(
+            request.timeout().map(Duration::toNanos).orElse(WaitList.FOREVER),
+            body.peer()::isReadable)) {
+      throw new HttpTimeoutException("request timed out");
+    }
+    if (!head.isDone()) {
+      throw new IOException("Connection reset");
+    }
+    return new Response(request, head.join(), body.peer().input());
+  }
+
+  private static void serve(
+      Loopback.Port port, HttpRequest request, CompletableFuture<Answer> head, OutputStream body) {
+    try (body) {
+      port.changes.await(WaitList.FOREVER, () -> port.isClosed() || port.gateway.isPresent());
+      HttpGateway gateway = port.gateway.orElseThrow(ConnectException::new);
+      Answer first =
+          gateway.answerUnlimited(
+              call(request, request.headers().firstValue("Last-Event-ID")),
+              request.headers()::firstValue);
+      head.complete(first);
+      body.write(first.body().toArray());
+      for (Optional<EventStream.Sequel> at = first.sequel(); at.isPresent() && !port.isClosed(); ) {
+        body.write(": keep-alive\n\n".getBytes(UTF_8));
+        TimeCalls.sleep(STREAM_POLL);
+        if (at.get().hasNews().getAsBoolean()) {
+          Answer next =
+              gateway.answerUnlimited(
+                  call(request, Optional.of(at.get().lastEventId())),
+                  request.headers()::firstValue);
+          if (next.sequel().isPresent()) {
+            body.write(next.body().toArray());
+            at = next.sequel();
+          }
+        }
+      }
+    } catch (IOException | InterruptedException closed) {
+      // The client has left, or sees the end of the stream.
+    }
+  }
+
+  private static Call call(HttpRequest request, Optional<String> lastEventId) {
+    Map<String, String> query = new TreeMap<>();
+    for (String field :
+        Splitter.on('&')
+            .omitEmptyStrings()
+            .split(Strings.nullToEmpty(request.uri().getRawQuery()))) {
+      String[] sides = field.split("=", 2);
+      query.put(sides[0], sides.length == 1 ? "" : URLDecoder.decode(sides[1], UTF_8));
+    }
+    return new Call(
+        request.method(),
+        Splitter.on('/').splitToList(request.uri().getPath().substring(1)),
+        Map.of(),
+        query,
+        request.headers().firstValue("Content-Type").orElse("none"),
+        request.bodyPublisher().map(HttpCalls::content).orElse(Bytes.EMPTY),
+        lastEventId,
+        true);
+  }
+
+  private static Bytes content(HttpRequest.BodyPublisher body) {
+    ByteBuffer all = ByteBuffer.allocate((int) body.contentLength());
+    body.subscribe(
+        new Flow.Subscriber<ByteBuffer>() {
+          @Override
+          public void onSubscribe(Flow.Subscription subscription) {
+            subscription.request(Long.MAX_VALUE);
+          }
+
+          @Override
+          public void onNext(ByteBuffer part) {
+            all.put(part);
+          }
+
+          @Override
+          public void onError(Throwable failure) {
+            throw new IllegalStateException(failure);
+          }
+
+          @Override
+          public void onComplete() {}
+        });
+    return Bytes.of(all.array());
+  }
+
+  private record Response(HttpRequest request, Answer answer, InputStream body)
+      implements HttpResponse<InputStream> {
+    @Override
+    public int statusCode() {
+      return answer.status().code();
+    }
+
+    @Override
+    public HttpHeaders headers() {
+      return HttpHeaders.of(
+          Map.of("Content-Type", List.of(answer.contentType())), (name, value) -> true);
+    }
+
+    @Override
+    public Optional<HttpResponse<InputStream>> previousResponse() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<SSLSession> sslSession() {
+      return Optional.empty();
+    }
+
+    @Override
+    public URI uri() {
+      return request.uri();
+    }
+
+    @Override
+    public HttpClient.Version version() {
+      return HttpClient.Version.HTTP_1_1;
+    }
+  }
+}

@@ -1,0 +1,258 @@
+package org.alphadelta.harness.simulator;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.http.HttpGateway;
+
+/**
+ * The ports and connections of the simulated machine. Bytes arrive in order, as soon as their
+ * reader wakes up.
+ */
+final class Loopback {
+  /** How many unread bytes block a writer. */
+  private static final int WINDOW_BYTES = 256 * 1024;
+
+  private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
+  private final Map<SocketAddress, Port> ports = new HashMap<>();
+  private int ephemeralPorts;
+
+  /** Gives an address with port 0 a free port. */
+  SocketAddress assign(SocketAddress address) {
+    SocketAddress free = address;
+    while (address instanceof InetSocketAddress ip
+        && ip.getPort() == 0
+        && (free.equals(address) || find(free).isPresent())) {
+      free =
+          new InetSocketAddress(
+              ip.getAddress(), FIRST_EPHEMERAL_PORT + ephemeralPorts++ % FIRST_EPHEMERAL_PORT);
+    }
+    return free;
+  }
+
+  Optional<Port> find(SocketAddress address) {
+    return Optional.ofNullable(ports.get(address))
+        .or(
+            () ->
+                Optional.ofNullable(
+                    address instanceof InetSocketAddress ip
+                        ? ports.get(new InetSocketAddress("0.0.0.0", ip.getPort()))
+                        : null));
+  }
+
+  Port listen(SocketAddress address) throws BindException {
+    if (find(address).isPresent()) {
+      throw new BindException("Address already in use");
+    }
+    Port port = new Port(assign(address));
+    ports.put(port.address, port);
+    port.process.open.put(port, Path.of(""));
+    return port;
+  }
+
+  End connect(InetAddress from, SocketAddress to) throws ConnectException {
+    Port port = find(to).orElseThrow(() -> new ConnectException("Connection refused"));
+    End near = new End(assign(new InetSocketAddress(from, 0)), to, WINDOW_BYTES);
+    near.belongTo(SimulatedProcess.current());
+    near.peer.belongTo(port.process);
+    port.backlog.add(near.peer);
+    port.changes.wakeAll();
+    return near;
+  }
+
+  /** Returns one end of a connection whose writer never blocks. */
+  static End pipe() {
+    return new End(new InetSocketAddress(0), new InetSocketAddress(0), Integer.MAX_VALUE);
+  }
+
+  /** A listening port. */
+  final class Port implements AutoCloseable {
+    final SocketAddress address;
+    final SimulatedProcess process = SimulatedProcess.current();
+    final WaitList changes = new WaitList();
+
+    /** Present once an HTTP port serves. Its requests are calls, not bytes. */
+    Optional<HttpGateway> gateway = Optional.empty();
+
+    private final Deque<End> backlog = new ArrayDeque<>();
+
+    private Port(SocketAddress address) {
+      this.address = address;
+    }
+
+    boolean isClosed() {
+      return ports.get(address) != this;
+    }
+
+    End accept() throws SocketException {
+      changes.awaitUninterruptibly(WaitList.FOREVER, () -> isClosed() || !backlog.isEmpty());
+      if (isClosed()) {
+        throw new SocketException("Socket closed");
+      }
+      return backlog.remove();
+    }
+
+    @Override
+    public void close() {
+      ports.remove(address, this);
+      process.open.remove(this);
+      backlog.forEach(End::close);
+      changes.wakeAll();
+    }
+  }
+
+  /** One end of a connection. As a stream, it writes to the other end. */
+  static final class End extends OutputStream {
+    final SocketAddress address;
+
+    /**
+     * Those who wait for this end to become readable or writable. A selector puts its own list
+     * here.
+     */
+    WaitList changes = new WaitList();
+
+    long timeoutNanos = WaitList.FOREVER;
+    private final End peer;
+    private final Deque<ByteBuffer> unread = new ArrayDeque<>();
+    private Optional<SimulatedProcess> owner = Optional.empty();
+    private int roomBytes;
+    private boolean isClosed;
+    private boolean hasStoppedWriting;
+
+    private End(SocketAddress address, SocketAddress remote, int windowBytes) {
+      this.address = address;
+      this.roomBytes = windowBytes;
+      this.peer = new End(remote, this);
+    }
+
+    private End(SocketAddress address, End peer) {
+      this.address = address;
+      this.roomBytes = peer.roomBytes;
+      this.peer = peer;
+    }
+
+    End peer() {
+      return peer;
+    }
+
+    void belongTo(SimulatedProcess process) {
+      owner = Optional.of(process);
+      process.open.put(this, Path.of(""));
+    }
+
+    boolean isReadable() {
+      return !unread.isEmpty() || peer.hasStoppedWriting || isClosed;
+    }
+
+    boolean isWritable() {
+      return peer.roomBytes > 0 || peer.isClosed || hasStoppedWriting;
+    }
+
+    /** Returns the number of bytes read, or -1 at the end of the stream. */
+    int readNow(ByteBuffer into) throws SocketException {
+      if (isClosed) {
+        throw new SocketException("Socket closed");
+      }
+      if (unread.isEmpty()) {
+        return peer.hasStoppedWriting ? -1 : 0;
+      }
+      if (roomBytes == 0) {
+        peer.changes.wakeAll();
+      }
+      int count = 0;
+      while (into.hasRemaining() && !unread.isEmpty()) {
+        count += move(unread.getFirst(), into);
+        if (!unread.getFirst().hasRemaining()) {
+          unread.remove();
+        }
+      }
+      roomBytes += count;
+      return count;
+    }
+
+    int writeNow(ByteBuffer from) throws SocketException {
+      if (hasStoppedWriting || peer.isClosed) {
+        throw new SocketException("Broken pipe");
+      }
+      ByteBuffer packet = ByteBuffer.allocate(Math.min(from.remaining(), peer.roomBytes));
+      if (move(from, packet) > 0) {
+        peer.unread.add(packet.flip());
+        peer.roomBytes -= packet.capacity();
+        peer.changes.wakeAll();
+      }
+      return packet.capacity();
+    }
+
+    private static int move(ByteBuffer from, ByteBuffer to) {
+      int count = Math.min(from.remaining(), to.remaining());
+      to.put(from.slice(from.position(), count));
+      from.position(from.position() + count);
+      return count;
+    }
+
+    InputStream input() {
+      return new InputStream() {
+        @Override
+        public int read() throws IOException {
+          byte[] one = new byte[1];
+          return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+          if (length > 0 && !changes.awaitUninterruptibly(timeoutNanos, End.this::isReadable)) {
+            throw new SocketTimeoutException("Read timed out");
+          }
+          return readNow(ByteBuffer.wrap(bytes, offset, length));
+        }
+
+        @Override
+        public void close() {
+          End.this.close();
+        }
+      };
+    }
+
+    @Override
+    public void write(int oneByte) throws IOException {
+      write(new byte[] {(byte) oneByte});
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      ByteBuffer rest = ByteBuffer.wrap(bytes, offset, length);
+      while (rest.hasRemaining()) {
+        changes.awaitUninterruptibly(WaitList.FOREVER, this::isWritable);
+        writeNow(rest);
+      }
+    }
+
+    void stopWriting() {
+      hasStoppedWriting = true;
+      peer.changes.wakeAll();
+    }
+
+    @Override
+    public void close() {
+      isClosed = true;
+      stopWriting();
+      changes.wakeAll();
+      owner.ifPresent(process -> process.open.remove(this));
+    }
+  }
+}

@@ -1,0 +1,313 @@
+package org.alphadelta.harness.simulator;
+
+import com.google.common.reflect.Reflection;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A JVM on the simulated machine. A kill drops its threads where they are, so no {@code finally}
+ * block runs, and closes its files, databases and sockets. SIGTERM runs its shutdown hooks first.
+ */
+public final class SimulatedProcess extends Process {
+  private static final int KILLED = 137;
+  private static final int TERMINATED = 143;
+  private static final long BOOT_NANOS = 200_000_000;
+  private static final long MIN_SYNC_NANOS = 200_000;
+  private static final long MAX_SYNC_NANOS = 2_000_000;
+
+  /** Learns of each sync, on the thread that asks for it. What was written before is on disk. */
+  public interface SyncListener {
+    /** May kill the process, or throw to make the sync fail. */
+    void syncing(Path file) throws IOException;
+  }
+
+  record Output(OutputStream out, OutputStream err) {}
+
+  final Simulation simulation;
+  final Map<String, String> environment;
+  final Output output;
+  final Map<String, String> properties = new HashMap<>();
+  final List<Thread> shutdownHooks = new ArrayList<>();
+  final Monitors monitors = new Monitors();
+
+  /** What the operating system would close at the exit, each with its path. */
+  final Map<AutoCloseable, Path> open = new LinkedHashMap<>();
+
+  /** The numbers that the program draws. Timing has another stream. */
+  final SplittableRandom random;
+
+  Thread.UncaughtExceptionHandler uncaughtHandler =
+      (thread, failure) -> failure.printStackTrace(ProcessCalls.err());
+
+  private final long pid;
+  private final SplittableRandom timing;
+  private final Map<Object, Object> statics = new HashMap<>();
+  private final List<Runnable> postponed = new ArrayList<>();
+  private final WaitList exited = new WaitList();
+  private SyncListener syncListener = file -> {};
+  private OptionalInt exitCode = OptionalInt.empty();
+  private boolean isPaused;
+  private boolean isExiting;
+
+  SimulatedProcess(
+      Simulation simulation,
+      long pid,
+      SplittableRandom seed,
+      Map<String, String> environment,
+      Output output) {
+    this.simulation = simulation;
+    this.pid = pid;
+    this.random = seed.split();
+    this.timing = seed;
+    this.environment = environment;
+    this.output = output;
+  }
+
+  static SimulatedProcess current() {
+    return SimulatedThread.current().process;
+  }
+
+  void start(Runnable main) {
+    simulation.after(
+        BOOT_NANOS,
+        this,
+        () ->
+            newThread(
+                    "main",
+                    () -> {
+                      LibraryCalls.startLog();
+                      main.run();
+                    })
+                .start());
+  }
+
+  Thread newThread(String name, Runnable task) {
+    return new SimulatedThread(this, timing.split(), name, task).thread;
+  }
+
+  /** Runs a task on a new thread of this process. */
+  void execute(Runnable task) {
+    newThread("task", task).start();
+  }
+
+  void perform(Runnable action) {
+    if (isAlive() && isPaused) {
+      postponed.add(action);
+    } else if (isAlive()) {
+      action.run();
+    }
+  }
+
+  void uncaught(Thread thread, Throwable failure) {
+    uncaughtHandler.uncaughtException(thread, failure);
+  }
+
+  /** Returns this process's own value of something that is static in a real JVM. */
+  @SuppressWarnings("unchecked")
+  <T> T local(Object key, Supplier<T> initial) {
+    if (!statics.containsKey(key)) {
+      statics.put(key, initial.get());
+    }
+    return (T) statics.get(key);
+  }
+
+  /** Does what SIGSTOP or SIGCONT does. */
+  public void pause(boolean paused) {
+    isPaused = paused;
+    postponed.forEach(action -> simulation.after(0, this, action));
+    postponed.clear();
+  }
+
+  /** Replaces the listener for the syncs of files, directories and LevelDB. */
+  public void onSync(SyncListener listener) {
+    syncListener = listener;
+  }
+
+  /**
+   * Takes the time of a sync, in which other threads run. No power is cut here, so the real disk is
+   * spared.
+   */
+  void sync(AutoCloseable file) throws IOException {
+    syncListener.syncing(open.getOrDefault(file, Path.of("")));
+    new WaitList()
+        .awaitUninterruptibly(timing.nextLong(MIN_SYNC_NANOS, MAX_SYNC_NANOS), () -> false);
+  }
+
+  /** Runs the shutdown hooks and ends the process, unless that has begun already. */
+  void exit(int code) {
+    if (!isExiting) {
+      isExiting = true;
+      List<Thread> hooks = shutdownHooks.stream().map(ThreadCalls::simulated).toList();
+      hooks.forEach(Thread::start);
+      hooks.forEach(Uninterruptibles::joinUninterruptibly);
+      halt(code);
+    }
+  }
+
+  void requireNotExiting() {
+    if (isExiting) {
+      throw new IllegalStateException("Shutdown in progress");
+    }
+  }
+
+  void halt(int code) {
+    if (isAlive()) {
+      exitCode = OptionalInt.of(code);
+      for (AutoCloseable resource : List.copyOf(open.keySet())) {
+        try {
+          resource.close();
+        } catch (Exception e) {
+          simulation.fail(e);
+        }
+      }
+      List.of(open.keySet(), statics.keySet(), shutdownHooks, postponed).forEach(Collection::clear);
+      exited.wakeAll();
+    }
+  }
+
+  @Override
+  public void destroy() {
+    execute(() -> exit(TERMINATED));
+  }
+
+  @Override
+  public Process destroyForcibly() {
+    halt(KILLED);
+    return this;
+  }
+
+  @Override
+  public long pid() {
+    return pid;
+  }
+
+  @Override
+  public boolean isAlive() {
+    return exitCode.isEmpty();
+  }
+
+  @Override
+  public int exitValue() {
+    return exitCode.orElseThrow(IllegalThreadStateException::new);
+  }
+
+  @Override
+  public int waitFor() throws InterruptedException {
+    waitFor(WaitList.FOREVER, TimeUnit.NANOSECONDS);
+    return exitValue();
+  }
+
+  @Override
+  public boolean waitFor(long timeout, TimeUnit unit) throws InterruptedException {
+    return exited.await(unit.toNanos(timeout), () -> !isAlive());
+  }
+
+  @Override
+  public CompletableFuture<Process> onExit() {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          exited.awaitUninterruptibly(WaitList.FOREVER, () -> !isAlive());
+          return this;
+        },
+        current()::execute);
+  }
+
+  @Override
+  public OutputStream getOutputStream() {
+    return OutputStream.nullOutputStream();
+  }
+
+  @Override
+  public InputStream getInputStream() {
+    return piped(output.out());
+  }
+
+  @Override
+  public InputStream getErrorStream() {
+    return piped(output.err());
+  }
+
+  private static InputStream piped(OutputStream stream) {
+    return stream instanceof Loopback.End end ? end.peer().input() : InputStream.nullInputStream();
+  }
+
+  @Override
+  public ProcessHandle toHandle() {
+    return new Handle(this);
+  }
+
+  private record Handle(SimulatedProcess process) implements ProcessHandle {
+    @Override
+    public long pid() {
+      return process.pid;
+    }
+
+    @Override
+    public boolean isAlive() {
+      return process.isAlive();
+    }
+
+    @Override
+    public boolean destroy() {
+      process.destroy();
+      return true;
+    }
+
+    @Override
+    public boolean destroyForcibly() {
+      process.destroyForcibly();
+      return true;
+    }
+
+    @Override
+    public boolean supportsNormalTermination() {
+      return true;
+    }
+
+    @Override
+    public CompletableFuture<ProcessHandle> onExit() {
+      return process.onExit().thenApply(ended -> this);
+    }
+
+    @Override
+    public Optional<ProcessHandle> parent() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Stream<ProcessHandle> children() {
+      return Stream.empty();
+    }
+
+    @Override
+    public Stream<ProcessHandle> descendants() {
+      return Stream.empty();
+    }
+
+    @Override
+    public Info info() {
+      return Reflection.newProxy(Info.class, (proxy, method, arguments) -> Optional.empty());
+    }
+
+    @Override
+    public int compareTo(ProcessHandle other) {
+      return Long.compare(pid(), other.pid());
+    }
+  }
+}

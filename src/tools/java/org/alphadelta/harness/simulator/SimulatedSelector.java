@@ -1,0 +1,129 @@
+package org.alphadelta.harness.simulator;
+
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.spi.AbstractSelectableChannel;
+import java.nio.channels.spi.AbstractSelectionKey;
+import java.nio.channels.spi.AbstractSelector;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A selector for {@link SimulatedChannel}s. Keys are selected in the order of their registration.
+ */
+final class SimulatedSelector extends AbstractSelector {
+  private final Set<SelectionKey> keys = new LinkedHashSet<>();
+  private final Set<SelectionKey> selected = new LinkedHashSet<>();
+  private final WaitList changes = new WaitList();
+  private boolean isWoken;
+
+  SimulatedSelector() {
+    super(SelectorProvider.provider());
+  }
+
+  @Override
+  protected SelectionKey register(
+      AbstractSelectableChannel channel, int interests, Object attachment) {
+    Key key = new Key((SimulatedChannel) channel);
+    key.interestOps(interests).attach(attachment);
+    keys.add(key);
+    return key;
+  }
+
+  @Override
+  public int select() {
+    return select(0);
+  }
+
+  @Override
+  public int select(long millis) {
+    return await(millis == 0 ? WaitList.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis));
+  }
+
+  @Override
+  public int selectNow() {
+    return await(0);
+  }
+
+  private int await(long nanos) {
+    changes.awaitUnlessInterrupted(nanos, () -> poll() || isWoken);
+    isWoken = false;
+    return selected.size();
+  }
+
+  private boolean poll() {
+    keys.removeIf(key -> !key.isValid());
+    for (SelectionKey key : keys) {
+      if (key.readyOps() != 0) {
+        selected.add(key);
+      }
+    }
+    return !selected.isEmpty();
+  }
+
+  @Override
+  public Selector wakeup() {
+    isWoken = true;
+    changes.wakeAll();
+    return this;
+  }
+
+  @Override
+  public Set<SelectionKey> keys() {
+    return keys;
+  }
+
+  @Override
+  public Set<SelectionKey> selectedKeys() {
+    return selected;
+  }
+
+  @Override
+  protected void implCloseSelector() {
+    wakeup();
+  }
+
+  private final class Key extends AbstractSelectionKey {
+    private final SimulatedChannel channel;
+    private int interests;
+
+    Key(SimulatedChannel channel) {
+      this.channel = channel;
+    }
+
+    @Override
+    public SelectableChannel channel() {
+      return channel;
+    }
+
+    @Override
+    public Selector selector() {
+      return SimulatedSelector.this;
+    }
+
+    @Override
+    public int interestOps() {
+      return interests;
+    }
+
+    @Override
+    public SelectionKey interestOps(int wanted) {
+      if (!isValid()) {
+        throw new CancelledKeyException();
+      }
+      interests = wanted;
+      return this;
+    }
+
+    @Override
+    public int readyOps() {
+      Loopback.End end = channel.end();
+      end.changes = changes;
+      return interests & ((end.isReadable() ? OP_READ : 0) | (end.isWritable() ? OP_WRITE : 0));
+    }
+  }
+}
