@@ -556,7 +556,7 @@ class RestServerTest {
   void closesAPortThatNeverServed() {
     HttpServer waiting =
         new RestServer(servers.node, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
-            .listen("127.0.0.1", 0);
+            .listen(HttpServer::listen, "127.0.0.1", 0);
     assertThatCode(waiting::close).doesNotThrowAnyException();
   }
 

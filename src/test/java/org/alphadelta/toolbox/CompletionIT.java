@@ -23,7 +23,7 @@ class CompletionIT {
       ImmutableMap.of(
           "adn propo", "adn proposal",
           "adn signer rec", "adn signer recover",
-          "adn chaos simulate --hei", "adn chaos simulate --heights",
+          "adn chaos explore --kee", "adn chaos explore --keep-going",
           "adn status -o js", "adn status -o json",
           "adn status --output=js", "adn status --output=json",
           "adn proposal vote 5f0c abs", "adn proposal vote 5f0c abstain",

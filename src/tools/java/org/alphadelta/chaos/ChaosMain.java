@@ -8,7 +8,6 @@ import org.alphadelta.chaos.cli.ListCommand;
 import org.alphadelta.chaos.cli.ReplayCommand;
 import org.alphadelta.chaos.cli.ShowCommand;
 import org.alphadelta.chaos.cli.ShrinkCommand;
-import org.alphadelta.chaos.cli.SimulateCommand;
 import org.alphadelta.chaos.cluster.ClusterFaultsCommand;
 import org.alphadelta.chaos.flood.FloodCommand;
 import org.alphadelta.chaos.kill.KillCommand;
@@ -40,7 +39,6 @@ import picocli.CommandLine.Command;
       ShrinkCommand.class,
       ExploreCommand.class,
       ChaosJoinCommand.class,
-      SimulateCommand.class,
       TwinsCommand.class,
       KillCommand.class,
       ClusterFaultsCommand.class,

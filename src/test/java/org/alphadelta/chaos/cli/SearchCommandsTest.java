@@ -46,7 +46,15 @@ class SearchCommandsTest {
 
     JsonNode shrunk =
         terminal.json(
-            ExitCode.DONE, "shrink", noisy, "--for", "4m", "--out", directory.resolve("a"));
+            ExitCode.DONE,
+            "shrink",
+            noisy,
+            "--on",
+            "engine",
+            "--for",
+            "4m",
+            "--out",
+            directory.resolve("a"));
 
     assertThat(shrunk.path("rules").findValuesAsText("does"))
         .hasSizeBetween(2, 3)
@@ -57,6 +65,8 @@ class SearchCommandsTest {
             "run",
             shrunk.path("smallest").asText(),
             "--no-shrink",
+            "--on",
+            "engine",
             "--out",
             directory.resolve("b"));
     assertThat(again.path("summary")).isEqualTo(shrunk.path("summary"));
@@ -70,8 +80,25 @@ class SearchCommandsTest {
 
     JsonNode found =
         terminal.json(
-            ExitCode.NO, "explore", failing, "--for", "4m", "--out", directory.resolve("a"));
-    JsonNode none = terminal.json(ExitCode.CANNOT_TELL, "explore", "--for", "1ms");
+            ExitCode.NO,
+            "explore",
+            failing,
+            "--on",
+            "engine",
+            "--for",
+            "4m",
+            "--out",
+            directory.resolve("a"));
+    JsonNode none =
+        terminal.json(
+            ExitCode.DONE,
+            "explore",
+            "--on",
+            "engine",
+            "--runs",
+            "1",
+            "--out",
+            directory.resolve("b"));
 
     assertThat(Path.of(found.path("report").asText())).exists();
     assertThat(none.properties())
@@ -83,13 +110,12 @@ class SearchCommandsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "--on real",
-        "--lives --on sim",
-        "--lives twins",
-        "--runs 2",
-        "--lives --runs 0",
-        "--lives --runs 2 --for 1m",
-        "--lives --shrink-for 5"
+        "--on both",
+        "--storms",
+        "--on engine --storms twins",
+        "--runs 0",
+        "--runs 2 --for 1m",
+        "--shrink-for 5"
       })
   void exploreRefusesOptionsThatDoNotFit(String options) {
     terminal.type((Object[]) ("explore " + options).split(" ", -1)).exitsWith(ExitCode.USAGE);

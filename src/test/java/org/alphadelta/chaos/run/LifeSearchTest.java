@@ -2,16 +2,12 @@ package org.alphadelta.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -23,15 +19,18 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.search.Explorer;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Features;
 import org.alphadelta.chaos.search.LifeGenerator;
+import org.alphadelta.chaos.search.LifeGuide;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
+import org.alphadelta.core.OperatorError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class LifeSearchTest {
   private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
@@ -52,14 +51,11 @@ class LifeSearchTest {
       """);
   private static final List<String> BUG = List.of("token + move", "rotated + move", "kill + move");
 
-  @TempDir Path directory;
-
   /** Fires every rule but "drop", and fails at the first operation that has the bug. */
-  private record Fake(Path series, BiPredicate<Scenario, Integer> bug, Verdict onBug)
-      implements Runner {
+  private record Fake(BiPredicate<Scenario, Integer> bug, Verdict onBug) implements Runner {
     @Override
     public Result run(Scenario life, Consumer<Entry> reader, BooleanSupplier cancelled) {
-      assertThat(RunDirectory.next(series).path().toFile().mkdirs()).isTrue();
+
       Consumer<Event> record = event -> reader.accept(new Entry(0, 0, event));
       for (int n = 1; n <= life.life().size(); n++) {
         record.accept(new Event.OperationStarted(n));
@@ -80,7 +76,7 @@ class LifeSearchTest {
 
     @Override
     public boolean accepts(Scenario life) {
-      return new RealRunner(CATALOG, series, line -> {}).accepts(life);
+      return isReadable(life);
     }
 
     private static Result result(Verdict progress) {
@@ -135,78 +131,64 @@ class LifeSearchTest {
   }
 
   @Test
-  void aLaterSearchKeepsTheFailuresAndDrawsAnotherLife() throws IOException {
-    open()
-        .live(
-            1,
-            path -> new Fake(path, (life, n) -> n == 2, Verdict.INVALID),
-            Duration.ZERO,
-            () -> false);
-    LifeSearch later = open();
-    later.live(1, LifeSearchTest::correct, Duration.ZERO, () -> false);
-
-    assertThat(later.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(later.json().path("lives").findValuesAsText("verdict"))
-        .containsExactly("invalid", "valid");
-    assertThat(later.json().findValuesAsText("seed")).doesNotHaveDuplicates();
-    assertThat(directory.resolve("lives.txt"))
-        .content()
-        .contains("replay " + directory.resolve("life-1"));
-    assertThat(read(Files.readString(directory.resolve("life-1/smallest.conf"))).life()).hasSize(2);
-    assertThat(directory.resolve("life-1/try-1")).doesNotExist();
+  void aSearchGoesOnAfterAFailureWithAnotherLife() {
+    Explorer explorer = explorer(new Fake((life, n) -> n == 2, Verdict.INVALID));
+    Scenario first = explorer.explore(() -> false, () -> true).orElseThrow().scenario();
+    assertThat(explorer.explore(() -> false, () -> true).orElseThrow().scenario())
+        .isNotEqualTo(first);
   }
 
   @Test
-  void anInterruptedLifeDoesNotCountAndAnUnfinishedLifeDoesNotPass() throws IOException {
-    LifeSearch search = open();
-    search.live(1, LifeSearchTest::correct, Duration.ZERO, () -> true);
-    search.live(
-        1, path -> new Fake(path, (life, n) -> true, Verdict.VALID), Duration.ZERO, () -> false);
-
-    assertThat(search.json().path("lives").findValuesAsText("verdict")).containsExactly("unknown");
-    assertThat(search.json().path("covered")).isEmpty();
-  }
-
-  @Test
-  void saysWhatTheMachineCannotRun() throws IOException {
-    JsonNode report =
-        new LifeSearch(
-                CATALOG,
-                directory,
-                life -> life.deployment().tokens().isEmpty() ? List.of() : List.of("no SoftHSM"),
-                40)
-            .json();
-
-    assertThat(report.path("left_out")).map(JsonNode::asText).containsExactly("no SoftHSM");
-    assertThat(report.path("not_covered"))
-        .isNotEmpty()
-        .noneMatch(pair -> pair.asText().startsWith("token"));
+  void anInterruptedLifeDoesNotCountAndAnUnfinishedLifeDoesNotPass() {
+    AtomicBoolean hasBegun = new AtomicBoolean();
+    Explorer explorer =
+        explorer(
+            new Fake(
+                (life, n) -> {
+                  hasBegun.set(true);
+                  return true;
+                },
+                Verdict.VALID));
+    explorer.explore(hasBegun::get, () -> true);
+    assertThat(explorer.runs()).isZero();
+    explorer.explore(() -> false, () -> explorer.runs() < 1);
+    assertThat(explorer.inconclusive()).hasSize(1);
   }
 
   @Test
   @Tag("full")
-  void coversMorePairsThanUniformDraws() throws IOException {
-    LifeSearch search = open();
+  void coversMorePairsThanUniformDraws() {
+    Set<String> guided = new HashSet<>();
     Set<String> uniform = new HashSet<>();
+    Explorer explorer =
+        explorer(
+            new Fake(
+                (life, n) -> {
+                  guided.addAll(Features.planned(life));
+                  return false;
+                },
+                Verdict.VALID));
+    explorer.explore(() -> false, () -> explorer.runs() < 20);
     for (int seed = 0; seed < 20; seed++) {
-      search.live(1, LifeSearchTest::correct, Duration.ZERO, () -> false);
       uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed)));
     }
-
-    assertThat(search.json().path("covered")).hasSizeGreaterThan(uniform.size() * 5 / 4);
+    assertThat(guided).hasSizeGreaterThan(uniform.size() * 5 / 4);
   }
 
-  private LifeSearch open() throws IOException {
-    return new LifeSearch(CATALOG, directory, life -> List.of(), 0);
+  private static Explorer explorer(Runner runner) {
+    return new Explorer(runner, new LifeGuide(CATALOG.names(), runner::accepts, 1));
   }
 
-  private static Runner correct(Path series) {
-    return new Fake(series, (life, n) -> false, Verdict.VALID);
+  private static boolean isReadable(Scenario life) {
+    try {
+      return read(ScenarioWriter.write(life)).isLife();
+    } catch (OperatorError refused) {
+      return false;
+    }
   }
 
   private Runner buggy() {
     return new Fake(
-        directory.resolve("try"),
         (life, n) ->
             life.life().get(n - 1).kind() == Operation.Kind.MOVE
                 && Features.planned(life).containsAll(BUG),

@@ -9,7 +9,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.consensus.engine.EditedProduct;
 
-/** Looks for a seeded bug as {@code simulate} or {@code explore} does, and shrinks the failure. */
+/** Looks for a seeded bug as {@code explore} does, and shrinks the failure. */
 public enum BugHunt implements Function<long[], List<Object>> {
   /** Runs consecutive seeds of {@link #HEIGHTS} heights. */
   SIMULATE,
@@ -59,9 +59,10 @@ public enum BugHunt implements Function<long[], List<Object>> {
     Optional<Failure> found = Optional.empty();
     long heights = 0;
     if (this == EXPLORE) {
-      Explorer explorer = new Explorer(runner, generator, Optional.empty(), arguments[0]);
-      found = explorer.explore(() -> false, progress -> progress.heights() < arguments[1]);
-      heights = explorer.progress().heights();
+      ConsensusGuide guide = new ConsensusGuide(generator, Optional.empty(), arguments[0]);
+      found =
+          new Explorer(runner, guide).explore(() -> false, () -> guide.heights() < arguments[1]);
+      heights = guide.heights();
     }
     for (long seed = arguments[0];
         this != EXPLORE && found.isEmpty() && heights < arguments[1];

@@ -2,31 +2,22 @@ package org.alphadelta.chaos.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
-import org.alphadelta.chaos.ChaosMain;
-import org.alphadelta.chaos.history.Entry;
-import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.search.ScenarioGenerator.Shape;
 import org.alphadelta.chaos.sim.Engines;
-import org.alphadelta.core.ExitCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import picocli.CommandLine;
 
-/** Runs a sample of generated scenarios. {@code adn chaos simulate} runs more. */
+/**
+ * Runs a sample of generated scenarios. {@code adn chaos explore --on engine --storms} runs more.
+ */
 @Tag("campaign")
 @Isolated("sets the locale and the time zone of the JVM")
 class CampaignTest {
@@ -38,16 +29,6 @@ class CampaignTest {
     Campaign.Totals totals = new Campaign(shape).run(firstSeed, seeds);
     assertThat(totals.failed()).isEmpty();
     return totals;
-  }
-
-  private static String simulate(String... arguments) {
-    StringWriter out = new StringWriter();
-    CommandLine command = ChaosMain.commandLine().setOut(new PrintWriter(out));
-    assertThat(
-            command.execute(
-                Stream.concat(Stream.of("simulate"), Stream.of(arguments)).toArray(String[]::new)))
-        .isZero();
-    return out.toString().strip();
   }
 
   @Test
@@ -171,37 +152,6 @@ class CampaignTest {
   void theVerificationCacheDoesNotAffectTheTrace() {
     SeedRun run = survived(Shape.plain(10), 100, 1).runs().getFirst();
     assertThat(run.uncachedHash()).contains(run.tally().traceHash());
-  }
-
-  @Test
-  void simulatePrintsOneLineOfJson() {
-    assertThat(simulate("--seeds", "2", "--heights", "3", "-o", "json"))
-        .matches(
-            "\\{\"seeds\":2,\"heights\":3,\"violations\":0,\"undecided\":0,\"double_signatures\":0,"
-                + "\"trace_hash\":\"[0-9a-f]{64}\",\"seconds\":[0-9.]+,.*}");
-  }
-
-  @Test
-  void splitPrintsTheHeightsThatWereDecided() {
-    assertThat(simulate("--split", "--seed", "6", "-o", "json"))
-        .containsPattern("\"heights\":(\\d+),.*\"decided_heights\":\\1,");
-  }
-
-  @Test
-  void theLogOfASeedIsItsHistory(@TempDir Path directory) {
-    Path log = directory.resolve("seed.jsonl");
-    String json = simulate("--seed", "6", "--heights", "3", "--log", log.toString(), "-o", "json");
-    List<Entry> entries = new ArrayList<>();
-    HistoryFile.read(log, entries::add);
-    assertThat(json).contains("\"events\":" + entries.size() + ",");
-  }
-
-  @Test
-  void aLogNeedsOneSeedAndAWritableFile(@TempDir Path directory) {
-    CommandLine command = ChaosMain.commandLine().setErr(new PrintWriter(new StringWriter()));
-    assertThat(command.execute("simulate", "--log", directory + "/log")).isEqualTo(ExitCode.USAGE);
-    assertThat(command.execute("simulate", "--seed", "6", "--log", directory + "/missing/log"))
-        .isEqualTo(ExitCode.USAGE);
   }
 
   @Test

@@ -13,8 +13,8 @@ class ExplorerTest {
   private static final ScenarioGenerator GENERATOR = new ScenarioGenerator(FakeRunner.behaviours());
 
   private static Optional<Failure> explore(Runner runner, Optional<Scenario> given) {
-    return new Explorer(runner, GENERATOR, given, 1)
-        .explore(() -> false, progress -> progress.runs() < 60);
+    Explorer explorer = new Explorer(runner, new ConsensusGuide(GENERATOR, given, 1));
+    return explorer.explore(() -> false, () -> explorer.runs() < 60);
   }
 
   @Test

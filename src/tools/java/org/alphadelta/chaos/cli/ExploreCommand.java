@@ -3,25 +3,27 @@ package org.alphadelta.chaos.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
-import org.alphadelta.chaos.run.LifeSearch;
 import org.alphadelta.chaos.run.Outcome;
-import org.alphadelta.chaos.run.RealRunner;
+import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.search.ConsensusGuide;
 import org.alphadelta.chaos.search.Explorer;
 import org.alphadelta.chaos.search.Failure;
+import org.alphadelta.chaos.search.LifeGuide;
+import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.ScenarioGenerator;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.core.ExitCode;
@@ -33,54 +35,52 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explore",
     description = {
-      "Search for a failing scenario in the simulator or on real processes, and shrink it.",
-      "Runs that reach a new state of consensus are kept and varied. Fewer than a third of the "
-          + "validators are faulty, unless FILE has more. Exits with 0 if nothing fails, and with 3 "
-          + "after writing the smallest failing scenario and its report."
+      "Search for a failing scenario, and shrink it.",
+      "It draws whole lives of a network. With --on engine, it draws short runs and varies those that reach a new state of consensus. "
+          + "Exits with 0 if nothing fails, with 3 after writing the smallest failing scenario and its report, and with 4 if a run did not reach its end."
     },
     footer = {
       "  adn chaos explore --for 10m",
-      "  adn chaos explore --lives --on real --for 30m",
+      "  adn chaos explore --on engine --storms --runs 6",
       "  adn chaos explore my-scenario.conf --for 2m --with my-behaviours.jar"
     })
 public final class ExploreCommand extends SearchCommand {
   private static final Duration NOTE_EVERY = Duration.ofSeconds(10);
-  private static final int SURVEYED_LIVES = 5_000;
 
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
       description =
-          "A scenario file or shipped scenario. It runs first; then its network stays and its rules vary. "
-              + "Without it, runs are short and have four to seven validators.")
+          "A scenario file or shipped scenario, which runs with one seed after another. With --on engine, its network stays and its rules vary.")
   private Optional<String> name = Optional.empty();
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
       converter = TimeLimit.class,
-      description = "How long to search (default: 1m). A life that has begun runs to its end.")
+      description = "How long to search (default: 1m). A run that has begun goes on to its end.")
   private Optional<Duration> time = Optional.empty();
 
-  @Option(
-      names = "--lives",
-      description = "Draw whole lives of a network. The same --out continues an earlier search.")
-  private boolean lives;
-
-  @Option(
-      names = "--on",
-      paramLabel = "sim|real",
-      description = "Lives run on real processes, and all else in the simulator.")
-  private Optional<String> on = Optional.empty();
-
-  @Option(names = "--runs", paramLabel = "N", description = "Run N lives, in place of --for.")
+  @Option(names = "--runs", paramLabel = "N", description = "Try N scenarios, in place of --for.")
   private Optional<Integer> runs = Optional.empty();
+
+  @Option(
+      names = "--storms",
+      description =
+          "With --on engine: draw long runs of up to 13 validators, some of them clustered.")
+  private boolean storms;
+
+  @Option(
+      names = "--keep-going",
+      description =
+          "Do not stop at a failure, and do not shrink it. Each failing scenario is saved as a file.")
+  private boolean keepGoing;
 
   @Option(
       names = "--shrink-for",
       paramLabel = "TIME",
       converter = Budget.class,
-      description = "How long to shrink a failure, or 0 (default: 1m, and 10m for a life).")
+      description = "How long to shrink a failure, or 0 (default: 10m, and 1m with --on engine).")
   private Optional<Duration> shrinkFor = Optional.empty();
 
   @Option(
@@ -93,102 +93,134 @@ public final class ExploreCommand extends SearchCommand {
 
   @Override
   public Integer call() throws IOException {
-    String mode = lives ? "real" : "sim";
-    require(on.orElse(mode).equals(mode), "Use --on real with --lives, and --on sim without it.");
-    require(!lives || name.isEmpty(), "--lives draws its own scenarios. Leave out the file.");
-    require(runs.isEmpty() || lives, "--runs counts lives. Add --lives, or use --for.");
     require(runs.isEmpty() || time.isEmpty(), "Give either --runs or --for.");
     require(runs.orElse(1) > 0, "--runs must be at least 1.");
-    Duration limit = time.orElse(Duration.ofMinutes(1));
-    return lives ? exploreLives(catalog(), limit) : simulate(catalog(), limit);
-  }
-
-  private int exploreLives(ChaosCatalog catalog, Duration limit) throws IOException {
+    ChaosCatalog catalog = catalog();
+    Optional<ScenarioSource> source = name.map(ScenarioSource::find);
+    Mode wanted = on().orElse(Mode.SIM);
+    Mode mode = source.map(file -> catalog.choose(file, wanted)).orElse(wanted);
+    require(
+        !storms || (mode == Mode.ENGINE && name.isEmpty()),
+        "--storms needs --on engine, and no file.");
+    Optional<Scenario> given = source.map(file -> catalog.read(file, Set.of(mode)));
+    RunDirectory directory = out("explored");
+    Runner runner = catalog.runner(mode, directory.path(), this::say);
+    Explorer.Guide guide = guide(catalog, mode, runner, given);
+    Explorer explorer = new Explorer(runner, guide);
     try (Interruption interruption = new Interruption()) {
-      LifeSearch search = new LifeSearch(catalog, out("lives"), RealRun::lacks, SURVEYED_LIVES);
-      say("Exploring lives with seed " + seed + ". Ctrl-C ends the search with its report.");
-      Duration budget = shrinkFor.orElse(Shrinker.LIFE_TIME_LIMIT);
-      BooleanSupplier timeUp = runs.isPresent() ? () -> false : Shrinker.after(limit);
-      int left = runs.orElse(Integer.MAX_VALUE);
-      while (left-- > 0 && !timeUp.getAsBoolean() && !interruption.getAsBoolean()) {
-        search.live(seed, path -> new RealRunner(catalog, path, this::say), budget, interruption);
-        say(search.summary());
+      say("Exploring with seed " + seed + ", " + mode.words() + ". Ctrl-C ends the search.");
+      List<Failure> failures = search(explorer, guide, directory, interruption);
+      if (guide instanceof LifeGuide lives) {
+        Files.write(directory.path().resolve("pairs.txt"), lives.pairs());
       }
-      print(search.lines(), search.json());
-      return Outcome.exitCode(search.verdict());
-    }
-  }
-
-  private int simulate(ChaosCatalog catalog, Duration limit) throws IOException {
-    Optional<Scenario> given =
-        name.map(file -> catalog.read(ScenarioSource.find(file), Set.of(Mode.ENGINE)));
-    checkOut();
-    Explorer explorer =
-        new Explorer(
-            catalog.engine(), new ScenarioGenerator(catalog.behaviors().entries()), given, seed);
-    try (Interruption interruption = new Interruption()) {
-      say(
-          "Exploring for %s with seed %s. Ctrl-C ends the search."
-              .formatted(ScenarioWriter.text(limit), seed));
-      Optional<Failure> found = explorer.explore(Shrinker.after(limit, interruption), this::note);
-      if (found.isEmpty()) {
-        return nothingFound(explorer.progress());
+      if (keepGoing || failures.isEmpty()) {
+        return summarize(explorer, guide, failures.size(), mode, directory);
       }
-      say(
-          "Found a violation of %s after %s."
-              .formatted(found.get().property(), text(explorer.progress())));
-      BooleanSupplier stop = Shrinker.after(shrinkFor.orElse(Shrinker.TIME_LIMIT), interruption);
-      ObjectNode json = shrinkAndRecord(found.get(), catalog, stop);
-      print(lines(json), withProgress(json, explorer.progress()));
+      ObjectNode json =
+          shrinkAndRecord(
+              failures.getFirst(),
+              catalog,
+              mode,
+              directory,
+              Shrinker.after(shrinkFor.orElse(shrinkingTime(mode)), interruption));
+      print(lines(json), withProgress(json, explorer, 1));
       return ExitCode.NO;
     }
   }
 
-  private boolean note(Explorer.Progress progress) {
-    if (noteDue.getAsBoolean()) {
-      say(text(progress) + " so far");
-      noteDue = Shrinker.after(NOTE_EVERY);
+  private Explorer.Guide guide(
+      ChaosCatalog catalog, Mode mode, Runner runner, Optional<Scenario> given) {
+    if (mode != Mode.ENGINE) {
+      return given
+          .map(file -> Explorer.Guide.ofSeeds(seed, 1, file::withSeed))
+          .orElseGet(() -> new LifeGuide(catalog.names(), runner::accepts, seed));
     }
-    return true;
+    ScenarioGenerator generator = new ScenarioGenerator(catalog.behaviors().entries());
+    return storms
+        ? Explorer.Guide.ofSeeds(seed, runner.atOnce(), generator::storms)
+        : new ConsensusGuide(generator, given, seed);
   }
 
-  private int nothingFound(Explorer.Progress progress) {
-    boolean tested = progress.runs() > 0;
-    Verdict verdict = tested ? Verdict.VALID : Verdict.UNKNOWN;
+  private List<Failure> search(
+      Explorer explorer, Explorer.Guide guide, RunDirectory directory, BooleanSupplier cancelled)
+      throws IOException {
+    BooleanSupplier isOver =
+        runs.<BooleanSupplier>map(most -> () -> explorer.runs() >= most)
+            .orElse(Shrinker.after(time.orElse(Duration.ofMinutes(1))));
+    BooleanSupplier goOn =
+        () -> {
+          if (noteDue.getAsBoolean()) {
+            say(progress(explorer, guide) + " so far");
+            noteDue = Shrinker.after(NOTE_EVERY);
+          }
+          return !isOver.getAsBoolean();
+        };
+    List<Failure> failures = new ArrayList<>();
+    while ((keepGoing || failures.isEmpty())
+        && explorer.explore(cancelled, goOn).map(failures::add).isPresent()) {
+      say(
+          "Run "
+              + explorer.runs()
+              + " violates "
+              + failures.getLast().property()
+              + ". "
+              + failures.getLast().result().summary());
+      if (keepGoing) {
+        save(failures.getLast().scenario(), directory, "invalid-" + explorer.runs());
+      }
+    }
+    for (Scenario scenario : explorer.inconclusive()) {
+      save(scenario, directory, "unknown-" + scenario.seed());
+    }
+    return failures;
+  }
+
+  private static void save(Scenario scenario, RunDirectory directory, String name)
+      throws IOException {
+    Files.writeString(directory.path().resolve(name + ".conf"), ScenarioWriter.write(scenario));
+  }
+
+  private int summarize(
+      Explorer explorer, Explorer.Guide guide, int invalid, Mode mode, RunDirectory directory) {
+    int unknown = explorer.inconclusive().size();
+    Verdict verdict =
+        invalid > 0
+            ? Verdict.INVALID
+            : unknown > 0 || explorer.runs() == 0 ? Verdict.UNKNOWN : Verdict.VALID;
     String summary =
-        tested
-            ? "No property was violated in " + text(progress) + "."
-            : "No run has ended in time. Allow more time with --for.";
+        progress(explorer, guide) + ": " + invalid + " invalid, " + unknown + " unknown.";
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("verdict", verdict.label())
         .put("summary", summary)
         .putNull("scenario")
-        .put("mode", Mode.ENGINE.label())
+        .put("mode", mode.label())
         .putNull("seed");
     List.of("culprits", "properties", "operations", "rules").forEach(json::putArray);
-    json.putObject("fired");
-    List.of("directory", "report", "smallest", "replay", "smallest_text").forEach(json::putNull);
-    print(
-        List.of(summary, "Next: search longer, or with another --seed."),
-        withProgress(json, progress));
+    json.put("directory", directory.path().toString()).putObject("fired");
+    List.of("report", "smallest", "replay", "smallest_text").forEach(json::putNull);
+    String next =
+        invalid + unknown == 0
+            ? "search longer, or with another --seed."
+            : "give the files in "
+                + directory.path()
+                + " to 'adn chaos run' or 'adn chaos shrink', with --on "
+                + mode.label()
+                + ".";
+    print(List.of(summary, "Next: " + next), withProgress(json, explorer, invalid));
     return Outcome.exitCode(verdict);
   }
 
-  private ObjectNode withProgress(ObjectNode json, Explorer.Progress progress) {
+  private ObjectNode withProgress(ObjectNode json, Explorer explorer, int invalid) {
     json.putObject("explored")
         .put("seed", seed)
-        .put("runs", progress.runs())
-        .put("heights", progress.heights())
-        .put("states", progress.states());
+        .put("runs", explorer.runs())
+        .put("invalid", invalid)
+        .put("unknown", explorer.inconclusive().size());
     return json;
   }
 
-  private static String text(Explorer.Progress progress) {
-    return String.format(
-        Locale.ROOT,
-        "%,d runs, %,d heights and %,d states of consensus",
-        progress.runs(),
-        progress.heights(),
-        progress.states());
+  private static String progress(Explorer explorer, Explorer.Guide guide) {
+    return count(explorer.runs(), "run")
+        + (guide.coverage().isEmpty() ? "" : " with " + guide.coverage());
   }
 }

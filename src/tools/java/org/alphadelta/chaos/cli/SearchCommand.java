@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.run.ResultText;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
+import org.alphadelta.chaos.run.ShellLine;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.Failure;
+import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.TimeInput;
@@ -52,50 +55,84 @@ abstract class SearchCommand extends ChaosCommand {
           "New or empty directory for the smallest scenario and its report (default: adn-chaos/NAME-NUMBER).")
   private Optional<Path> out = Optional.empty();
 
-  /** Returns {@code --out}, or else a new directory with this name and a number. */
-  final Path out(String name) throws IOException {
-    return out.isPresent() ? out.get() : RunDirectory.createNumbered(name).path();
+  @Option(
+      names = "--on",
+      paramLabel = "sim|engine|real",
+      description =
+          "Whole nodes in the simulator, only their consensus engines, or real processes (default: sim).")
+  private Optional<Mode> on = Optional.empty();
+
+  final Optional<Mode> on() {
+    return on;
   }
 
-  /** Refuses an unusable {@code --out} now, rather than after a long search. */
-  final void checkOut() throws IOException {
-    if (out.isPresent()) {
-      RunDirectory.create(out.get());
-    }
+  /** Creates the directory for the results. */
+  final RunDirectory out(String name) throws IOException {
+    return RunDirectory.create(out, name);
   }
 
-  /** Shrinks a failure, and writes a run of the result. Returns that run's JSON, with more keys. */
-  final ObjectNode shrinkAndRecord(Failure found, ChaosCatalog catalog, BooleanSupplier timeUp)
+  static Duration shrinkingTime(Mode mode) {
+    return mode == Mode.ENGINE ? Shrinker.TIME_LIMIT : Shrinker.LIFE_TIME_LIMIT;
+  }
+
+  /**
+   * Shrinks a failure, and returns the result of its smallest form. A simulated one runs once more,
+   * to leave its report.
+   */
+  final ObjectNode shrinkAndRecord(
+      Failure found,
+      ChaosCatalog catalog,
+      Mode mode,
+      RunDirectory directory,
+      BooleanSupplier timeUp)
       throws IOException {
+    Files.writeString(
+        directory.path().resolve("unshrunk.conf"), ScenarioWriter.write(found.scenario()));
+    Failure smallest =
+        timeUp.getAsBoolean()
+            ? found
+            : shrink(found, catalog.runner(mode, directory.path(), this::say), timeUp);
+    String text = ScenarioWriter.write(smallest.scenario());
+    Path file = Files.writeString(directory.smallest(), text);
+    Outcome outcome =
+        mode == Mode.REAL
+            ? new Outcome(
+                smallest.scenario(),
+                mode,
+                smallest.result(),
+                Optional.of(directory),
+                ShellLine.chaos(List.of("run", file.toString(), "--on", "real"), catalog.jars()))
+            : ScenarioRunner.of(catalog).run(smallest.scenario(), mode, directory);
+    return outcome.json().put("smallest_text", text);
+  }
+
+  private Failure shrink(Failure found, Runner runner, BooleanSupplier timeUp) {
     say("Shrinking " + size(found.scenario()) + ". Ctrl-C keeps the smallest scenario so far.");
     Shrinker.Shrunk shrunk;
     try (ProgressLine progress = progressLine()) {
       progress.busy("Shrinking");
-      shrunk = Shrinker.shrink(found, catalog.engine(), timeUp);
+      shrunk = Shrinker.shrink(found, runner, timeUp);
     }
-    Scenario smallest = shrunk.smallest().scenario();
     String cut = " The search was cut short, so 'adn chaos shrink' may get further.";
     say(
         "Shrunk to %s in %s runs.%s"
-            .formatted(size(smallest), shrunk.runs(), shrunk.complete() ? "" : cut));
-    RunDirectory directory = RunDirectory.create(out(smallest.name()));
-    String text = ScenarioWriter.write(smallest);
-    Files.writeString(directory.smallest(), text);
-    Files.writeString(
-        directory.path().resolve("unshrunk.conf"), ScenarioWriter.write(found.scenario()));
-    return ScenarioRunner.of(catalog)
-        .run(smallest, Mode.ENGINE, directory)
-        .json()
-        .put("smallest_text", text);
+            .formatted(
+                size(shrunk.smallest().scenario()), shrunk.runs(), shrunk.complete() ? "" : cut));
+    return shrunk.smallest();
   }
 
   private static String size(Scenario scenario) {
-    return scenario.rules().size()
-        + (scenario.rules().size() == 1 ? " rule, " : " rules, ")
-        + scenario.network().members().size()
-        + " validators and "
-        + scenario.end().height()
-        + (scenario.end().height() == 1 ? " height" : " heights");
+    return count(scenario.rules().size(), "rule")
+        + ", "
+        + count(scenario.network().members().size(), "validator")
+        + " and "
+        + (scenario.isLife()
+            ? count(scenario.life().size(), "operation")
+            : count(scenario.end().height(), "height"));
+  }
+
+  static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   /** Returns the text for the JSON of {@link #shrinkAndRecord}. */

@@ -10,22 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import org.alphadelta.chaos.history.HistoryFile;
-import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
-import org.alphadelta.chaos.run.Outcome;
-import org.alphadelta.chaos.run.RealRunner;
 import org.alphadelta.chaos.run.RunDirectory;
-import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
-import org.alphadelta.chaos.run.ShellLine;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
@@ -40,7 +32,7 @@ import picocli.CommandLine.Parameters;
     name = "shrink",
     description = {
       "Find the smallest scenario that fails like this one.",
-      "A life shrinks on real processes. Any other run must fail in the simulator. Exits with 0 "
+      "A run on real processes must also fail in the simulator, unless you give --on real. Exits with 0 "
           + "after writing the smallest scenario, and with 4 if the scenario does not fail."
     },
     footer = {
@@ -60,7 +52,7 @@ public final class ShrinkCommand extends SearchCommand {
       names = "--for",
       paramLabel = "TIME",
       converter = TimeLimit.class,
-      description = "The longest time to search (default: 1m, and 10m for a life).")
+      description = "The longest time to search (default: 10m, and 1m with --on engine).")
   private Optional<Duration> limit = Optional.empty();
 
   @Override
@@ -70,53 +62,23 @@ public final class ShrinkCommand extends SearchCommand {
         Files.isDirectory(Path.of(name))
             ? Optional.of(StoredRun.at(Path.of(name)).complete())
             : Optional.empty();
-    Function<Set<Mode>, Scenario> reader =
-        modes ->
-            stored
-                .map(run -> run.scenario(catalog, modes))
-                .orElseGet(() -> catalog.read(ScenarioSource.find(name), modes));
-    if (reader.apply(Set.of()).isLife()) {
-      return shrinkLife(reader.apply(Set.of(Mode.REAL)), stored, catalog);
-    }
-    Scenario scenario = reader.apply(Set.of(Mode.ENGINE));
+    ScenarioSource source =
+        ScenarioSource.find(stored.map(run -> run.directory().scenario().toString()).orElse(name));
+    boolean ranOnEngines = stored.isPresent() && stored.get().mode() == Mode.ENGINE;
+    Mode mode = catalog.choose(source, on().orElse(ranOnEngines ? Mode.ENGINE : Mode.SIM));
+    Scenario scenario =
+        stored
+            .map(run -> run.scenario(catalog, Set.of(mode)))
+            .orElseGet(() -> catalog.read(source, Set.of(mode)));
     List<String> violated = stored.map(ShrinkCommand::violated).orElse(List.of());
-    checkOut();
+    RunDirectory directory = out(scenario.name());
     try (Interruption interruption = new Interruption()) {
-      BooleanSupplier cancelled = Shrinker.after(limit.orElse(Shrinker.TIME_LIMIT), interruption);
-      Failure found = reproduce(scenario, catalog.engine(), violated, cancelled);
-      ObjectNode json = shrinkAndRecord(found, catalog, cancelled);
+      BooleanSupplier cancelled = Shrinker.after(limit.orElse(shrinkingTime(mode)), interruption);
+      Failure found =
+          reproduce(
+              scenario, catalog.runner(mode, directory.path(), this::say), violated, cancelled);
+      ObjectNode json = shrinkAndRecord(found, catalog, mode, directory, cancelled);
       print(lines(json), json);
-      return ExitCode.DONE;
-    }
-  }
-
-  /** A stored life has its failure in its history, so it need not run again. */
-  private int shrinkLife(Scenario life, Optional<StoredRun> stored, ChaosCatalog catalog)
-      throws IOException {
-    RunDirectory directory = RunDirectory.create(out(life.name()));
-    Runner runner = new RealRunner(catalog, directory.path().resolve("try"), this::say);
-    try (Interruption interruption = new Interruption()) {
-      Failure.Watch watch = new Failure.Watch();
-      stored.ifPresent(run -> HistoryFile.read(run.history(), watch));
-      Result result =
-          stored.isPresent()
-              ? ScenarioRunner.of(catalog).check(life, stored.get().history())
-              : runner.run(life, watch, interruption);
-      Optional<Failure> found = watch.failure(life, result, any -> !interruption.getAsBoolean());
-      if (found.isEmpty()) {
-        throw new OperatorError(
-            ExitCode.CANNOT_TELL, "There is no violation to shrink. " + result.summary());
-      }
-      BooleanSupplier stop = Shrinker.after(limit.orElse(Shrinker.LIFE_TIME_LIMIT), interruption);
-      Failure best = Shrinker.shrink(found.get(), runner, stop).smallest();
-      String text = ScenarioWriter.write(best.scenario());
-      Path file = Files.writeString(directory.smallest(), text);
-      String again =
-          ShellLine.chaos(List.of("run", file.toString(), "--on", "real"), catalog.jars());
-      var outcome =
-          new Outcome(best.scenario(), Mode.REAL, best.result(), Optional.of(directory), again);
-      print(
-          (text + "\nNext: " + again).lines().toList(), outcome.json().put("smallest_text", text));
       return ExitCode.DONE;
     }
   }
@@ -143,7 +105,7 @@ public final class ShrinkCommand extends SearchCommand {
         return found.get();
       }
       if (tried == 0) {
-        say("Seed " + scenario.seed() + " has not failed in the simulator. Trying the next seeds.");
+        say("Seed " + scenario.seed() + " has not failed. Trying the next seeds.");
       }
     }
     String property = wanted.isEmpty() ? "a property" : String.join(" or ", wanted);
@@ -153,7 +115,7 @@ public final class ShrinkCommand extends SearchCommand {
             : "'adn chaos explore FILE' searches for a failure.";
     throw new OperatorError(
         ExitCode.CANNOT_TELL,
-        "%s has not violated %s in %s simulated runs, so there is nothing to shrink. %s"
+        "%s has not violated %s in %s runs, so there is nothing to shrink. %s"
             .formatted(name, property, tried, advice));
   }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.attack.Attacks;
@@ -19,6 +20,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.search.EngineRunner;
+import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.sim.Simulator;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
@@ -157,5 +159,12 @@ public record ChaosCatalog(
 
   private List<Property> newProperties() {
     return properties.stream().<Property>map(Supplier::get).toList();
+  }
+
+  /** Returns the runner of a search, whose runs may leave files in {@code directory}. */
+  public Runner runner(Mode mode, Path directory, Consumer<String> notes) {
+    return mode == Mode.ENGINE
+        ? engine()
+        : new NodeRunner(this, mode, directory.resolve("run"), notes);
   }
 }

@@ -21,8 +21,8 @@ import org.alphadelta.chaos.report.Report;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
-import org.alphadelta.chaos.search.EngineRunner;
 import org.alphadelta.chaos.search.Failure;
+import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.chaos.sim.VerificationCache;
 
@@ -145,7 +145,7 @@ public record ScenarioRunner(
    * @return empty if the run was not invalid
    */
   public Optional<Shrinker.Shrunk> shrink(Outcome run, Duration limit) throws IOException {
-    EngineRunner simulator = catalog.engine();
+    Runner simulator = catalog.runner(run.mode(), run.directory().orElseThrow().path(), notes);
     BooleanSupplier timeUp = Shrinker.after(limit, interrupted);
     Optional<Shrinker.Shrunk> shrunk =
         Failure.of(run.scenario(), simulator, entry -> {}, property -> true, interrupted)

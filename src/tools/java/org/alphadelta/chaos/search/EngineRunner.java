@@ -71,4 +71,9 @@ public record EngineRunner(
     properties.get().forEach(one -> entries.add(Checker.entry(one, CatalogEntry.Category.ALWAYS)));
     return new Catalog(entries);
   }
+
+  @Override
+  public int atOnce() {
+    return Runtime.getRuntime().availableProcessors();
+  }
 }

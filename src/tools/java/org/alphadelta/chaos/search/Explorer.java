@@ -1,167 +1,131 @@
 package org.alphadelta.chaos.search;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.sim.Parallel;
 
 /**
- * Searches for a scenario that violates a property.
- *
- * <p>Some runs are new random scenarios. The others vary an earlier scenario that reached one of
- * the {@link ConsensusStates}, and the states that few runs have reached are chosen most often. A
- * rare bug usually needs several unlikely steps, and this lets the search keep the first ones.
- *
- * <p>Runs use all cores. Their order depends only on the seed.
+ * Searches for scenarios that violate a property. A {@link Guide} chooses them, and their order
+ * depends only on its seed.
  */
 public final class Explorer {
-  /**
-   * The runs that are planned together. It is fixed, so that the number of cores does not matter.
-   */
-  private static final int BATCH = 16;
+  /** Chooses the scenarios of a search, and learns from their runs. */
+  @FunctionalInterface
+  public interface Guide {
+    /** Returns the next trials, which may run side by side. */
+    List<Trial> plan();
 
-  /** One in this many runs is a new scenario rather than a variation. */
-  private static final int FRESH_EVERY = 2;
-
-  /** At first, one in this many runs tries a single behaviour on a healthy network. */
-  private static final int SOLO_EVERY = 3;
-
-  /** How often each behaviour is tried alone on each network. */
-  private static final int SOLO_TURNS = 2;
-
-  /**
-   * The work done so far.
-   *
-   * @param heights the heights at which an honest validator has signed, in all runs together
-   * @param states the different abstract states of consensus that were reached
-   */
-  public record Progress(long runs, long heights, int states) {}
-
-  private record Run(Scenario scenario, ConsensusStates states, Optional<Failure> failure) {}
-
-  /** The smallest scenario that has reached a state, and how much attention the state has had. */
-  private record Discovery(Scenario scenario, ConsensusStates.Place place, long visits) {
-    Discovery and(Discovery later) {
-      Discovery kept = later.scenario.rules().size() <= scenario.rules().size() ? later : this;
-      return new Discovery(kept.scenario, kept.place, visits + later.visits);
+    /**
+     * Returns a phrase that says what the runs have reached, or "" if the guide does not keep
+     * track.
+     */
+    default String coverage() {
+      return "";
     }
 
-    double weight() {
-      return 1.0 / ((double) visits * visits);
+    /** Returns a guide that tries consecutive seeds, so many at a time, and learns nothing. */
+    static Guide ofSeeds(long first, int atOnce, LongFunction<Scenario> scenarios) {
+      AtomicLong seed = new AtomicLong(first);
+      return () ->
+          LongStream.generate(seed::getAndIncrement)
+              .limit(atOnce)
+              .mapToObj(scenarios)
+              .map(one -> new Trial(one, entry -> {}, () -> {}))
+              .toList();
     }
   }
+
+  /**
+   * A planned run.
+   *
+   * @param reader receives its history
+   * @param completed is called after the run, unless that was cancelled
+   */
+  public record Trial(Scenario scenario, Consumer<Entry> reader, Runnable completed) {}
+
+  private record Run(Trial trial, Optional<Failure> failure, boolean isConclusive) {}
 
   private final Runner runner;
-  private final ScenarioGenerator generator;
-  private final Optional<Scenario> given;
-  private final Dice dice;
-  private final Variations variations;
-  private final Map<String, Discovery> discoveries = new LinkedHashMap<>();
-  private final Deque<Scenario> solos = new ArrayDeque<>();
+  private final Guide guide;
+  private final Deque<Run> unread = new ArrayDeque<>();
+  private final List<Scenario> inconclusive = new ArrayList<>();
   private long runs;
-  private long heights;
 
-  /**
-   * Prepares a search.
-   *
-   * @param given a scenario to run first, whose network all runs then keep. Without it, runs are a
-   *     few heights long and have four to seven validators.
-   */
-  public Explorer(Runner runner, ScenarioGenerator generator, Optional<Scenario> given, long seed) {
+  public Explorer(Runner runner, Guide guide) {
     this.runner = runner;
-    this.generator = generator;
-    this.given = given;
-    this.dice = new Dice(seed);
-    this.variations = new Variations(generator, dice);
-    for (int turn = 0; turn < SOLO_TURNS; turn++) {
-      solos.addAll(generator.solos(given, dice));
-    }
+    this.guide = guide;
   }
 
-  public Progress progress() {
-    return new Progress(runs, heights, discoveries.size());
+  public long runs() {
+    return runs;
   }
 
   /**
-   * Runs scenarios until one fails, and returns that one.
-   *
-   * @param cancelled ends the search, even in the middle of a run. Several threads ask it.
-   * @param goOn is asked before each batch of runs
+   * Returns the scenarios that violated nothing, but did not reach their end or could not be
+   * checked.
    */
-  public Optional<Failure> explore(BooleanSupplier cancelled, Predicate<Progress> goOn) {
-    while (!cancelled.getAsBoolean() && goOn.test(progress())) {
-      List<Scenario> batch =
-          runs == 0 && given.isPresent()
-              ? List.of(given.get())
-              : Stream.generate(this::next).limit(BATCH).toList();
-      for (Optional<Run> run : Parallel.map(batch.size(), i -> run(batch.get(i), cancelled))) {
-        run.ifPresent(this::learn);
-        if (run.flatMap(Run::failure).isPresent()) {
-          return run.flatMap(Run::failure);
-        }
+  public List<Scenario> inconclusive() {
+    return List.copyOf(inconclusive);
+  }
+
+  /**
+   * Searches until the next failure. A later call goes on from there.
+   *
+   * @param cancelled also ends the present runs, which then do not count
+   * @param goOn is asked between runs
+   */
+  public Optional<Failure> explore(BooleanSupplier cancelled, BooleanSupplier goOn) {
+    while (!cancelled.getAsBoolean() && goOn.getAsBoolean()) {
+      if (unread.isEmpty()) {
+        List<Trial> trials = guide.plan();
+        Parallel.map(trials.size(), i -> run(trials.get(i), cancelled))
+            .forEach(run -> run.ifPresent(unread::add));
+      }
+      Optional<Failure> failure = Optional.ofNullable(unread.poll()).flatMap(this::count);
+      if (failure.isPresent()) {
+        return failure;
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Run> run(Scenario scenario, BooleanSupplier cancelled) {
-    if (cancelled.getAsBoolean() || !runner.accepts(scenario)) {
+  private Optional<Failure> count(Run run) {
+    runs++;
+    run.trial().completed().run();
+    if (run.failure().isEmpty() && !run.isConclusive()) {
+      inconclusive.add(run.trial().scenario());
+    }
+    return run.failure();
+  }
+
+  private Optional<Run> run(Trial trial, BooleanSupplier cancelled) {
+    if (cancelled.getAsBoolean() || !runner.accepts(trial.scenario())) {
       return Optional.empty();
     }
-    ConsensusStates states = new ConsensusStates();
-    Optional<Failure> failure = Failure.of(scenario, runner, states, property -> true, cancelled);
-    return failure.isEmpty() && cancelled.getAsBoolean()
-        ? Optional.empty()
-        : Optional.of(new Run(scenario, states, failure));
-  }
-
-  private void learn(Run run) {
-    runs++;
-    heights += run.states().heights();
-    Scenario parent = Storms.calmed(run.scenario());
-    run.states()
-        .reached()
-        .forEach(
-            (state, place) ->
-                discoveries.merge(state, new Discovery(parent, place, 1), Discovery::and));
-  }
-
-  private Scenario next() {
-    if (!solos.isEmpty() && dice.oneIn(SOLO_EVERY)) {
-      return solos.remove();
-    }
-    if (discoveries.isEmpty() || dice.oneIn(FRESH_EVERY)) {
-      return fresh();
-    }
-    Discovery parent = pickRare();
-    Scenario varied = variations.vary(parent.scenario(), parent.place());
-    return varied.equals(parent.scenario()) ? varied.withSeed(dice.seed()) : varied;
-  }
-
-  private Scenario fresh() {
-    return given
-        .map(frame -> generator.attacked(frame.withSeed(dice.seed()), dice))
-        .orElseGet(() -> generator.brief(dice));
-  }
-
-  private Discovery pickRare() {
-    double left =
-        dice.fraction() * discoveries.values().stream().mapToDouble(Discovery::weight).sum();
-    for (Map.Entry<String, Discovery> entry : discoveries.entrySet()) {
-      Discovery found = entry.getValue();
-      left -= found.weight();
-      if (left <= 0) {
-        entry.setValue(new Discovery(found.scenario(), found.place(), found.visits() + 1));
-        return found;
-      }
-    }
-    return discoveries.values().iterator().next(); // Only rounding leads here.
+    Failure.Watch watch = new Failure.Watch();
+    Result result = runner.run(trial.scenario(), watch.andThen(trial.reader()), cancelled);
+    // A rule that never fires is no fault here, because nobody chose it.
+    boolean isChecked =
+        result.properties().stream()
+            .noneMatch(
+                one -> one.verdict() == Verdict.UNKNOWN && !one.name().equals("every-rule-fired"));
+    return Optional.of(
+            new Run(
+                trial,
+                watch.failure(trial.scenario(), result, any -> true),
+                watch.finished() && (isChecked || !trial.scenario().isLife())))
+        .filter(any -> !cancelled.getAsBoolean());
   }
 }

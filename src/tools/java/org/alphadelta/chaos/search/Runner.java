@@ -6,7 +6,7 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Scenario;
 
-/** Runs and checks scenarios. Several threads call it at once, except for lives. */
+/** Runs and checks scenarios. */
 @FunctionalInterface
 public interface Runner {
   /**
@@ -21,5 +21,10 @@ public interface Runner {
   /** Returns whether a user could run this scenario from a file. */
   default boolean accepts(Scenario scenario) {
     return true;
+  }
+
+  /** Returns how many runs may go on side by side. */
+  default int atOnce() {
+    return 1;
   }
 }

@@ -56,6 +56,8 @@ public final class ScenarioGenerator {
   private static final List<String> CHANGE_ATTACKS =
       List.of("departed-key", "both-keys", Rule.ROTATE_AGAIN, "equivocate-votes");
 
+  private static final int STORM_HEIGHTS = 40;
+  private static final Duration STORM_PACE = Duration.ofMillis(450);
   private static final String EXPLORED = "explored";
   static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
@@ -390,5 +392,15 @@ public final class ScenarioGenerator {
   static List<String> honest(Scenario scenario) {
     Set<String> faulty = Tolerance.faulty(scenario.rules());
     return scenario.validators().stream().filter(node -> !faulty.contains(node)).toList();
+  }
+
+  /**
+   * Returns a long scenario. Of each three groups of seeds, one has clusters and one a minimum
+   * block interval.
+   */
+  public Scenario storms(long seed) {
+    long group = Math.floorMod(seed / SIZES.size(), 3);
+    return scenario(
+        seed, new Shape(STORM_HEIGHTS, false, group == 1, group == 2 ? STORM_PACE : Duration.ZERO));
   }
 }

@@ -25,7 +25,7 @@ import org.alphadelta.chaos.sim.Parallel;
  * <p>Candidates run on all cores, and the first in their order wins. The result therefore depends
  * only on the scenario, unless the time runs out.
  *
- * <p>A life takes minutes on real processes, so its candidates run one at a time, with one seed.
+ * <p>A life takes seconds or minutes, so its candidates run one at a time, with one seed.
  */
 public final class Shrinker {
   /** The time that commands allow for shrinking, unless the user says otherwise. */
@@ -104,9 +104,10 @@ public final class Shrinker {
   }
 
   private void shrinkLife() {
-    best = Optional.of(LifeReductions.cut(best)).filter(runner::accepts).map(best::in).orElse(best);
+
     exhaust(
         List.of(
+            failure -> List.of(LifeReductions.cut(failure)),
             Reductions::withoutRules,
             Reductions::withoutRuleGroups,
             LifeReductions::withoutOperation,
@@ -174,8 +175,8 @@ public final class Shrinker {
 
   private boolean adoptFirstFailing(Stream<Scenario> candidates) {
     List<Scenario> untried = candidates.distinct().filter(c -> !tried.contains(c)).toList();
-    int atOnce = best.scenario().isLife() ? 1 : Runtime.getRuntime().availableProcessors();
-    for (List<Scenario> batch : Lists.partition(untried, atOnce)) {
+
+    for (List<Scenario> batch : Lists.partition(untried, runner.atOnce())) {
       if (timeUp.getAsBoolean()) {
         return false;
       }

@@ -1,7 +1,7 @@
 /**
  * Looks for failing scenarios in the simulator, and makes them small. {@link
  * org.alphadelta.chaos.search.ScenarioGenerator} turns a seed into a scenario, {@link
- * org.alphadelta.chaos.search.Explorer} varies the scenarios that reach new consensus states, and
+ * org.alphadelta.chaos.search.Explorer} runs the lives or scenarios that a guide chooses, and
  * {@link org.alphadelta.chaos.search.Shrinker} removes what a failure does not need.
  */
 @NullMarked

@@ -217,6 +217,15 @@ final class ClassRewriter extends ClassVisitor {
               : replacement(owner, name, packed, opcode != INVOKESTATIC && !constructs);
       if (target.isEmpty()) {
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+        if (owner.equals("java/lang/Enum") && name.equals(Replaces.CONSTRUCTOR)) {
+          super.visitVarInsn(ALOAD, 0);
+          super.visitMethodInsn(
+              INVOKESTATIC,
+              Type.getInternalName(OrderCalls.class),
+              "hashByName",
+              "(Ljava/lang/Enum;)V",
+              false);
+        }
         return;
       }
       if (!packed.equals(descriptor)) {

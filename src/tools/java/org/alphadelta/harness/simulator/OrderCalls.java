@@ -129,4 +129,14 @@ public final class OrderCalls {
       Function<T, K> key, Collector<T, ?, V> values) {
     return Collectors.groupingBy(key, LinkedHashMap::new, values);
   }
+
+  /**
+   * Ends the constructor of every enum. Concurrent tables keep no order of insertion, and some have
+   * keys that hold an enum.
+   */
+  public static void hashByName(Enum<?> constant) throws ReflectiveOperationException {
+    var hash = Enum.class.getDeclaredField("hash");
+    hash.setAccessible(true);
+    hash.setInt(constant, constant.name().hashCode() | 1);
+  }
 }

@@ -31,6 +31,14 @@ final class SimulatedThread {
   private static final long MAX_SLOW_WAKE_NANOS = 20_000_000;
   private static final long REAL_LOCK_SECONDS = 30;
 
+  /**
+   * Prints where each step ends. The first difference between two such traces shows why a seed does
+   * not repeat.
+   */
+  private static final boolean TRACES = Boolean.getBoolean("adn.simulator.trace");
+
+  private static final int TRACED_FRAMES = 3;
+
   // The JDK has no public way to give a virtual thread a scheduler, or to find a lock's owner.
   private static final Method NEW_THREAD = hidden("java.lang.ThreadBuilders", "newVirtualThread");
   private static final Method LOCK_OWNER =
@@ -143,6 +151,22 @@ final class SimulatedThread {
         work.run();
       }
       awaitRealWakeUp().run();
+    }
+    if (TRACES) {
+      System.err.println(
+          process.simulation.nanos()
+              + " "
+              + process.pid()
+              + " "
+              + thread.getName()
+              + " "
+              + Stream.of(thread.getStackTrace())
+                  .filter(
+                      frame ->
+                          frame.getModuleName() == null
+                              && !frame.getClassName().contains(".simulator."))
+                  .limit(TRACED_FRAMES)
+                  .toList());
     }
   }
 

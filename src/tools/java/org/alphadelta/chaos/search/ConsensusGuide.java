@@ -1,0 +1,139 @@
+package org.alphadelta.chaos.search;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Scenario;
+
+/**
+ * Leads a search to rare states of consensus, with runs of a few heights in the engine simulator.
+ *
+ * <p>Some runs are new random scenarios. The others vary an earlier scenario that reached one of
+ * the {@link ConsensusStates}, and the states that few runs have reached are chosen most often. A
+ * rare bug usually needs several unlikely steps, and this lets the search keep the first ones.
+ */
+public final class ConsensusGuide implements Explorer.Guide {
+  /**
+   * The runs that are planned together. It is fixed, so that the number of cores does not matter.
+   */
+  private static final int BATCH = 16;
+
+  /** One in this many runs is a new scenario rather than a variation. */
+  private static final int FRESH_EVERY = 2;
+
+  /** At first, one in this many runs tries a single behaviour on a healthy network. */
+  private static final int SOLO_EVERY = 3;
+
+  /** How often each behaviour is tried alone on each network. */
+  private static final int SOLO_TURNS = 2;
+
+  /** The smallest scenario that has reached a state, and how much attention the state has had. */
+  private record Discovery(Scenario scenario, ConsensusStates.Place place, long visits) {
+    Discovery and(Discovery later) {
+      Discovery kept = later.scenario.rules().size() <= scenario.rules().size() ? later : this;
+      return new Discovery(kept.scenario, kept.place, visits + later.visits);
+    }
+
+    double weight() {
+      return 1.0 / ((double) visits * visits);
+    }
+  }
+
+  private final ScenarioGenerator generator;
+  private final Optional<Scenario> given;
+  private final Dice dice;
+  private final Variations variations;
+  private final Map<String, Discovery> discoveries = new LinkedHashMap<>();
+  private final Deque<Scenario> solos = new ArrayDeque<>();
+  private boolean hasBegun;
+  private long heights;
+
+  /**
+   * Prepares a search.
+   *
+   * @param given a scenario to run first, whose network all runs then keep. Without it, runs are a
+   *     few heights long and have four to seven validators.
+   */
+  public ConsensusGuide(ScenarioGenerator generator, Optional<Scenario> given, long seed) {
+
+    this.generator = generator;
+    this.given = given;
+    this.dice = new Dice(seed);
+    this.variations = new Variations(generator, dice);
+    for (int turn = 0; turn < SOLO_TURNS; turn++) {
+      solos.addAll(generator.solos(given, dice));
+    }
+  }
+
+  /** Returns the heights at which an honest validator has signed, in all runs together. */
+  public long heights() {
+    return heights;
+  }
+
+  @Override
+  public String coverage() {
+    return String.format(
+        Locale.ROOT, "%,d heights and %,d states of consensus", heights, discoveries.size());
+  }
+
+  @Override
+  public List<Explorer.Trial> plan() {
+    Stream<Scenario> batch =
+        !hasBegun && given.isPresent() ? given.stream() : Stream.generate(this::next).limit(BATCH);
+    hasBegun = true;
+    return batch
+        .map(
+            scenario -> {
+              ConsensusStates states = new ConsensusStates();
+              return new Explorer.Trial(scenario, states, () -> learn(scenario, states));
+            })
+        .toList();
+  }
+
+  private void learn(Scenario scenario, ConsensusStates states) {
+    heights += states.heights();
+    Scenario parent = Storms.calmed(scenario);
+    states
+        .reached()
+        .forEach(
+            (state, place) ->
+                discoveries.merge(state, new Discovery(parent, place, 1), Discovery::and));
+  }
+
+  private Scenario next() {
+    if (!solos.isEmpty() && dice.oneIn(SOLO_EVERY)) {
+      return solos.remove();
+    }
+    if (discoveries.isEmpty() || dice.oneIn(FRESH_EVERY)) {
+      return fresh();
+    }
+    Discovery parent = pickRare();
+    Scenario varied = variations.vary(parent.scenario(), parent.place());
+    return varied.equals(parent.scenario()) ? varied.withSeed(dice.seed()) : varied;
+  }
+
+  private Scenario fresh() {
+    return given
+        .map(frame -> generator.attacked(frame.withSeed(dice.seed()), dice))
+        .orElseGet(() -> generator.brief(dice));
+  }
+
+  private Discovery pickRare() {
+    double left =
+        dice.fraction() * discoveries.values().stream().mapToDouble(Discovery::weight).sum();
+    for (Map.Entry<String, Discovery> entry : discoveries.entrySet()) {
+      Discovery found = entry.getValue();
+      left -= found.weight();
+      if (left <= 0) {
+        entry.setValue(new Discovery(found.scenario(), found.place(), found.visits() + 1));
+        return found;
+      }
+    }
+    return discoveries.values().iterator().next(); // Only rounding leads here.
+  }
+}

@@ -1,0 +1,98 @@
+package org.alphadelta.chaos.search;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
+import com.google.common.collect.TreeMultiset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.Scenario;
+
+/**
+ * Leads a search through whole lives, and prefers those in which {@link Features} meet for the
+ * first time.
+ */
+public final class LifeGuide implements Explorer.Guide {
+  /** How many lives are drawn for each one that runs. */
+  private static final int CANDIDATES = 30;
+
+  private final Catalog catalog;
+  private final Predicate<Scenario> canRun;
+  private final Dice dice;
+  private final Set<String> drawn = new TreeSet<>();
+  private final Set<String> met = new TreeSet<>();
+  private final Multiset<String> tried = TreeMultiset.create();
+
+  public LifeGuide(Catalog catalog, Predicate<Scenario> canRun, long seed) {
+    this.catalog = catalog;
+    this.canRun = canRun;
+    this.dice = new Dice(seed);
+  }
+
+  @Override
+  public List<Explorer.Trial> plan() {
+    List<Scenario> lives =
+        Stream.generate(() -> LifeGenerator.draw(catalog, dice.seed())).limit(CANDIDATES).toList();
+    Map<Scenario, Set<String>> pairs = Maps.toMap(lives, Features::planned);
+    pairs.values().forEach(drawn::addAll);
+    return pairs.entrySet().stream()
+        .sorted(Comparator.comparingDouble(life -> -novelty(life.getValue())))
+        .map(Map.Entry::getKey)
+        .filter(canRun)
+        .limit(1)
+        .map(this::trial)
+        .toList();
+  }
+
+  /** A pair that was planned in vain counts less each time. */
+  private double novelty(Set<String> pairs) {
+    return pairs.stream()
+        .mapToDouble(pair -> met.contains(pair) ? 0 : Math.pow(0.25, tried.count(pair)))
+        .sum();
+  }
+
+  private Explorer.Trial trial(Scenario life) {
+    Features features = new Features(life);
+    return new Explorer.Trial(
+        life,
+        features,
+        () -> {
+          tried.addAll(Features.planned(life));
+          met.addAll(features.met());
+        });
+  }
+
+  @Override
+  public String coverage() {
+    return met.size() + " of " + Sets.union(drawn, met).size() + " pairs of features";
+  }
+
+  /**
+   * Returns the lines of a report that lists, for each operation, the features that it has met and
+   * those that it has not.
+   */
+  public List<String> pairs() {
+    List<String> lines = new ArrayList<>();
+    list("Not covered", Sets.difference(drawn, met), lines);
+    list("Covered", met, lines);
+    return lines;
+  }
+
+  private static void list(String title, Set<String> pairs, List<String> lines) {
+    Map<String, String> rows = new TreeMap<>();
+    pairs.stream()
+        .map(Splitter.on(Features.AND)::splitToList)
+        .forEach(pair -> rows.merge(pair.getLast(), pair.getFirst(), (a, b) -> a + ", " + b));
+    lines.add(title);
+    rows.forEach((operation, features) -> lines.add("  " + operation + ": " + features));
+  }
+}
