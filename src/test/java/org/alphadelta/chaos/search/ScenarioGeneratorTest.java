@@ -46,7 +46,11 @@ class ScenarioGeneratorTest {
     assertThat(used)
         .containsAll(FakeRunner.behaviours().stream().map(CatalogEntry::name).toList())
         .containsAll(Stream.of(NetworkFault.values()).map(Labeled::label).toList())
-        .containsAll(Stream.of(HostFault.values()).map(Labeled::label).toList());
+        .containsAll(
+            Stream.of(HostFault.values())
+                .filter(fault -> !fault.countsSyncs())
+                .map(Labeled::label)
+                .toList());
   }
 
   @Test

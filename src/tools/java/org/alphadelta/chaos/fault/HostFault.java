@@ -58,6 +58,14 @@ public enum HostFault implements Labeled {
   RESTORED_DISK(
       "Copies the node's disk, and restarts the node from that copy when the fault ends, or after 2s if nothing ends it.",
       "The node notices its later signatures, and signs nothing twice."),
+  KILL_AT_SYNC(
+      "Kills the node at one sync of a file, a directory or a database, and starts it again at once.",
+      "The node goes on from its disk, without an operator.",
+      syncNumber()),
+  FAIL_AT_SYNC(
+      "Makes one sync of a file, a directory or a database fail. A node that stops starts again at once.",
+      "The node sends nothing that it could not sync.",
+      syncNumber()),
   DATABASE_RESTART(
       "Runs the validator on several machines, and restarts their shared database.",
       "One machine takes the seat again, and signs nothing twice."),
@@ -99,7 +107,7 @@ public enum HostFault implements Labeled {
         (name().equals("POWER_LOSS") || needsCluster() || needsSigner())
                 && !Set.of("DATABASE_RESTART", "SIGNER_KILL").contains(name())
             ? Set.of(Mode.ENGINE)
-            : CatalogEntry.EVERYWHERE;
+            : countsSyncs() ? Set.of(Mode.SIM) : CatalogEntry.EVERYWHERE;
     entry =
         new CatalogEntry(
             label(), Category.HOST_FAULT, description, mustHold, modes, parameters, Set.of());
@@ -113,6 +121,18 @@ public enum HostFault implements Labeled {
   /** Returns whether the fault is only for a validator with a remote signer. */
   public boolean needsSigner() {
     return name().startsWith("SIGNER_") || name().equals("LOST_DISK");
+  }
+
+  private static Parameter syncNumber() {
+    return Parameter.optional(
+        "sync",
+        Parameter.Type.NUMBER,
+        "Which sync is struck, counted from the start of the fault. The default is 1.");
+  }
+
+  /** Returns whether the fault strikes at one sync, which only a simulated process can report. */
+  public boolean countsSyncs() {
+    return name().endsWith("_AT_SYNC");
   }
 
   public CatalogEntry entry() {

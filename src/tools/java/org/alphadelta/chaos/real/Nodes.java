@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.simulator.SimulatedProcess;
 
 /**
  * All nodes of a real run, and the faults of their machines. It also does what a service manager
@@ -44,7 +46,12 @@ final class Nodes implements Machines {
   private static final int MAX_BYZANTINE_CRASHES = 3;
 
   private static final Set<HostFault> STOPPING =
-      Set.of(HostFault.FULL_DISK, HostFault.IO_ERROR, HostFault.FAILED_FSYNC, HostFault.TORN_WRITE);
+      Set.of(
+          HostFault.FULL_DISK,
+          HostFault.IO_ERROR,
+          HostFault.FAILED_FSYNC,
+          HostFault.TORN_WRITE,
+          HostFault.FAIL_AT_SYNC);
 
   private final RunContext run;
   private final NodeLauncher launcher;
@@ -59,6 +66,9 @@ final class Nodes implements Machines {
 
   /** The nodes whose disk is damaged or rolled back, and has not been repaired. */
   private final Set<String> damaged = new HashSet<>();
+
+  /** For each fault that waits for a sync, the number of syncs until it strikes. */
+  private final Map<Rule, Long> syncsLeft = new LinkedHashMap<>();
 
   private boolean over;
 
@@ -96,10 +106,16 @@ final class Nodes implements Machines {
   /** Keeps all nodes from starting again, and ignores the faults that start or end from now on. */
   void endFaults() {
     over = true;
+    syncsLeft.clear();
     all().forEach(node -> node.holdDown(GONE));
   }
 
   private void follow(Event event) {
+    if (event instanceof Event.NodeStarted(String name)) {
+      get(name)
+          .simulated()
+          .ifPresent(process -> process.onSync(file -> syncing(get(name), process, file)));
+    }
     if (event instanceof Event.RuleFired fired
         && run.scenario().faults().stream()
             .anyMatch(rule -> rule.id().equals(fired.rule()) && stops(rule))) {
@@ -146,6 +162,8 @@ final class Nodes implements Machines {
         services.inBackground(services.cluster(node.home().name())::restartDatabase);
         fired(rule, "restarts the database");
       }
+      case KILL_AT_SYNC, FAIL_AT_SYNC ->
+          syncsLeft.put(rule, rule.arguments().number("sync").orElse(1));
       case RESTART_STORM -> storm(rule, node);
       case FLIPPED_BIT -> flipBit(rule, node, draws);
       case RESTORED_DISK -> copyDisk(rule, node);
@@ -161,6 +179,7 @@ final class Nodes implements Machines {
     }
     SupervisedNode node = get(rule.node().orElseThrow());
     active.remove(rule);
+    syncsLeft.remove(rule);
     if (NodeAgent.FAULTS.contains(fault)) {
       launcher.agent(node.home().name()).orElseThrow().lift(fault, rule);
     } else if (fault == HostFault.RESTORED_DISK) {
@@ -175,6 +194,29 @@ final class Nodes implements Machines {
 
   private void fired(Rule rule, String action) {
     run.record(new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
+  }
+
+  /**
+   * Runs on a thread of the node. That is safe, because the simulator runs one thread at a time.
+   */
+  private void syncing(SupervisedNode node, SimulatedProcess process, Path file)
+      throws IOException {
+    for (Rule rule : faultsOf(node)) {
+      if (syncsLeft.containsKey(rule) && syncsLeft.merge(rule, -1L, Long::sum) <= 0) {
+        syncsLeft.remove(rule);
+        if (active.remove(rule) == HostFault.FAIL_AT_SYNC) {
+          run.loop().execute(() -> fired(rule, "fails to sync " + file.getFileName()));
+          throw new IOException("Input/output error");
+        }
+        run.loop()
+            .execute(
+                () -> {
+                  node.kill();
+                  fired(rule, "kills the process at a sync of " + file.getFileName());
+                });
+        process.pause(true);
+      }
+    }
   }
 
   private void storm(Rule rule, SupervisedNode node) {
@@ -243,7 +285,11 @@ final class Nodes implements Machines {
       return StopCause.PLANNED;
     }
     String name = node.home().name();
-    List<Rule> faults = faultsOf(node).stream().filter(Nodes::stops).toList();
+    List<Rule> faults =
+        faultsOf(node).stream()
+            .filter(Nodes::stops)
+            .filter(rule -> !syncsLeft.containsKey(rule))
+            .toList();
     if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.starts()) {
       faults.forEach(rule -> node.holdDown(rule.id()));
       return StopCause.DISK_FAULT;

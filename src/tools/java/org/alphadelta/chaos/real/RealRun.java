@@ -93,7 +93,7 @@ public final class RealRun {
   }
 
   private static Optional<String> ofFault(HostFault fault, String node, Stage first) {
-    if (!fault.entry().runsOn().contains(Mode.REAL)) {
+    if (!fault.entry().runsOn().contains(Mode.SIM)) {
       return Optional.of("runs only in the simulator. Remove it, or use --on sim.");
     }
     if (fault.needsSigner() && !first.hasSigner(node)) {

@@ -18,6 +18,7 @@ import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.harness.simulator.SimulatedProcess;
 
 /**
  * The life of one node across its processes. It runs whenever nothing holds it down.
@@ -79,6 +80,11 @@ final class SupervisedNode {
 
   NodeRecord record() {
     return record;
+  }
+
+  /** Returns the current process, if it runs in the simulator. */
+  Optional<SimulatedProcess> simulated() {
+    return process.filter(SimulatedProcess.class::isInstance).map(SimulatedProcess.class::cast);
   }
 
   boolean isRunning() {

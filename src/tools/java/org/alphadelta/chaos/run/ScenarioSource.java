@@ -29,6 +29,7 @@ public record ScenarioSource(String name, String text) {
           "bad-network",
           "crash-while-locked",
           "blackout",
+          "kills-under-load",
           "failing-disks",
           "restored-backup",
           "rebuilt-node",
