@@ -60,12 +60,12 @@ final class ReceiptDefences {
               "ledger.PaidOnceTest#anOutsiderCannotHaveATransferRelayedThatIsAboutToExpire",
               edit("ledger.pool.TransactionPool", "transfer.isExpiredAt(least)", "false")),
           row(
-              "RECEIPT_SIMULATED",
-              "chaos.sim.SimulatorTest#repeatedAndExpiredTransfersAreNeverExecuted",
+              "RECEIPT_REFUSES",
+              "ledger.PaidOnceTest#aKeyPaysOnceForEachSender",
               edit("ledger.WorkingState", "earlier.isPresent()", "false")),
           row(
-              "LAST_HEIGHT_SIMULATED",
-              "chaos.sim.SimulatorTest#repeatedAndExpiredTransfersAreNeverExecuted",
+              "LAST_HEIGHT_EXPIRES",
+              "ledger.PaidOnceTest#aTransferIsValidUpToItsLastHeight",
               edit("ledger.Payload", "height > lastValidHeight", "false")),
           row(
               "DRAFT_SEQUENCE",

@@ -26,17 +26,23 @@ import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the attacks inside real nodes. Each must fire, and its victim must give the expected reason.
+ * Runs the attacks inside whole nodes. Each must fire, and its victim must give the expected
+ * reason.
  */
 @NotInMainnetBuild
+@Tag("simulated")
+@ResourceLock(Simulated.SANDBOX)
 class AttacksIT {
   private static final int HEIGHTS_PER_FLOOD = 3;
 
@@ -68,8 +74,15 @@ class AttacksIT {
     assertWithstood(scenario);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"turncoats", "key-thief"})
+  void attacksWithChangingKeysAreWithstood(String name) throws IOException {
+    ChaosRun.text(read(name)).assertValid();
+  }
+
   private Result assertWithstood(String scenario) {
-    Outcome outcome = ChaosRun.text(scenario).on(Mode.REAL).run(directory);
+    Mode mode = scenario.contains(Rule.FLOOD_PREFIX) ? Mode.REAL : Mode.SIM;
+    Outcome outcome = ChaosRun.text(scenario).on(mode).run(directory);
     assertThat(outcome.verdict())
         .as("%s", String.join("\n", ResultText.lines(outcome.json())))
         .isEqualTo(Verdict.VALID);
@@ -120,24 +133,16 @@ class AttacksIT {
   void theScenariosNameEveryAttack() throws IOException {
     Catalog catalog = new Catalog(Attacks.behaviors().entries());
     assertThat(
-            Stream.concat(Stream.of(read("liar")), others().stream())
+            Stream.concat(
+                    Stream.of(read("liar"), read("turncoats"), read("key-thief")),
+                    others().stream())
                 .flatMap(
                     text ->
                         ScenarioReader.read("test", text, ChaosCatalog.builtIn().names())
                             .rules()
                             .stream())
                 .map(Rule::does))
-        .containsAll(names(catalog.entries(), true));
-    // These cannot run on real processes. `adn chaos simulate --changes` draws them instead.
-    assertThat(names(catalog.entries(), false))
-        .containsExactlyInAnyOrder("departed-key", "both-keys", "rotate-again");
-  }
-
-  private static List<String> names(List<CatalogEntry> entries, boolean real) {
-    return entries.stream()
-        .filter(entry -> entry.runsOn().contains(Mode.REAL) == real)
-        .map(CatalogEntry::name)
-        .toList();
+        .containsAll(catalog.names(CatalogEntry.Category.BEHAVIOUR));
   }
 
   static List<String> others() throws IOException {

@@ -13,6 +13,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.chaos.behavior.Forger;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.VoteType;
@@ -22,6 +23,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
@@ -41,8 +43,8 @@ import org.junit.jupiter.api.Test;
 class UpgradeAttacksTest {
   private static final Hash ID = Sha256.tagged("proposal");
   private static final long SEQUENCE = 7;
-  private static final String ALL = "yes = [v1, v2, v3, v4]";
-  private static final String WITHOUT_V4 = "yes = [v1, v2, v3]";
+  private static final GenesisPair TARGET =
+      Forgeries.successor(GENESIS, GENESIS.committee(), same -> same);
 
   private List<Standing.OpenProposal> open = List.of();
 
@@ -57,11 +59,16 @@ class UpgradeAttacksTest {
         }
       };
 
-  private static FakeHost host(Supplier<Behavior> behavior, String votes) {
+  private static FakeHost host(Supplier<Behavior> behavior) {
     return new FakeHost(
         "v4",
-        "upgrade { " + votes + " }, byzantine.v4 = [{ does = " + behavior.get().name() + " }]",
-        Behaviors.NONE.and(behavior));
+        "life = [{ does = upgrade }], byzantine.v4 = [{ does = " + behavior.get().name() + " }]",
+        Behaviors.NONE.and(behavior)) {
+      @Override
+      public Optional<GenesisPair> genesis(PairName pair) {
+        return pair == PairName.TARGET ? Optional.of(TARGET) : super.genesis(pair);
+      }
+    };
   }
 
   /** Opens a proposal whose voting ends at height 2. */
@@ -90,7 +97,7 @@ class UpgradeAttacksTest {
 
   @Test
   void voteFlipWaitsUntilItsYesIsOnTheChain() {
-    FakeHost host = host(() -> new VoteFlip(chain), ALL);
+    FakeHost host = host(() -> new VoteFlip(chain));
     opens(Optional.empty());
     assertThat(gossipedAt(1, host)).isEmpty();
     assertThat(host.fired).isEmpty();
@@ -101,16 +108,16 @@ class UpgradeAttacksTest {
 
   @Test
   void voteFlipWithoutAYesChangesItsVoteTooOften() {
-    opens(Optional.empty());
+    opens(Optional.of(Ballot.ABSTAIN));
     Payload no = vote(Ballot.NO);
     Payload abstain = vote(Ballot.ABSTAIN);
-    assertThat(gossipedAt(1, host(() -> new VoteFlip(chain), WITHOUT_V4)))
+    assertThat(gossipedAt(1, host(() -> new VoteFlip(chain))))
         .containsExactly(no, abstain, no, abstain, no);
   }
 
   @Test
   void lateVoteSendsNothingThatCouldStillCount() {
-    FakeHost host = host(() -> new LateVote(chain), WITHOUT_V4);
+    FakeHost host = host(() -> new LateVote(chain));
     opens(Optional.empty());
     assertThat(gossipedAt(2, host)).isEmpty();
     assertThat(gossipedAt(3, host)).containsExactly(vote(Ballot.YES));
@@ -118,7 +125,7 @@ class UpgradeAttacksTest {
 
   @Test
   void falseReadinessLetsTheTrueReportOutNeitherByGossipNorInABlock() {
-    FakeHost host = host(() -> new FalseReadiness(chain), ALL);
+    FakeHost host = host(() -> new FalseReadiness(chain));
     SignedTransaction report =
         Forgeries.transaction(GENESIS, host.signer(), 1, new Payload.AttestReadiness(ID, ID, ID));
     host.says("v1", new PeerMessage.TransactionGossip(List.of(report)));
@@ -137,7 +144,7 @@ class UpgradeAttacksTest {
 
   @Test
   void wrongParamsServesAFileThatOnlyItsContentIdGivesAway() {
-    FakeHost host = host(WrongParams::new, ALL);
+    FakeHost host = host(WrongParams::new);
     Cid asked = GENESIS.alpha().parameters().cid();
     host.says("v1", new GenesisMessage.ParametersResponse(asked, Bytes.EMPTY));
     Bytes served = host.takeSent(GenesisMessage.ParametersResponse.class).getFirst().content();
@@ -146,7 +153,7 @@ class UpgradeAttacksTest {
 
   @Test
   void aCostlyProposalIsValidIsWatchedAndIsWithdrawn() {
-    FakeHost host = host(() -> new CostlyProposal(chain), ALL);
+    FakeHost host = host(() -> new CostlyProposal(chain));
     ProposalTerms terms = ((Payload.SubmitProposal) gossipedAt(1, host).getFirst()).terms();
     assertThat(
             ProposalRules.checkTerms(
@@ -187,10 +194,9 @@ class UpgradeAttacksTest {
 
   @Test
   void earlySwapSignsForTheNewChainAndForgesOneCertificateForEachPeer() {
-    FakeHost host = host(EarlySwap::new, ALL);
+    FakeHost host = host(EarlySwap::new);
     host.says(FakeHost.vote("v4", VoteType.PREVOTE, 1));
-    ChainId next =
-        Forgeries.successor(GENESIS, GENESIS.committee(), same -> same).id().chain(ChainKind.ALPHA);
+    ChainId next = TARGET.id().chain(ChainKind.ALPHA);
     assertThat(host.sentTo("v1"))
         .anyMatch(
             message ->
@@ -209,7 +215,7 @@ class UpgradeAttacksTest {
 
   @Test
   void lateStopSignsOnlyAboveTheActivationBlockAndFollowsTheStayers() {
-    FakeHost host = host(LateStop::new, ALL);
+    FakeHost host = host(LateStop::new);
     host.hears("v3", FakeHost.signerOf("v3").proposal(0, FakeHost.block(1)));
     host.says(FakeHost.vote("v4", VoteType.PRECOMMIT, 1));
     assertThat(host.fired).isEmpty();
@@ -227,7 +233,7 @@ class UpgradeAttacksTest {
 
   @Test
   void lyingAlphaProposesADeltaBlockThatOnlyTheGateMakesInvalid() {
-    FakeHost host = host(LyingAlpha::new, ALL);
+    FakeHost host = host(LyingAlpha::new);
     TestChains chains = Pairs.chains(GENESIS);
     host.says("v1", new PeerMessage.ChainStatus(ChainKind.ALPHA, 0, GENESIS.alpha().hash(), 0));
     Bytes body =

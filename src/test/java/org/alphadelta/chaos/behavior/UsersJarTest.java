@@ -12,6 +12,7 @@ import javax.tools.ToolProvider;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.OperatorError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,7 @@ class UsersJarTest {
   @Test
   @Tag("slow")
   void theExampleCompilesFiresAndIsChecked() {
-    Result result = example(directory).assertValid();
+    Result result = example(directory).on(Mode.ENGINE).assertValid();
 
     assertThat(result.properties()).anyMatch(p -> p.name().equals("few-rounds") && p.checked() > 0);
   }

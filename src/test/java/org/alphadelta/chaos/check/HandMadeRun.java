@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +94,6 @@ public final class HandMadeRun {
   private final List<Rule> rules = new ArrayList<>();
   private final Map<ChainName, ChainReplay> chains = new EnumMap<>(ChainName.class);
   private Scenario.Expectations expect = Scenario.Expectations.NONE;
-  private boolean upgrade;
   private GenesisPair target = TARGET;
   private List<Operation> life = List.of();
   private boolean relays = true;
@@ -112,7 +112,7 @@ public final class HandMadeRun {
       add(new Event.NodeStarted(name));
       add(new Event.ChainOpened(name, ChainName.ALPHA, 0, Optional.empty()));
     }
-    for (ChainName chain : ChainName.OF_ONE_UPGRADE) {
+    for (ChainName chain : EnumSet.range(ChainName.ALPHA, ChainName.NEW_DELTA)) {
       chains.put(chain, new ChainReplay(chain, genesis(chain), cache));
     }
   }
@@ -151,10 +151,6 @@ public final class HandMadeRun {
 
   void pass(long moreMillis) {
     millis += moreMillis;
-  }
-
-  void withUpgrade() {
-    upgrade = true;
   }
 
   void living(Operation... operations) {
@@ -362,13 +358,8 @@ public final class HandMadeRun {
         0,
         rules,
         List.of(),
-        Optional.of(
-                new Scenario.Upgrade(
-                    Optional.empty(), ACTIVATION, NAMES.subList(0, 3), List.of(), GATE))
-            .filter(any -> upgrade),
-        List.of(),
         Optional.empty(),
-        new Scenario.End(10, 5, Duration.ofMinutes(2)),
+        new Scenario.End(10, Duration.ofMinutes(2)),
         expect,
         Records.with(Deployment.DEFAULT, "relays", relays),
         life);

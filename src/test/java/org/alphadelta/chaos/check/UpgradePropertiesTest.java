@@ -10,10 +10,13 @@ import static org.alphadelta.chaos.scenario.ChainName.NEW_ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.SignedVote;
@@ -36,18 +39,21 @@ class UpgradePropertiesTest {
   private static final Hash STAYERS = HandMadeRun.committee("v4").hash();
   private static final String[] EVERYBODY = {"v1", "v2", "v3", "v4"};
 
-  private final HandMadeRun run = new HandMadeRun(Mode.ENGINE, "v2");
+  private final HandMadeRun run = new HandMadeRun(Mode.SIM, "v2");
   private long deltaHeight;
   private long anchored;
 
   UpgradePropertiesTest() {
-    run.withUpgrade();
+    run.living(new Operation(Operation.Kind.UPGRADE, Arguments.NONE));
+    Payload proposal =
+        new Payload.SubmitProposal(Pairs.terms(HandMadeRun.SOURCE, HandMadeRun.TARGET, ACTIVATION));
     Payload yes = new Payload.CastVote(A, Ballot.YES);
     alpha(
         run.sketch(
             ALPHA,
             1,
             0,
+            run.transaction("v4", 0, proposal),
             run.transaction("v1", 0, yes),
             run.transaction("v2", 0, yes),
             run.transaction("v3", 0, yes)),
@@ -135,11 +141,6 @@ class UpgradePropertiesTest {
     assertThat(run.violatedAt(SPLIT)).containsExactly(ACTIVATION + 1);
   }
 
-  @Test
-  void aRunThatEndsBeforeTheActivationHasNotTestedTheUpgrade() {
-    assertThat(run.verdict(SPLIT)).isEqualTo(Verdict.UNKNOWN);
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aDepartedKeyMustNotSignWhicheverIsReportedFirst(boolean markFirst) {
@@ -181,18 +182,9 @@ class UpgradePropertiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "v1, true, VALID",
-    "v1, false, INVALID",
-    "v2, false, NOT_CHECKED",
-    "v4, true, INVALID"
-  })
-  void anHonestValidatorSignsOnTheNewChainsOnlyAsAMemberThatHasLeft(
-      String node, boolean left, Verdict verdict) {
+  @CsvSource({"v1, VALID", "v2, NOT_CHECKED", "v4, INVALID"})
+  void anHonestValidatorSignsOnTheNewChainsOnlyAsAMember(String node, Verdict verdict) {
     split();
-    if (left) {
-      run.add(new Event.ChainLeft(node, ALPHA, ACTIVATION));
-    }
     run.votes(NEW_ALPHA, prevote(1, 0), null, node);
     assertThat(run.verdict(SUCCESSOR)).isEqualTo(verdict);
   }

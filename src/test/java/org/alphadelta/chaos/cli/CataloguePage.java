@@ -22,7 +22,7 @@ public final class CataloguePage {
           This page lists everything that a scenario can name. It is generated from the code. `adn chaos list` prints the same names,
           and `adn chaos show NAME` gives lines to paste. [Chaos scenarios](chaos-scenarios.md) explains the file format and the keys that all rules have.
 
-          "Runs on" is `sim` for the simulator and `real` for real processes.
+          "Runs on" is `sim` for whole simulated nodes, `engine` for the engine simulator, and `real` for real processes.
           """);
 
   private CataloguePage() {}
@@ -35,7 +35,7 @@ public final class CataloguePage {
     page.rules(
         "Behaviours",
         """
-        A behaviour goes under `byzantine.NODE`. It may need an `upgrade` block or a `joiner` in the scenario, or a node that is a
+        A behaviour goes under `byzantine.NODE`. It may need an `upgrade` or a `joiner` in the scenario, or a node that is a
         `member` of the committee, a `governor`, or casts a `yes-vote`.""",
         names.of(Category.BEHAVIOUR));
     page.rules("Network faults", "These go under `faults`.", names.of(Category.NETWORK_FAULT));

@@ -49,7 +49,8 @@ class ChaosCommandsTest {
     Path out = directory.resolve("out");
 
     JsonNode run =
-        terminal.json(0, "run", scenario(directory, DUPLICATES), "--seed", 9, "--out", out);
+        terminal.json(
+            0, "run", "--on=engine", scenario(directory, DUPLICATES), "--seed", 9, "--out", out);
 
     assertThat(run.path("verdict").asText()).isEqualTo("valid");
     assertThat(run.path("properties").findValuesAsText("name")).contains("agreement");
@@ -74,7 +75,7 @@ class ChaosCommandsTest {
   @Tag("slow")
   void oneAlteredVoteIsCaughtAndTheCheckChangesNothing(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("out");
-    JsonNode run = terminal.json(0, "run", scenario(directory, ""), "--out", out);
+    JsonNode run = terminal.json(0, "run", "--on=engine", scenario(directory, ""), "--out", out);
     Path history = out.resolve("history.jsonl");
     terminal.json(0, "replay", history, "--check-only");
     List<String> lines = new ArrayList<>(Files.readAllLines(history));
@@ -102,7 +103,8 @@ class ChaosCommandsTest {
     Path out = directory.resolve("out");
 
     JsonNode all =
-        terminal.json(4, "run", scenario(directory, ""), idle, "--runs", 2, "--out", out);
+        terminal.json(
+            4, "run", "--on=engine", scenario(directory, ""), idle, "--runs", 2, "--out", out);
 
     assertThat(all.path("verdict").asText()).isEqualTo("unknown");
     assertThat(all.at("/fired/drop").asLong(-1)).isZero();
@@ -118,13 +120,16 @@ class ChaosCommandsTest {
   @Test
   @Tag("campaign")
   void twoEquivocatorsAreNamedAndShrunk(@TempDir Path directory) {
-    JsonNode run = terminal.json(3, "run", "two-equivocators", "--out", directory.resolve("out"));
+    JsonNode run =
+        terminal.json(
+            3, "run", "--on=engine", "two-equivocators", "--out", directory.resolve("out"));
 
     assertThat(run.path("culprits")).extracting(JsonNode::asText).containsExactly("v3", "v4");
     JsonNode small =
         terminal.json(
             3,
             "run",
+            "--on=engine",
             run.path("smallest").asText(),
             "--no-shrink",
             "--out",
@@ -211,7 +216,7 @@ class ChaosCommandsTest {
     Path file = scenario(directory, "byzantine.v4 = [{ does = slow-prevotes }]");
     Path out = directory.resolve("out");
 
-    JsonNode run = terminal.json(0, "run", file, "--with", jar, "--out", out);
+    JsonNode run = terminal.json(0, "run", "--on=engine", file, "--with", jar, "--out", out);
 
     assertThat(run.at("/fired/slow-prevotes").asLong()).isPositive();
     assertThat(replay(run, 0, directory.resolve("again")).path("identical").asBoolean()).isTrue();

@@ -96,7 +96,7 @@ class HistoryFileTest {
             new Event.NodeRebuilt("v1"),
             new Event.OperationStarted(1),
             new Event.OperationEnded(1, Optional.of("refused")),
-            new Event.KeyAdded("v1", Roster.keysOf("v1", 1).publicKey()),
+            new Event.KeyAdded("v1", Roster.keysOf("v1 again").publicKey()),
             new Event.HealthReported("v1", List.of()),
             new Event.HealthReported("v1", List.of("disk-low", "heap-low")),
             new Event.Inspected("v1", "journals.verified", true, "verified"),
@@ -110,8 +110,7 @@ class HistoryFileTest {
             new Event.RuleFired("drop", "v1", "drops", Optional.of(ping)),
             new Event.RuleEnded("drop"),
             new Event.DefenceTested("half-open", "v1", true, "closed it"),
-            new Event.ChangeDecided(1, OptionalLong.of(18)),
-            new Event.ChangeDecided(2, OptionalLong.empty()),
+            new Event.ChangeScheduled("v1", ALPHA, 18),
             new Event.CalmStarted(),
             new Event.Overloaded(700),
             new Event.ClientRequested(

@@ -37,8 +37,7 @@ class RealFaultsIT {
   void aValidatorDiesInAnUpgradeThatAJoinerFollows() {
     ChaosRun.text(
             """
-            upgrade { activation-height = 25, yes = [v1, v2, v3], no = [v4] }
-            joiners = [{ name = j1, at.height = 8 }]
+            life = [{ does = join, node = j1 }, { does = upgrade, no = [v4] }]
             faults = [{ does = kill, node = v2, at.step = alpha-started, for = 1s }]
             """)
         .on(Mode.REAL)

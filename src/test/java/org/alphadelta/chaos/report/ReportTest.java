@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.chaos.run.ChaosRun;
+import org.alphadelta.chaos.scenario.Mode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +18,7 @@ class ReportTest {
   @TempDir Path run;
 
   private String report(String scenario) throws IOException {
-    var unused = ChaosRun.text(scenario).run(run);
+    var unused = ChaosRun.text(scenario).on(Mode.ENGINE).run(run);
     return Files.readString(run.resolve(Report.PAGE));
   }
 

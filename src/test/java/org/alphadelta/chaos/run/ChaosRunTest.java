@@ -76,6 +76,10 @@ class ChaosRunTest {
     }
   }
 
+  private static ChaosRun onEngine(String text) {
+    return ChaosRun.text(text).on(Mode.ENGINE);
+  }
+
   private static Scenario tiny() {
     return ChaosCatalog.builtIn().read(new ScenarioSource("tiny", TINY), Set.of());
   }
@@ -83,7 +87,7 @@ class ChaosRunTest {
   @Test
   void runsAScenarioWithTheTestsOwnBehaviour() {
     Result result =
-        ChaosRun.text(TINY + "byzantine.v4 = [{ does = withheld-precommits }]")
+        onEngine(TINY + "byzantine.v4 = [{ does = withheld-precommits }]")
             .with(WithheldPrecommits::new)
             .assertValid();
 
@@ -92,7 +96,7 @@ class ChaosRunTest {
 
   @Test
   void aFailureHasTheFindingAndKeepsTheReport() {
-    Throwable failure = catchThrowable(ChaosRun.text(TINY).checking(NoBlocks::new)::assertValid);
+    Throwable failure = catchThrowable(onEngine(TINY).checking(NoBlocks::new)::assertValid);
 
     assertThat(failure)
         .isInstanceOf(AssertionError.class)
@@ -105,8 +109,18 @@ class ChaosRunTest {
   }
 
   @Test
+  void theEngineStandsInForWholeNodesThatCannotRunAScenario(@TempDir Path directory) {
+    Outcome run =
+        ChaosRun.text(TINY + "faults = [{ does = power-loss, node = v1, at.height = 2, for = 1s }]")
+            .run(directory);
+
+    assertThat(run.mode()).isEqualTo(Mode.ENGINE);
+    assertThat(run.verdict()).isEqualTo(Verdict.VALID);
+  }
+
+  @Test
   void aSingleValidatorThatRestartsIsValid() {
-    ChaosRun.text(
+    onEngine(
             "network.governors = 1, end.height = 6\n"
                 + "faults = [{ does = kill, node = v1, at.height = 4, for = 1s }]")
         .assertValid();
@@ -116,7 +130,7 @@ class ChaosRunTest {
   void aCalmPeriodThatComesBeforeARuleIsNamedAsTheCause(@TempDir Path directory)
       throws IOException {
     Outcome run =
-        ChaosRun.text(TINY + "calm.at-latest = 1ms, faults = [{ does = drop, at.height = 3 }]")
+        onEngine(TINY + "calm.at-latest = 1ms, faults = [{ does = drop, at.height = 3 }]")
             .run(directory);
 
     assertThat(run.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -125,7 +139,7 @@ class ChaosRunTest {
 
   @Test
   void aTimerThatRepeatsAtOnceDoesNotStopVirtualTime() {
-    ChaosRun.text(TINY + "byzantine.v4 = [{ does = restless }]").with(Restless::new).assertValid();
+    onEngine(TINY + "byzantine.v4 = [{ does = restless }]").with(Restless::new).assertValid();
   }
 
   @Test
@@ -146,7 +160,7 @@ class ChaosRunTest {
 
   @Test
   void anErrorInTheScenarioHasItsLine() {
-    assertThatThrownBy(ChaosRun.text(TINY + "sead = 1")::assertValid)
+    assertThatThrownBy(onEngine(TINY + "sead = 1")::assertValid)
         .isInstanceOf(OperatorError.class)
         .hasMessageStartingWith("scenario:2: ");
   }

@@ -1,12 +1,17 @@
 package org.alphadelta.chaos.run;
 
 import java.util.List;
+import java.util.Set;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
+@Tag("simulated")
+@ResourceLock(Simulated.SANDBOX)
 class ShippedScenariosIT {
   static List<String> shipped() {
 
@@ -15,6 +20,38 @@ class ShippedScenariosIT {
         .toList();
   }
 
+  static List<String> simulated() {
+    ChaosCatalog catalog = ChaosCatalog.builtIn();
+    return ScenarioSource.SHIPPED.stream()
+        .filter(
+            name ->
+                catalog
+                    .modes(catalog.read(ScenarioSource.shipped(name), Set.of()))
+                    .contains(Mode.SIM))
+        .toList();
+  }
+
+  /** The engine, which {@link ShippedScenariosTest} uses, has no changes and no upgrades. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kills-around-changes",
+        "crash-during-an-upgrade",
+        "liar-during-an-upgrade",
+        "rejected-upgrade"
+      })
+  void theShortLivesAreValid(String name) {
+    ChaosRun.shipped(name).assertValid();
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @MethodSource("simulated")
+  void wholeNodesGiveThePromisedVerdict(String name) {
+    ChaosRun.shipped(name).assertVerdict(ShippedScenariosTest.expected(name));
+  }
+
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("shipped")
   void realProcessesGiveThePromisedVerdict(String name) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ShippedScenariosTest {
-  /** Only the simulator runs a scenario with remote signers. */
+  /** Only the engine simulator cuts the power. */
   static final List<String> SIMULATED_ONLY = List.of("rebuilt-node");
 
   private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
@@ -61,7 +61,7 @@ class ShippedScenariosTest {
   @ParameterizedTest
   @MethodSource("simulated")
   @Tag("campaign")
-  void theSimulatorGivesThePromisedVerdict(String name) {
+  void theEngineGivesThePromisedVerdict(String name) {
     Result result = CATALOG.engine().run(read(name), entry -> {}, () -> false);
 
     assertThat(result.verdict()).as(result.summary()).isEqualTo(expected(name));

@@ -59,7 +59,11 @@ class LifeTest {
       life = [{ does = upgrade, no = [v1, v2] }, { does = upgrade }] | none after a rejected one
       life = [{ does = add, node = v1 }] | Two nodes are named 'v1'
       life = [{ does = add, node = V5 }] | cannot name a node
-      life = [{ does = wait }], upgrade {} | Remove 'upgrade'
+      life = [{ does = wait }], joiners = [j1] | Remove 'joiners'
+      life = [{ does = role, node = v1 }] | already has this role
+      life = [{ does = leave, node = v1 }], network.governors = 1 | no governor
+      life = [{ does = wait }], byzantine.v1 = [{ does = departed-key }] | a key that leaves
+      life = [{ does = upgrade, no = [v4] }], byzantine.v4 = [{ does = late-stop }] | a Yes voter
       life = [{ does = wait }], faults = [{ does = drop, during = 2 }] | this scenario has 1
       life = [{ does = wait }], network.relays = false, faults = [{ does = drop }] | only relays
       life = [{ does = stop, node = v1b }], network.clustered = [v1] | one machine of a cluster

@@ -47,12 +47,10 @@ class ScenarioReaderTest {
   private static final String UPGRADE =
       """
       network { governors = [ann, bob], validators = 3, clustered = bob, min-block-interval = 0 }
-      upgrade { target = devnet, activation-height = 50, no = [v5], delta-starts-at = 4 }
-      joiners = [j1, { name = j2, chain = new-alpha, at.height = 2 }]
+      life = [{ does = rotate, node = bob }, { does = upgrade, no = [v5] }, { does = join, node = j1 }]
       byzantine.eve = { does = lie, name = "first lie", at { step = activated, by = ann } }
       byzantine.ann = [{ does = twin }]
-      faults = [{ does = clock-jump, node = ann-twin, by = -90m, heights = 7-, chance = 0.0001 }]
-      calm = never
+      faults = [{ does = clock-jump, node = ann-twin, by = -90m, heights = 7-, chance = 0.0001, at { change = 1, offset = -1 } }]
       """;
 
   private static Catalog catalog() {
@@ -113,19 +111,6 @@ class ScenarioReaderTest {
     assertThat(calm.atLatest()).isBetween(Duration.ofSeconds(80), scenario.end().atMost());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"at.step = activated", "chain = new-alpha, at.height = 8"})
-  void theDefaultCalmWaitsForRulesAfterTheSwap(String when) {
-    Scenario scenario =
-        read(
-            "upgrade { activation-height = 40, no = [v4] }\n"
-                + "faults = [{ does = kill, node = v1, for = 4s, "
-                + when
-                + " }]");
-
-    assertThat(scenario.calm().orElseThrow().height()).isGreaterThan(40 + 8 + 20);
-  }
-
   @Test
   void aScenarioThatJudgesTheCalmPeriodGoesOnUntilThen() {
     Scenario scenario =
@@ -140,7 +125,7 @@ class ScenarioReaderTest {
         EXAMPLE,
         UPGRADE,
         "",
-        "upgrade {}",
+        "joiners = [j1, { name = j2, chain = delta, at.height = 2 }], calm = never",
         "network { governors = 7, delta-starts-at = never }, calm.at-latest = 1h",
         "faults = [{ does = drop, name = \"drop#2\" }, { does = drop, name = drop }]"
       })
@@ -200,7 +185,7 @@ class ScenarioReaderTest {
           faults = [{ node = v1 }]                                      | does
           faults = [{ does = kill }]                                    | node
           faults = [{ does = kill, node = v1, for = 5 }]                | unit
-          faults = [{ does = power-loss, node = v1 }]                   | --on sim
+          faults = [{ does = power-loss, node = v1 }]                   | --on engine
           faults = [{ does = partition, sides = [v1, v2] }]             | sides
           faults = [{ does = drop, kind = prevotes }]                   | prevote
           faults = [{ does = drop, to = [] }]                           | to
@@ -209,9 +194,9 @@ class ScenarioReaderTest {
           faults = [{ does = drop, at.step = activated }]               | upgrade
           faults = [{ does = drop, chain = new-alpha }]                 | upgrade
           faults = [{ does = drop }, { does = delay, name = drop }]     | name
-          upgrade.activation-height = 5                                 | earliest
-          upgrade { yes = [v1], no = [v1] }                             | v1
-          upgrade {}, end.height = 10                                   | end.height
+          upgrade {}, faults = [{ does = drop, at.step = activated }]   | life = [{ does = upgrade
+          changes = [{ does = add, node = v5 }]                         | life = [{ does = add
+          faults = [{ does = kill, node = v1, at.change = 1 }]          | life
           expect.sometimes = [frok]                                     | fork
           include "other.conf"                                          | include
           include url("http://127.0.0.1:1/x")                           | include

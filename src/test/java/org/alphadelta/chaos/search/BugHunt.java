@@ -13,8 +13,7 @@ import org.alphadelta.consensus.engine.EditedProduct;
 public enum BugHunt implements Function<long[], List<Object>> {
   /** Runs consecutive seeds of {@link #HEIGHTS} heights. */
   SIMULATE,
-  /** Runs consecutive seeds of {@code simulate --changes}. */
-  CHANGES,
+
   EXPLORE;
 
   public static final int HEIGHTS = 40;
@@ -68,12 +67,7 @@ public enum BugHunt implements Function<long[], List<Object>> {
         this != EXPLORE && found.isEmpty() && heights < arguments[1];
         seed++) {
       ConsensusStates states = new ConsensusStates();
-      Scenario scenario =
-          new Campaign(
-                  this == CHANGES
-                      ? ScenarioGenerator.Shape.changing()
-                      : ScenarioGenerator.Shape.plain(HEIGHTS))
-              .scenario(seed);
+      Scenario scenario = new Campaign(ScenarioGenerator.Shape.plain(HEIGHTS)).scenario(seed);
       found = Failure.of(scenario, runner, states, property -> true, () -> false);
       heights += states.heights();
     }

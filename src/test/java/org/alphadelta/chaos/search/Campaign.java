@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
-import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Result;
@@ -52,7 +51,7 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
 
   /** Returns the scenario of a seed. */
   public Scenario scenario(long seed) {
-    return new ScenarioGenerator(behaviors().entries()).scenario(seed, shape);
+    return new ScenarioGenerator(Behaviors.consensus().entries()).scenario(seed, shape);
   }
 
   public Totals run(long firstSeed, int seeds) {
@@ -73,13 +72,7 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
     return new SeedRun(seed, result.violated(), tally.counts(), uncachedHash);
   }
 
-  private Behaviors behaviors() {
-    return shape.upgrade() || shape.changes()
-        ? Behaviors.consensus().and(Attacks.behaviors())
-        : Behaviors.consensus();
-  }
-
   private Runner runner(boolean caching) {
-    return new EngineRunner(behaviors(), List::of, engines, caching);
+    return new EngineRunner(Behaviors.consensus(), List::of, engines, caching);
   }
 }

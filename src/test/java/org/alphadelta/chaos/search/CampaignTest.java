@@ -23,7 +23,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class CampaignTest {
   private static final int SEEDS = Integer.getInteger("chaos.seeds", 10);
   private static final int HEIGHTS = Integer.getInteger("chaos.heights", 25);
-  private static final Shape UPGRADE = new Shape(1, true, false, Duration.ZERO);
 
   private static Campaign.Totals survived(Shape shape, long firstSeed, int seeds) {
     Campaign.Totals totals = new Campaign(shape).run(firstSeed, seeds);
@@ -45,8 +44,8 @@ class CampaignTest {
   }
 
   @Test
-  void upgradesSurviveFaults() {
-    assertThat(survived(UPGRADE, 6, SEEDS / 2).runs()).anyMatch(run -> run.tally().upgraded());
+  void validatorsWithSignersSurvivePowerCutsAndLostDisks() {
+    survived(new Shape(8, true, false, Duration.ZERO), 1, SEEDS);
   }
 
   @Test
@@ -91,7 +90,7 @@ class CampaignTest {
               { does = lost-disk, node = v1, at.signs = prevote, for = 300ms, chance = 0.3 }
               { does = lost-disk, node = v1, at.signs = precommit, for = 300ms, chance = 0.3 }
               { does = restored-disk, node = v1, at.signs = proposal, for = 1s, chance = 0.3 }
-              { does = signer-cut, node = v1, at.signs = prevote, for = 3s, chance = 0.3 }
+              { does = signer-kill, node = v1, at.signs = prevote, for = 3s, chance = 0.3 }
               { does = power-loss, node = v2, at.signs = prevote, for = 300ms, chance = 0.2 }
               { does = drop, chance = 0.25 }
             ]
@@ -107,27 +106,25 @@ class CampaignTest {
   }
 
   @Test
-  void aClusteredUpgradeIsDeterministic() {
-    Shape both = new Shape(1, true, true, Duration.ZERO);
+  void clustersWithSignersAreDeterministic() {
+    Shape both = new Shape(8, true, true, Duration.ZERO);
     assertThat(survived(both, 6, 1).traceHash()).isEqualTo(survived(both, 6, 1).traceHash());
   }
 
   @Test
   void aNodeRestoredFromABackupNeverDoubleSigns() {
-    for (Shape shape : List.of(Shape.plain(10), UPGRADE)) {
-      Campaign campaign = new Campaign(shape);
-      List<SeedRun> runs =
-          LongStream.rangeClosed(1, 1_000)
-              .filter(seed -> campaign.scenario(seed).network().members().size() <= 6)
-              .filter(seed -> FakeRunner.has(campaign.scenario(seed), "restored-disk"))
-              .limit(shape.upgrade() ? 3 : 8)
-              .mapToObj(seed -> campaign.run(seed, entry -> {}))
-              .toList();
-      assertThat(runs)
-          .isNotEmpty()
-          .allMatch(run -> run.troubles().isEmpty())
-          .anyMatch(run -> run.tally().oldDisks() == 1);
-    }
+    Campaign campaign = new Campaign(Shape.plain(10));
+    List<SeedRun> runs =
+        LongStream.rangeClosed(1, 1_000)
+            .filter(seed -> campaign.scenario(seed).network().members().size() <= 6)
+            .filter(seed -> FakeRunner.has(campaign.scenario(seed), "restored-disk"))
+            .limit(8)
+            .mapToObj(seed -> campaign.run(seed, entry -> {}))
+            .toList();
+    assertThat(runs)
+        .isNotEmpty()
+        .allMatch(run -> run.troubles().isEmpty())
+        .anyMatch(run -> run.tally().oldDisks() == 1);
   }
 
   @Test
@@ -135,13 +132,13 @@ class CampaignTest {
     Locale locale = Locale.getDefault();
     TimeZone zone = TimeZone.getDefault();
     String here = survived(Shape.plain(8), 6, 3).traceHash();
-    String upgrade = survived(UPGRADE, 6, 1).traceHash();
+
     assertThat(survived(Shape.plain(8), 7, 3).traceHash()).isNotEqualTo(here);
     try {
       Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
       TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Apia"));
       assertThat(survived(Shape.plain(8), 6, 3).traceHash()).isEqualTo(here);
-      assertThat(survived(UPGRADE, 6, 1).traceHash()).isEqualTo(upgrade);
+
     } finally {
       Locale.setDefault(locale);
       TimeZone.setDefault(zone);

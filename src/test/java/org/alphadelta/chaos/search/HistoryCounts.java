@@ -24,18 +24,15 @@ public final class HistoryCounts implements Consumer<Entry> {
    * @param oldDisks the nodes that were restarted from an old or damaged disk
    * @param oldDisksRefused those of them that did not run at the end
    * @param takeovers how often a machine of a clustered validator has taken over the signing
-   * @param changes the changes of the scenario that the chain has approved
    * @param traceHash a hash over the order and times of all events, and over all blocks
    */
   public record Counts(
       long heights,
       long events,
       boolean finished,
-      boolean upgraded,
       int oldDisks,
       int oldDisksRefused,
       long takeovers,
-      long changes,
       String traceHash) {}
 
   private final Scenario scenario;
@@ -45,9 +42,7 @@ public final class HistoryCounts implements Consumer<Entry> {
   private final Set<String> stopped = new HashSet<>();
   private long events;
   private long takeovers;
-  private long changes;
   private boolean finished;
-  private boolean upgraded;
 
   HistoryCounts(Scenario scenario) {
     this.scenario = scenario;
@@ -69,10 +64,6 @@ public final class HistoryCounts implements Consumer<Entry> {
       stopped.add(stop.node());
     } else if (event instanceof Event.DiskDamaged(String node)) {
       damaged.add(node);
-    } else if (event instanceof Event.ChangeDecided decided) {
-      changes += decided.effectiveHeight().isPresent() ? 1 : 0;
-    } else if (event instanceof Event.ProposalDecided decided) {
-      upgraded |= decided.approved();
     } else if (event instanceof Event.RunEnded(Event.EndCause cause)) {
       finished = cause == Event.EndCause.FINISHED;
     }
@@ -86,11 +77,9 @@ public final class HistoryCounts implements Consumer<Entry> {
         heights.values().stream().mapToLong(Long::longValue).sum(),
         events,
         finished,
-        upgraded,
         damaged.size(),
         Sets.intersection(damaged, stopped).size(),
         takeovers,
-        changes,
         trace.finish().hex());
   }
 

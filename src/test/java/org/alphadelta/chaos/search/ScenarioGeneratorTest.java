@@ -11,22 +11,22 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.core.Quorum;
 import org.junit.jupiter.api.Test;
 
 class ScenarioGeneratorTest {
   private static final ScenarioGenerator GENERATOR = new ScenarioGenerator(FakeRunner.behaviours());
   private static final List<Scenario> PLAIN = scenarios(ScenarioGenerator.Shape.plain(15));
-  private static final List<Scenario> UPGRADES =
-      scenarios(new ScenarioGenerator.Shape(1, true, true, Duration.ZERO));
+  private static final List<Scenario> CLUSTERED =
+      scenarios(new ScenarioGenerator.Shape(25, false, true, Duration.ZERO));
 
   private static final List<Scenario> SIGNERS =
-      scenarios(new ScenarioGenerator.Shape(4, false, false, Duration.ZERO, false, true));
+      scenarios(new ScenarioGenerator.Shape(4, true, false, Duration.ZERO));
 
   private static List<Scenario> scenarios(ScenarioGenerator.Shape shape) {
     return LongStream.range(0, 90).mapToObj(seed -> GENERATOR.scenario(seed, shape)).toList();
@@ -38,7 +38,7 @@ class ScenarioGeneratorTest {
         .extracting(s -> s.network().members().size())
         .contains(1, 2, 3, 4, 5, 6, 7, 10, 13);
     Set<String> used =
-        Stream.of(PLAIN, UPGRADES, SIGNERS)
+        Stream.of(PLAIN, CLUSTERED, SIGNERS)
             .flatMap(List::stream)
             .flatMap(s -> s.rules().stream())
             .map(Rule::does)
@@ -48,14 +48,14 @@ class ScenarioGeneratorTest {
         .containsAll(Stream.of(NetworkFault.values()).map(Labeled::label).toList())
         .containsAll(
             Stream.of(HostFault.values())
-                .filter(fault -> !fault.countsSyncs())
+                .filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE))
                 .map(Labeled::label)
                 .toList());
   }
 
   @Test
   void fewerThanAThirdAreFaultyAndTheCalmHasItsBound() {
-    for (Scenario scenario : Stream.concat(PLAIN.stream(), UPGRADES.stream()).toList()) {
+    for (Scenario scenario : Stream.concat(PLAIN.stream(), CLUSTERED.stream()).toList()) {
       int size = scenario.network().members().size();
       assertThat(3 * Tolerance.faulty(scenario.rules()).size()).isLessThan(size);
       assertThat(scenario.calm()).isPresent();
@@ -64,26 +64,12 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void everyUpgradeCanBeApprovedAndLeavesTwoSoundCommittees() {
-    for (Scenario scenario : UPGRADES) {
-      List<String> governors = scenario.network().governors();
-      assertThat(
-              scenario.upgrade().orElseThrow().yes().stream().filter(governors::contains).count())
-          .isGreaterThanOrEqualTo(Quorum.governanceNeeded(governors.size()));
-      assertThat(Tolerance.holds(scenario)).isTrue();
-    }
-    assertThat(UPGRADES)
-        .extracting(s -> s.network().members().size() - s.upgrade().orElseThrow().yes().size())
-        .contains(0, 1, 2, 3);
-  }
-
-  @Test
   void aGeneratedScenarioIsAnOrdinaryFile() {
     for (Scenario scenario :
         List.of(
             PLAIN.get(1),
             PLAIN.get(3),
-            UPGRADES.get(2),
+            CLUSTERED.get(2),
             SIGNERS.get(2),
             SIGNERS.get(3),
             GENERATOR.brief(new Dice(1)))) {

@@ -2,19 +2,21 @@ package org.alphadelta.chaos.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.Optional;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.alphadelta.chaos.history.Result;
 import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Expects {@code adn chaos simulate --changes} to find each of the {@link SeededChangeBugs}. */
+/** Expects the life of {@link RivalProposals} to show each of the {@link SeededChangeBugs}. */
 class SeededChangeBugsTest {
-  private static final long MAX_HEIGHTS = Long.getLong("seeded-bugs.heights", 20_000);
 
   @ParameterizedTest
   @EnumSource
@@ -26,11 +28,12 @@ class SeededChangeBugsTest {
   @ParameterizedTest
   @EnumSource
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void theSimulationFinds(SeededChangeBugs bug) {
-    Optional<BugHunt.Catch> found =
-        BugHunt.CHANGES.in(EditedProduct.of(bug.edits()), 1, MAX_HEIGHTS, Duration.ZERO);
-    found.ifPresent(
-        one -> System.out.println(bug + " | " + one.heights() + " | " + one.violation()));
-    assertThat(found).isPresent();
+  void theLifeShows(SeededChangeBugs bug, @TempDir Path directory) throws IOException {
+    Path classes = EditedProduct.of(bug.edits()).writeTo(directory.resolve("classes"));
+
+    Result result = RivalProposals.run(List.of(classes), directory.resolve("run"));
+
+    System.out.println(bug + " | " + result.summary());
+    assertThat(result.violated()).extracting(Result.PropertyResult::name).contains(bug.property());
   }
 }

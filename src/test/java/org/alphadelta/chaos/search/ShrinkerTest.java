@@ -18,7 +18,6 @@ class ShrinkerTest {
           """
           seed = 77
           network.governors = 7
-          upgrade {}
           joiners = [j1]
           byzantine.v6 = [{ does = mute, heights = "10-30" }]
           byzantine.v7 = [{ does = equivocate-votes }]
@@ -47,7 +46,6 @@ class ShrinkerTest {
     Scenario small = shrunk(failingIf(s -> has(s, "kill") && has(s, "mute")));
     assertThat(small.rules()).extracting(Rule::id).containsExactly("v6/mute", "kill");
     assertThat(small.network().members()).hasSize(4);
-    assertThat(small.upgrade()).isEmpty();
     assertThat(small.joiners()).isEmpty();
     assertThat(small.transfersPerSecond()).isZero();
     assertThat(small.expect()).isEqualTo(Scenario.Expectations.NONE);

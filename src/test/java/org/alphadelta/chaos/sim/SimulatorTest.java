@@ -8,18 +8,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
-import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.ledger.Payload;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,7 +131,7 @@ end { height = 12, at-most = 60m }
   }
 
   @ParameterizedTest
-  @EnumSource(HostFault.class)
+  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "SIGNER_CUT|.*_AT_SYNC")
   void eachHostFaultFiresAndIsSurvived(HostFault fault) {
     Run run =
         withFault(
@@ -225,73 +222,11 @@ end { height = 12, at-most = 60m }
   }
 
   @Test
-  void clientsSeeTheirTransfersFinalAndAJoinerCatchesUp() {
-    Run run = Run.of("end.height = 6, joiners = [{ name = j1, at.height = 4 }]").valid();
-    assertThat(run.events(Event.ClientAnswered.class)).isNotEmpty();
-    assertThat(
-            run.events(Event.BlockStored.class).stream()
-                .filter(stored -> stored.node().equals("j1") && stored.chain() == ChainName.ALPHA))
-        .hasSizeGreaterThanOrEqualTo(6);
-    assertThat(run.events(Event.MessageSent.class))
-        .noneMatch(
-            sent ->
-                sent.transmission().to().equals("j1")
-                    && sent.transmission().consensus().isPresent());
-  }
-
-  @Test
-  void repeatedAndExpiredTransfersAreNeverExecuted() {
-    Run run =
-        Run.of("end.height = 8, network.delta-starts-at = never, load.transfers-per-second = 200")
-            .valid();
-    assertThat(
-            run.events(Event.BlockStored.class).stream()
-                .flatMap(stored -> stored.block().block().transactions().stream()))
-        .anyMatch(
-            one ->
-                one.transaction().sequence() > 0
-                    && one.transaction().payload() instanceof Payload.TransferPublic transfer
-                    && transfer.idempotent());
-  }
-
-  @Test
   void aNodeThatIsDownForGoodIsNotWaitedFor() {
     Run.of(
             ALPHA_ONLY
                 + "end.height = 4, faults = [{ does = kill, node = v1, through-calm = true }]")
         .valid();
-  }
-
-  @Test
-  void aHandoverSurvivesAKillAtItsActivation() {
-    Run run =
-        Run.of(
-                """
-                network.delta-starts-at = 1, load.transfers-per-second = 0
-                upgrade { target = testnet, activation-height = 23, yes = [v1, v2, v3], no = [v4] }
-                end { height = 25, height-after-upgrade = 2 }
-                faults = [{ does = kill, node = v1, at.step = activated, for = 300ms }]
-                """)
-            .valid();
-    assertThat(run.events(Event.ChainLeft.class))
-        .hasSize(6)
-        .noneMatch(left -> left.node().equals("v4"));
-    assertThat(
-            run.events(Event.UpgradeStepReached.class).stream()
-                .filter(reached -> reached.node().equals("v1"))
-                .map(Event.UpgradeStepReached::step))
-        .containsOnlyOnce(UpgradeStep.ACTIVATED, UpgradeStep.HANDED_OVER, UpgradeStep.COMPLETED);
-  }
-
-  @Test
-  void anUpgradeWithoutEnoughVotesIsRejectedAndTheRunEnds() {
-    Run run =
-        Run.of(
-                "load.transfers-per-second = 0, upgrade { activation-height = 25, yes = [v1, v2] }, end.height = 26")
-            .valid();
-    assertThat(run.events(Event.ProposalDecided.class))
-        .hasSize(4)
-        .noneMatch(Event.ProposalDecided::approved);
   }
 
   @Test

@@ -63,7 +63,8 @@ public final class Attacks {
             .and(SwallowTransfers::new)
             .and(BadRelay::new)
             .and(() -> new RetiredKeys(new HashMap<>()))
-            .and(Behaviors.changes());
+            .and(Behaviors.changes())
+            .and(RotateAgain::new);
     for (FloodKind kind : FloodKind.values()) {
       Optional<FloodEntry> entry = FloodEntry.of(kind);
       all = entry.isPresent() ? all.and(() -> new Flood(kind, entry.get())) : all;

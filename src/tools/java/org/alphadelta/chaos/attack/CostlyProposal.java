@@ -69,7 +69,7 @@ final class CostlyProposal extends GovernanceAttack {
         defence(turn.context(), peer, true, "did not ask for the accounts of a huge proposal");
       }
     }
-    if (own(turn).isEmpty() && !isToPropose(turn)) {
+    if (own(turn).isEmpty()) {
       GenesisPair source = turn.genesis();
       Committee committee =
           turn.context()
@@ -87,17 +87,6 @@ final class CostlyProposal extends GovernanceAttack {
           "proposes a genesis with a trillion accounts",
           List.of(new Payload.SubmitProposal(Forgeries.terms(source, huge, activation))));
     }
-  }
-
-  /** A member may have one open proposal, so the scenario's own upgrade goes first. */
-  private static boolean isToPropose(Turn turn) {
-    Context context = turn.context();
-    return turn.standing().nextSequence() == 0
-        && context
-            .scenario()
-            .upgrade()
-            .filter(upgrade -> upgrade.yes().indexOf(context.self()) == 0)
-            .isPresent();
   }
 
   private Optional<Hash> own(Turn turn) {

@@ -7,7 +7,6 @@ import java.util.Set;
 import org.alphadelta.chaos.behavior.Chain;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Forger;
-import org.alphadelta.chaos.behavior.Host;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
@@ -42,7 +41,7 @@ final class EarlySwap extends Attack {
         "early-swap",
         "Announces before the activation height that the upgrade takes effect now, signs for the new Alpha, and offers a forged upgrade certificate.",
         "No honest node leaves the old chains or starts the new ones before the activation block is final.",
-        CatalogEntry.EVERYWHERE,
+        CatalogEntry.ON_NODES,
         Need.MEMBER,
         Need.UPGRADE);
   }
@@ -51,7 +50,7 @@ final class EarlySwap extends Attack {
   public void sending(Message message, Context context) {
     PairName pair = context.pair();
     long height = context.chain(ChainName.of(pair, ChainKind.ALPHA)).map(Chain::height).orElse(0L);
-    if (height == 0 || message.transmission().pair() != pair || !isPending(context, height)) {
+    if (height == 0 || message.transmission().pair() != pair || !isPending(context)) {
       return;
     }
     if (message.content() instanceof GenesisMessage.Certificates
@@ -70,13 +69,9 @@ final class EarlySwap extends Attack {
     }
   }
 
-  /** In a life, an upgrade is pending from the creation of its genesis until this node moves. */
-  private static boolean isPending(Context context, long height) {
-    return context
-        .scenario()
-        .upgrade()
-        .map(upgrade -> context.pair() == PairName.SOURCE && height < upgrade.activationHeight())
-        .orElseGet(() -> context.pair().next().flatMap(context.host()::genesis).isPresent());
+  /** An upgrade is pending from the creation of its genesis until this node moves. */
+  private static boolean isPending(Context context) {
+    return context.pair().next().flatMap(context.host()::genesis).isPresent();
   }
 
   private static void startEarly(Context context, String peer, long height) {
@@ -100,14 +95,7 @@ final class EarlySwap extends Attack {
     }
   }
 
-  /** Until the real target is known, any successor will do. */
   private static GenesisPair target(Context context) {
-    Host host = context.host();
-    GenesisPair source = host.genesis(context.pair()).orElseThrow();
-    return context
-        .pair()
-        .next()
-        .flatMap(host::genesis)
-        .orElseGet(() -> Forgeries.successor(source, source.committee(), same -> same));
+    return context.pair().next().flatMap(context.host()::genesis).orElseThrow();
   }
 }

@@ -27,7 +27,7 @@ final class ExtremeAnchor extends Attack {
         "extreme-anchor",
         "Proposes Delta blocks that refer to an old Alpha block, or to the newest one even above the activation height.",
         "Delta's anchors never decrease, and no Delta block skips the activation block.",
-        CatalogEntry.EVERYWHERE,
+        CatalogEntry.ON_NODES,
         Need.MEMBER,
         Need.UPGRADE);
   }

@@ -37,7 +37,7 @@ final class LateStop extends Attack {
         "late-stop",
         "Goes on voting and proposing on the old chains after the upgrade has taken it off them.",
         "Its signatures count in no certificate there, and the validators that stay record them as evidence.",
-        CatalogEntry.EVERYWHERE,
+        CatalogEntry.ON_NODES,
         Need.MEMBER,
         Need.UPGRADE,
         Need.YES_VOTE);

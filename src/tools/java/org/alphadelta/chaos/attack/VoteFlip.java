@@ -3,7 +3,6 @@ package org.alphadelta.chaos.attack;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.CastBallot;
@@ -30,7 +29,8 @@ final class VoteFlip extends GovernanceAttack {
     if (proposal.hasYes()) {
       turn.gossip(
           "votes No after its Yes", List.of(new Payload.CastVote(proposal.id(), Ballot.NO)));
-    } else if (proposal.ballot().isPresent() || !isToVote(turn.context())) {
+    } else if (proposal.ballot().isPresent()) {
+      // The operator's own vote must reach the chain first.
       int first = proposal.ballot().equals(Optional.of(Ballot.NO)) ? 1 : 0;
       turn.gossip(
           "changes its vote too often",
@@ -39,13 +39,5 @@ final class VoteFlip extends GovernanceAttack {
                   i -> new Payload.CastVote(proposal.id(), i % 2 == 0 ? Ballot.NO : Ballot.ABSTAIN))
               .toList());
     }
-  }
-
-  /** The vote that the scenario asks for must reach the chain first. */
-  private static boolean isToVote(Context context) {
-    String self = context.self();
-    return context.scenario().isLife()
-        || context.scenario().upgrade().stream()
-            .anyMatch(upgrade -> upgrade.yes().contains(self) || upgrade.no().contains(self));
   }
 }

@@ -11,24 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.DisplayName;
-import org.alphadelta.core.chain.Member;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -52,8 +43,6 @@ public final class Adversary implements Interceptor {
   private final Scenario scenario;
   private final RuleSchedule schedule;
   private final boolean secondCopy;
-  private final boolean changing;
-  private final String actor;
   private final List<Context> rules = new ArrayList<>();
   private final Set<Context> started = new HashSet<>();
   private final Map<ChainName, ChainMemory> memories = new EnumMap<>(ChainName.class);
@@ -71,8 +60,8 @@ public final class Adversary implements Interceptor {
     this.schedule = schedule;
     String name = host.name();
     this.secondCopy = name.endsWith(TWIN_SUFFIX) && scenario.rulesOf(name).isEmpty();
-    this.changing = scenario.changesCommittee();
-    this.actor = secondCopy ? name.substring(0, name.length() - TWIN_SUFFIX.length()) : name;
+
+    String actor = secondCopy ? name.substring(0, name.length() - TWIN_SUFFIX.length()) : name;
     for (Rule rule : scenario.rulesOf(actor)) {
       rules.add(new Context(this, rule, behaviors.create(rule.does())));
     }
@@ -299,7 +288,11 @@ public final class Adversary implements Interceptor {
   Optional<ChainMemory> memory(ChainName chain) {
     if (!memories.containsKey(chain)) {
       host.genesis(chain.pair())
-          .map(pair -> newMemory(chain, pair))
+          .map(
+              pair ->
+                  new ChainMemory(
+                      new Forger(pair.id().chain(chain.kind()), host.keys().getFirst()),
+                      pair.committee()))
           .ifPresent(memory -> memories.put(chain, memory));
     }
     Optional<ChainMemory> memory = Optional.ofNullable(memories.get(chain));
@@ -307,67 +300,8 @@ public final class Adversary implements Interceptor {
     if (scenario.isLife() && memory.isPresent()) {
       host.keys().forEach(memory.get()::hold);
       host.committees(chain).ifPresent(all -> memory.get().follow(all.at(memory.get().height())));
-    } else if (changing) {
-      host.head(chain)
-          .filter(head -> !head.concluded())
-          .ifPresent(head -> memory.ifPresent(known -> known.follow(head.committee())));
     }
     return memory;
-  }
-
-  private ChainMemory newMemory(ChainName chain, GenesisPair pair) {
-    List<Forger> forgers =
-        Stream.concat(host.keys().stream(), Roster.keysOf(actor, scenario).stream().skip(1))
-            .map(key -> new Forger(pair.id().chain(chain.kind()), key))
-            .toList();
-    return new ChainMemory(
-        forgers,
-        pair.committee(),
-        chain.pair() == PairName.SOURCE ? laterCommittees(pair.committee()) : List.of());
-  }
-
-  /**
-   * A key that comes in for another continues its identity. Where members have names, a newcomer
-   * has its node's.
-   */
-  private Committee withIdentities(Committee next, Committee before) {
-    boolean hasNames = before.members().stream().anyMatch(one -> one.name().isPresent());
-    Optional<PublicKey> gone = before.without(Set.copyOf(next.keys())).keys().stream().findFirst();
-    List<Member> members = new ArrayList<>();
-    for (Member one : next.members()) {
-      PublicKey earlier = before.contains(one.key()) ? one.key() : gone.orElse(one.key());
-      Optional<DisplayName> name =
-          before.contains(earlier) || !hasNames
-              ? before.name(earlier)
-              : DisplayName.parse(host.roster().nameOf(earlier));
-      members.add(new Member(one.key(), one.role(), before.id(earlier), name));
-    }
-    return new Committee(members);
-  }
-
-  /** Returns the committees that the scenario's changes and its upgrade give the source chains. */
-  private List<Committee> laterCommittees(Committee founders) {
-    List<Committee> later = new ArrayList<>();
-    for (int count = 1; count <= scenario.changes().size(); count++) {
-      List<Change> done = scenario.changes().subList(0, count);
-      Scenario.Network network = scenario.network().after(done);
-      later.add(
-          withIdentities(
-              Roster.committee(network.members(), network.governors(), done),
-              later.isEmpty() ? founders : later.getLast()));
-    }
-    scenario
-        .upgrade()
-        .map(
-            upgrade ->
-                upgrade.yes().stream()
-                    .flatMap(node -> host.roster().find(node).stream())
-                    .flatMap(node -> node.keys().stream())
-                    .collect(Collectors.toSet()))
-        .map((later.isEmpty() ? founders : later.getLast())::without)
-        .filter(committee -> !committee.isEmpty())
-        .ifPresent(later::add);
-    return later;
   }
 
   boolean mayAttack(Rule rule) {

@@ -56,9 +56,7 @@ public final class Behaviors {
 
   /** Returns the attacks on changes of the committee. They run only in the simulator. */
   public static Behaviors changes() {
-    return NONE.and(KeyAttacks.DepartedKey::new)
-        .and(KeyAttacks.BothKeys::new)
-        .and(KeyAttacks.RotateAgain::new);
+    return NONE.and(KeyAttacks.DepartedKey::new).and(KeyAttacks.BothKeys::new);
   }
 
   /**

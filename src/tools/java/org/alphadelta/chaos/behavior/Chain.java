@@ -76,7 +76,7 @@ public final class Chain {
     return memory.forger();
   }
 
-  /** Returns a signer for each key that this node has had or may get, oldest first. */
+  /** Returns a signer for each key that this node has had or has asked for, oldest first. */
   public List<Forger> forgers() {
     return memory.forgers();
   }

@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
@@ -14,24 +13,16 @@ final class ChainMemory {
   private final List<Forger> forgers;
   private final Sightings sightings = new Sightings();
   private final SelfFilter filter;
-  private final List<Committee> expected;
   private Forger forger;
   private Committee committee;
   private long height;
 
-  /**
-   * Creates an empty memory.
-   *
-   * @param forgers one for each key of the node, oldest first
-   * @param expected the committees to which the scenario's changes and upgrade lead
-   */
-  ChainMemory(List<Forger> forgers, Committee committee, List<Committee> expected) {
-    this.expected = expected;
-    this.forgers = new ArrayList<>(forgers);
-    this.forger = forgers.getFirst();
+  /** Creates an empty memory, with the forger of the node's oldest key. */
+  ChainMemory(Forger first, Committee committee) {
+    this.forgers = new ArrayList<>(List.of(first));
+    this.forger = first;
     this.committee = committee;
     this.filter = new SelfFilter(Lists.transform(this.forgers, Forger::key));
-    follow(committee);
   }
 
   /** Returns the forger of the key that the committee has named last. */
@@ -77,15 +68,5 @@ final class ChainMemory {
 
   void saw(ConsensusMessage message, PublicKey sender) {
     sightings.add(message, sender, height);
-    if (!expected.isEmpty() && message instanceof ProposalMessage m) {
-      sightings
-          .block(m.height(), m.proposal().proposal().value())
-          .flatMap(
-              block ->
-                  expected.stream()
-                      .filter(one -> one.hash().equals(block.header().committee()))
-                      .findFirst())
-          .ifPresent(this::follow);
-    }
   }
 }

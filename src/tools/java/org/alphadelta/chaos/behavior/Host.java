@@ -12,7 +12,6 @@ import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.ChainHead;
 
 /**
  * What the simulator or a real process provides to the behaviours of one Byzantine node. All calls
@@ -42,11 +41,6 @@ public interface Host {
 
   /** Returns the genesis of a pair, or empty if the node does not know it yet. */
   Optional<GenesisPair> genesis(PairName pair);
-
-  /** Returns the node's own newest state of a chain. Only the simulator can show it. */
-  default Optional<ChainHead> head(ChainName chain) {
-    return Optional.empty();
-  }
 
   /** Returns the durations of the consensus timers of a chain. */
   Timeouts timeouts(ChainName chain);

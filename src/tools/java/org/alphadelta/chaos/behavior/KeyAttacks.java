@@ -4,29 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.CommitteeHistory;
-import org.alphadelta.governance.Application;
-import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
 import org.alphadelta.wire.PeerMessage;
 
-/** The attacks of a validator whose key changes. They read the state of its own node. */
+/** The attacks of a validator whose key changes. */
 abstract class KeyAttacks extends BuiltIn {
   private final CatalogEntry.Need need;
 
@@ -42,7 +32,7 @@ abstract class KeyAttacks extends BuiltIn {
 
   @Override
   public Set<Mode> runsOn() {
-    return Set.of(Mode.ENGINE);
+    return CatalogEntry.ON_NODES;
   }
 
   static final class DepartedKey extends KeyAttacks {
@@ -57,7 +47,7 @@ abstract class KeyAttacks extends BuiltIn {
 
     /** Returns the node's newest key that may not sign this height any more. */
     private static Optional<Forger> departed(Context context, Chain chain, long height) {
-      Optional<CommitteeHistory> all = context.host().head(chain.name()).map(ChainHead::committees);
+      Optional<CommitteeHistory> all = context.host().committees(chain.name());
       return all.isEmpty()
           ? Optional.empty()
           : chain.forgers().reversed().stream()
@@ -129,49 +119,6 @@ abstract class KeyAttacks extends BuiltIn {
         Forger other = keys.get(used == 0 ? 1 : used - 1);
         message.chain().send(message.peer(), other.vote(vote, vote.value()));
       }
-    }
-  }
-
-  static final class RotateAgain extends KeyAttacks {
-    RotateAgain() {
-      super(
-          CatalogEntry.Need.DELTA,
-          "Asks for a new key whenever it can, like a thief who wants to dodge its replacement or to block upgrades.",
-          "The governors' changes and upgrades take effect all the same.");
-    }
-
-    @Override
-    public void tick(Context context) {
-      Host host = context.host();
-      Optional<SignedTransaction> request =
-          host.head(ChainName.ALPHA).flatMap(head -> request(context, head));
-      if (request.isPresent()) {
-        PeerMessage gossip = new PeerMessage.TransactionGossip(List.of(request.get()));
-        host.peers(PairName.SOURCE).forEach(peer -> context.send(peer, PairName.SOURCE, gossip));
-      }
-    }
-
-    /** Returns the next rotation, unless the node has left or one of its requests is waiting. */
-    private static Optional<SignedTransaction> request(Context context, ChainHead head) {
-      Roster.Node self = context.roster().find(context.self()).orElseThrow();
-      PublicKey key = self.keyIn(head.committee());
-      int used = self.keys().indexOf(key);
-      if (!self.isIn(head.committee())
-          || used + 1 == self.keys().size()
-          || head.state().governance().changes().open().stream()
-              .anyMatch(open -> open.proposer().equals(key))) {
-        return Optional.empty();
-      }
-      String name = context.roster().nameOf(key);
-      Application next =
-          Application.sign(head.chain(), Roster.keysOf(name, used + 1), Optional.of(key));
-      Transaction rotation =
-          new Transaction(
-              head.chain(),
-              key,
-              head.state().account(key).nextSequence(),
-              new Payload.ProposeChange(new ValidatorChange.Rotate(key, next)));
-      return Optional.of(SignedTransaction.sign(rotation, Roster.keysOf(name, used)));
     }
   }
 }

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 
 /**
@@ -54,16 +52,13 @@ final class AllCaughtUp extends NamedProperty {
   }
 
   private void note(String node, ObservedChain chain, RunFacts run, PropertyFindings findings) {
-    boolean source = chain.name().pair() == PairName.SOURCE;
-    boolean member =
-        run.node(node).isIn(chain.lastBeforeSplit())
-            && (source || run.hasDeparted(node, run.chain(ChainName.ALPHA)));
-    // A joiner may leave the source chains at any time to follow an upgrade.
-    boolean follower = chain.isFollowedBy(node) && (!source || run.scenario().upgrade().isEmpty());
+
     Stage stage = run.scenario().stageAfter(run.scenario().life().size());
     boolean placed =
         stage.running().contains(node) && stage.places().get(node) == chain.name().pair();
-    if (run.scenario().isLife() ? placed : member || follower) {
+    if (run.scenario().isLife()
+        ? placed
+        : run.node(node).isIn(chain.founders()) || chain.isFollowedBy(node)) {
       findings.checked();
       long last = run.hasDeparted(node, chain) ? chain.split().orElseThrow() : chain.height();
       debts.add(new Debt(node, chain, last));

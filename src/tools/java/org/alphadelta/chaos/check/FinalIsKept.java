@@ -137,10 +137,13 @@ final class FinalIsKept extends NamedProperty {
     return true;
   }
 
-  /** A real run may end between a client's answer and the report of its block. */
+  /**
+   * A life may end, and leave its nodes running, between a client's answer and the report of its
+   * block.
+   */
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (run.isEngineOnly() && run.ranItsCourse()) {
+    if (!run.scenario().isLife() && run.ranItsCourse()) {
       promises.forEach(
           promise -> broken(promise, "no honest node has stored that block", findings));
     }

@@ -39,8 +39,7 @@ final class OneDecisionPerProposal extends NamedProperty.GapTolerant {
           .flatMap(state -> state.governance().proposal(decided.proposal()).stream())
           .map(Proposal::status)
           // A real node's decision may be reported before its block.
-          .filter(
-              status -> status != ProposalStatus.OPEN || (run.isEngineOnly() && run.ranItsCourse()))
+          .filter(status -> status != ProposalStatus.OPEN)
           .filter(status -> (status == ProposalStatus.APPROVED) != decided.approved())
           .forEach(
               status ->

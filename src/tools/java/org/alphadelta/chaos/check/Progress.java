@@ -3,18 +3,14 @@ package org.alphadelta.chaos.check;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.chain.Committee;
 
@@ -139,56 +135,25 @@ final class Progress extends NamedProperty {
 
   /** Returns the last heights of the running honest nodes that have a sound disk and a genesis. */
   private static List<Duty> duties(RunFacts run) {
-    List<Duty> duties = new ArrayList<>();
-
-    Scenario.End end = run.scenario().end();
     ObservedChain alpha = run.chain(ChainName.ALPHA);
-    for (String node : run.honestNodes().keySet()) {
-      if (!run.isRunning(node) || run.isDamaged(node)) {
-        continue;
-      }
-      boolean moves =
-          run.has(ChainName.NEW_ALPHA)
-              && (run.hasDeparted(node, alpha)
-                  ? run.node(node).isIn(run.chain(ChainName.NEW_ALPHA).founders())
-                  : run.chain(ChainName.NEW_ALPHA).isFollowedBy(node));
-      ObservedChain delta = run.chain(ChainName.DELTA);
-      if (run.hasDeparted(node, alpha)) {
-        duties.add(new Duty(node, alpha, alpha.split().orElseThrow()));
-        if (delta.genesis().header().deltaMinAlphaBlocks() <= alpha.split().orElseThrow()) {
-          duties.add(new Duty(node, delta, delta.split().orElse(Long.MAX_VALUE)));
-        }
-      } else if (!moves
-          && (alpha.founders().contains(run.node(node).key()) || alpha.isFollowedBy(node))) {
-        duties.add(new Duty(node, alpha, end.height()));
-        long next = delta.stored(node) + 1;
-        if (alpha.split().isEmpty()
-            && !delta.committee(next).equals(alpha.committee(alpha.stored(node) + 1))) {
-          duties.add(new Duty(node, delta, next)); // Delta has yet to follow a change.
-        }
-      }
-      if (moves) {
-        duties.add(new Duty(node, run.chain(ChainName.NEW_ALPHA), end.heightAfterUpgrade()));
-        duties.add(new Duty(node, run.chain(ChainName.NEW_DELTA), end.heightAfterUpgrade()));
-      }
-    }
-    return duties;
+    return run.honestNodes().keySet().stream()
+        .filter(node -> run.isRunning(node) && !run.isDamaged(node))
+        .filter(node -> run.node(node).isIn(alpha.founders()) || alpha.isFollowedBy(node))
+        .map(node -> new Duty(node, alpha, run.scenario().end().height()))
+        .toList();
   }
 
-  /**
-   * Chains wait for each other and nodes for their peers, so all unfinished ones must stand still.
-   */
+  /** Nodes wait for their peers, so all unfinished ones must stand still. */
   private boolean hasStalled(Duty duty, List<Duty> open, RunFacts run) {
     long since = quietSinceMillis;
     for (Duty other : open) {
-      if (other.node().equals(duty.node()) && !canDecide(other, run)) {
-        return false;
-      }
 
       since =
           Math.max(since, lastBlockMillis.row(other.node()).getOrDefault(other.chain().name(), 0L));
     }
-    return activeRules.isEmpty() && run.workingMillisSince(since) >= patienceMillis(run);
+    return canDecide(duty, run)
+        && activeRules.isEmpty()
+        && run.workingMillisSince(since) >= patienceMillis(run);
   }
 
   private long patienceMillis(RunFacts run) {
@@ -206,14 +171,10 @@ final class Progress extends NamedProperty {
   private static List<String> absent(Duty duty, RunFacts run) {
     Committee committee = duty.chain().committee(duty.chain().stored(duty.node()) + 1);
     List<String> faulty = run.faulty(committee);
-    boolean target = duty.chain().name().pair() == PairName.TARGET;
+
     return committee.keys().stream()
-        .filter(
-            key ->
-                faulty.contains(run.nameOf(key))
-                    || !run.isRunning(run.nameOf(key))
-                    || (target && !run.hasDeparted(run.nameOf(key), run.chain(ChainName.ALPHA))))
         .map(run::nameOf)
+        .filter(node -> faulty.contains(node) || !run.isRunning(node))
         .sorted()
         .toList();
   }
@@ -237,12 +198,11 @@ final class Progress extends NamedProperty {
   }
 
   private static String standings(List<Duty> duties) {
-    Set<String> named = new HashSet<>();
-    return FindingPhrases.list(
-        duties.stream().filter(duty -> named.add(duty.node())).map(Duty::standing).toList());
+
+    return FindingPhrases.list(duties.stream().map(Duty::standing).toList());
   }
 
   private static String[] nodes(List<Duty> duties) {
-    return duties.stream().map(Duty::node).distinct().toArray(String[]::new);
+    return duties.stream().map(Duty::node).toArray(String[]::new);
   }
 }

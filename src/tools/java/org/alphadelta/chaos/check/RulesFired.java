@@ -1,31 +1,24 @@
 package org.alphadelta.chaos.check;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Rule;
 
 /** A rule that never acted has tested nothing. */
 final class RulesFired extends NamedProperty {
-  private final Map<Integer, Long> effectiveHeights = new HashMap<>();
   private long heightAtCalm;
 
   RulesFired() {
     super(
         "every-rule-fired",
-        "Every behaviour and fault acts at least once, and every change is decided. Otherwise the verdict is unknown.");
+        "Every behaviour and fault acts at least once. Otherwise the verdict is unknown.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.CalmStarted && run.has(ChainName.ALPHA)) {
       heightAtCalm = run.chain(ChainName.ALPHA).height() + 1;
-    } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) {
-      effectiveHeights.put(change, effective.orElse(0));
     }
   }
 
@@ -46,7 +39,7 @@ final class RulesFired extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    checkChanges(run, findings);
+
     run.scenario().rules().forEach(rule -> findings.checked());
     List<Rule> idle = run.scenario().rules().stream().filter(rule -> run.fired(rule) == 0).toList();
     for (Rule rule : idle) {
@@ -77,20 +70,6 @@ final class RulesFired extends NamedProperty {
               + (idle.size() == 1 ? "its" : "their")
               + " heights, rounds and triggers before the calm period and the end.",
           idle.stream().flatMap(rule -> rule.node().stream()).distinct().toArray(String[]::new));
-    }
-  }
-
-  private void checkChanges(RunFacts run, PropertyFindings findings) {
-    List<Change> changes = run.scenario().changes();
-    for (int i = 0; i < changes.size(); i++) {
-      findings.checked();
-      if (effectiveHeights.getOrDefault(i + 1, Long.MAX_VALUE)
-          > run.chain(ChainName.ALPHA).height()) {
-        findings.unknown(
-            "The run ended before change %s (%s) had failed or taken effect; raise end.height, or move a later upgrade."
-                .formatted(i + 1, changes.get(i).describe()));
-        return;
-      }
     }
   }
 }

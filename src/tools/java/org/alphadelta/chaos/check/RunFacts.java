@@ -67,7 +67,6 @@ public final class RunFacts {
     this.scenario = scenario;
     this.verifier = verifier;
     this.life = new LifeFacts(this, scenario);
-    scenario.upgrade().ifPresent(one -> activations.put(PairName.SOURCE, one.activationHeight()));
   }
 
   public Scenario scenario() {
@@ -117,9 +116,7 @@ public final class RunFacts {
         .orElse(
             alpha.frontier() < activation
                 && alpha.replay().firstWaiting().isEmpty()
-                && (isEngineOnly()
-                    || isFinished()
-                    || (hasMessages() && alpha.lastBeforeSplit().size() > 1)));
+                && (isFinished() || (hasMessages() && alpha.lastBeforeSplit().size() > 1)));
   }
 
   /** Returns the index of the current entry. */
@@ -308,7 +305,7 @@ public final class RunFacts {
       case Event.ChainLeft e -> {}
       case Event.GenesisAccepted e -> {}
       case Event.ProposalDecided e -> {}
-      case Event.ChangeDecided e -> {}
+      case Event.ChangeScheduled e -> {}
       case Event.UpgradeStepReached e -> {}
       case Event.OperationStarted e -> {}
       case Event.OperationEnded e -> {}

@@ -186,15 +186,7 @@ final class SplitRules extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (!run.isFinished() || pair != PairName.SOURCE || run.scenario().upgrade().isEmpty()) {
-      return;
-    }
-    if (alphaSeen < run.activation(pair)) {
-      findings.unknown(
-          "The run ended at height %s, before the upgrade's activation height %s; raise end.height."
-              .formatted(alphaSeen, run.activation(pair)));
-    }
-    if (stayers.isPresent() && run.isEngineOnly()) {
+    if (run.isFinished() && stayers.isPresent()) {
       checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activation(pair), run, findings);
       closing.ifPresent(last -> checkLeavers(delta, last, run, findings));
     }

@@ -1,11 +1,7 @@
 package org.alphadelta.chaos.check;
 
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 
 /**
@@ -15,24 +11,11 @@ final class SuccessorRules extends NamedProperty {
   private record Seat(String node, PairName pair) {}
 
   private final Set<Seat> begun = new HashSet<>();
-  private final Map<String, Long> leftAlphaAfter = new HashMap<>();
-  private final Set<String> leftDelta = new HashSet<>();
 
   SuccessorRules() {
     super(
         "successor-rules",
-        "Only the new committee signs on the new chains, and only after an approved upgrade. In the simulator, an honest validator must first have recorded that it left the old Alpha.");
-  }
-
-  @Override
-  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.ChainLeft(String node, ChainName chain, long lastHeight)) {
-      if (chain == ChainName.ALPHA) {
-        leftAlphaAfter.put(node, lastHeight);
-      } else {
-        leftDelta.add(node);
-      }
-    }
+        "Only the new committee signs on the new chains, and only after an approved upgrade.");
   }
 
   @Override
@@ -46,25 +29,12 @@ final class SuccessorRules extends NamedProperty {
     String node = sighting.shownBy().get();
     String signed = "signed on " + FindingPhrases.of(sighting.chain());
     ObservedChain chain = run.chain(sighting.chain());
-    boolean known = !run.scenario().isLife() || sighting.height() <= chain.height() + 1;
+    boolean known = sighting.height() <= chain.height() + 1;
     if (known && !chain.committee(sighting.height()).contains(sighting.message().author())) {
       findings.blame(node, sighting, signed + ", but is not in its committee");
     } else if (run.lacksApproval(sighting.chain().pair())) {
       findings.blame(node, sighting, signed + " without an approved upgrade");
-    } else if (run.isEngineOnly() && !hasLeft(node, run)) {
-      findings.blame(node, sighting, signed + " before it left the old chains");
     }
-  }
-
-  /**
-   * Another build runs another network, so a validator must also leave the old Delta before it
-   * moves there.
-   */
-  private boolean hasLeft(String node, RunFacts run) {
-    boolean handover =
-        run.chain(ChainName.NEW_ALPHA).id().network() != run.chain(ChainName.ALPHA).id().network();
-    return leftAlphaAfter.getOrDefault(node, -1L) == run.activation(PairName.SOURCE)
-        && (!handover || leftDelta.contains(node));
   }
 
   @Override

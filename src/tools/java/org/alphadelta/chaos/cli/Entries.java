@@ -73,12 +73,12 @@ final class Entries {
   static List<String> example(CatalogEntry entry) {
     List<String> lines = new ArrayList<>();
     if (entry.needs().contains(Need.UPGRADE)) {
-      lines.add("upgrade {}");
+      lines.add("life = [{ does = upgrade }]");
     }
     if (entry.needs().contains(Need.OLD_KEY)
         || entry.needs().contains(Need.ROTATION)
         || entry.name().equals("committee-changed")) {
-      lines.add("changes = [{ does = rotate, node = v4 }]");
+      lines.add("life = [{ does = rotate, node = v4 }]");
     }
     if (entry.needs().contains(Need.SENTRIES)) {
       lines.add("network { relays = false, sentries.v1 = [s1, s2] }");

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
@@ -32,9 +31,9 @@ final class Explanation {
       explanation.lines.add(scenario.about());
     }
     explanation.network(scenario.network());
-    explanation.changes(scenario.changes());
+
     explanation.life(scenario.deployment());
-    scenario.upgrade().ifPresent(explanation::upgrade);
+
     scenario.joiners().forEach(explanation::joiner);
     explanation.attackers();
     scenario
@@ -96,22 +95,6 @@ final class Explanation {
       String description = operation.kind().entry().description();
       lines.add("  " + ++number + ". " + operation.describe() + ": " + description);
     }
-  }
-
-  private void changes(List<Change> changes) {
-    int number = 0;
-    for (Change change : changes) {
-      add("Change ", ++number, ", from height ", change.height(), ": ", change.describe());
-      if (!change.yes().isEmpty() || !change.no().isEmpty()) {
-        Object yes = change.yes().isEmpty() ? "the other governors" : change.yes();
-        add("  Yes: ", yes, ". No: ", change.no().isEmpty() ? "nobody" : change.no());
-      }
-    }
-  }
-
-  private void upgrade(Scenario.Upgrade upgrade) {
-    add(upgrade.yes().getFirst(), " proposes an upgrade for height ", upgrade.activationHeight());
-    add("Yes: ", upgrade.yes(), ". No: ", upgrade.no().isEmpty() ? "nobody" : upgrade.no());
   }
 
   private void joiner(Scenario.Joiner joiner) {
@@ -183,15 +166,12 @@ final class Explanation {
     }
     if (scenario.calm().isPresent()) {
       Scenario.Calm calm = scenario.calm().get();
-      boolean late = calm.height() > end.height() && scenario.upgrade().isEmpty();
+      boolean late = calm.height() > end.height();
       String when = late ? "with the run" : "at height " + calm.height();
       add("Attacks and faults stop ", when, ", or after ", calm.atLatest());
     }
-    String after =
-        scenario.upgrade().isPresent()
-            ? " (height " + end.heightAfterUpgrade() + " on the new chains)"
-            : "";
-    add("The run ends at height ", end.height(), after, ", or after ", end.atMost());
+
+    add("The run ends at height ", end.height(), ", or after ", end.atMost());
   }
 
   private void expectations(Scenario.Expectations expect) {

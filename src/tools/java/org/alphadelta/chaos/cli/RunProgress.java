@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import java.time.Duration;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
@@ -12,7 +11,7 @@ import org.alphadelta.core.chain.ChainKind;
 /** Follows a history, and shows on a terminal how far the run has come. */
 final class RunProgress implements Consumer<Entry>, AutoCloseable {
   private final ProgressLine line;
-  private Scenario.End end = new Scenario.End(0, 0, Duration.ZERO);
+  private String goal = "";
   private ChainName chain = ChainName.ALPHA;
   private long height;
   private long fired;
@@ -22,7 +21,7 @@ final class RunProgress implements Consumer<Entry>, AutoCloseable {
   }
 
   void begin(Scenario scenario) {
-    end = scenario.end();
+    goal = scenario.isLife() ? "" : " of " + scenario.end().height();
     chain = ChainName.ALPHA;
     height = 0;
     fired = 0;
@@ -60,9 +59,9 @@ final class RunProgress implements Consumer<Entry>, AutoCloseable {
   }
 
   private String text(long millis) {
-    long last = chain == ChainName.ALPHA ? end.height() : end.heightAfterUpgrade();
-    return "%s height %s of %s, rules fired %s times, %s s"
-        .formatted(chain.label(), height, last, fired, millis / 1_000);
+
+    return "%s height %s%s, rules fired %s times, %s s"
+        .formatted(chain.label(), height, goal, fired, millis / 1_000);
   }
 
   /** Returns a printer of notes that erases the line first. */

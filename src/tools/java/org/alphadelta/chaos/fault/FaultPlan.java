@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.alphadelta.actor.UpgradeStep;
@@ -123,8 +122,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
       opened(opened);
     } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {
       schedule.reached(node, step);
-    } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) {
-      effective.ifPresent(height -> schedule.scheduled(change, height));
+    } else if (event instanceof Event.ChangeScheduled change) {
+      schedule.scheduled(change.chain(), change.effectiveHeight());
     } else if (event instanceof Event.OperationStarted(int number)) {
       schedule.operating(number);
     }

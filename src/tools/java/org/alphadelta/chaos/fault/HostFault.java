@@ -82,7 +82,7 @@ public enum HostFault implements Labeled {
       "Runs the validator on several machines, and cuts the power of one that is not signing.",
       "The signing machine is not disturbed, and the standby catches up."),
   LOST_DISK(
-      "Kills a node that has a remote signer, and starts it with an empty disk when the fault ends.",
+      "Kills a node that has a remote signer, and starts it with an empty disk when the fault ends. A life has the operation 'lose-disk' instead.",
       "The node recalls its lock and its messages from the signer, and votes again."),
   SIGNER_KILL(
       "Kills the node's remote signer, and starts it again when the fault ends.",
@@ -91,7 +91,7 @@ public enum HostFault implements Labeled {
       "Kills the node's remote signer and discards what it has not synced to disk.",
       "The signer has released no signature that it forgets."),
   SIGNER_CUT(
-      "Loses the answers of the node's remote signer, and closes their connection when the fault ends.",
+      "Loses all that the node and its remote signer send each other, and closes their connection when the fault ends.",
       "The node recalls the signatures that it has missed, and sends them.");
 
   @SuppressWarnings("ImmutableEnumChecker") // A record of unmodifiable collections.
@@ -104,10 +104,15 @@ public enum HostFault implements Labeled {
     parameters.addAll(List.of(own));
     // A real power loss cannot be injected into a process: the kernel keeps what was written.
     Set<Mode> modes =
-        (name().equals("POWER_LOSS") || needsCluster() || needsSigner())
-                && !Set.of("DATABASE_RESTART", "SIGNER_KILL").contains(name())
-            ? Set.of(Mode.ENGINE)
-            : countsSyncs() ? Set.of(Mode.SIM) : CatalogEntry.EVERYWHERE;
+        switch (name()) {
+          case "POWER_LOSS" -> Set.of(Mode.ENGINE);
+          case "SIGNER_CUT" -> CatalogEntry.ON_NODES;
+          case "DATABASE_RESTART", "SIGNER_KILL" -> CatalogEntry.EVERYWHERE;
+          default ->
+              needsCluster() || needsSigner()
+                  ? Set.of(Mode.ENGINE)
+                  : countsSyncs() ? Set.of(Mode.SIM) : CatalogEntry.EVERYWHERE;
+        };
     entry =
         new CatalogEntry(
             label(), Category.HOST_FAULT, description, mustHold, modes, parameters, Set.of());

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.fault;
 
+import com.google.common.collect.Multimap;
+import com.google.common.collect.TreeMultimap;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +45,7 @@ public final class RuleSchedule {
   private final Map<String, State> states = new HashMap<>();
   private final Map<String, Position> lastTriggers = new HashMap<>();
   private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
-  private final Map<Integer, Long> changeHeights = new HashMap<>();
+  private final Multimap<ChainName, Long> changeHeights = TreeMultimap.create();
   private boolean calm;
   private int operation;
 
@@ -123,10 +125,11 @@ public final class RuleSchedule {
     follow(chain, height);
   }
 
-  /** Reports the first Alpha height of the committee that a change of the scenario brings. */
-  public void scheduled(int change, long effectiveHeight) {
-    changeHeights.put(change, effectiveHeight);
-    follow(ChainName.ALPHA, height(ChainName.ALPHA));
+  /** Reports the first Alpha height of the committee that a change brings. */
+  public void scheduled(ChainName chain, long effectiveHeight) {
+    if (changeHeights.put(chain, effectiveHeight)) {
+      follow(chain, height(chain));
+    }
   }
 
   /** Reports that an operation of the life has begun. */
@@ -202,10 +205,11 @@ public final class RuleSchedule {
     if (near.isEmpty()) {
       return firstHeight(rule);
     }
-    Long effective = changeHeights.get(near.get().number());
-    return effective == null
-        ? Long.MAX_VALUE
-        : Math.max(firstHeight(rule), effective + near.get().offset());
+    return changeHeights.get(rule.window().counted()).stream()
+        .skip(near.get().number() - 1L)
+        .findFirst()
+        .map(effective -> Math.max(firstHeight(rule), effective + near.get().offset()))
+        .orElse(Long.MAX_VALUE);
   }
 
   private boolean isDue(Rule rule) {

@@ -97,13 +97,9 @@ public sealed interface Event {
   record ProposalDecided(String node, Hash proposal, boolean approved) implements Event {}
 
   /**
-   * The chain has decided one of the scenario's changes.
-   *
-   * @param change counts the scenario's changes from 1
-   * @param effectiveHeight the first Alpha height of the new committee, or empty if the change has
-   *     failed for good
+   * A node has seen Alpha approve a change, whose committee signs from {@code effectiveHeight} on.
    */
-  record ChangeDecided(int change, OptionalLong effectiveHeight) implements Event {}
+  record ChangeScheduled(String node, ChainName chain, long effectiveHeight) implements Event {}
 
   record UpgradeStepReached(String node, UpgradeStep step) implements Event {}
 

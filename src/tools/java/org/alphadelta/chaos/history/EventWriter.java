@@ -68,10 +68,10 @@ final class EventWriter {
       case Event.GenesisAccepted e -> pairId(e.pair(), line.put("node", e.node()));
       case Event.ProposalDecided e ->
           line.put("node", e.node()).put("proposal", e.proposal()).put("approved", e.approved());
-      case Event.ChangeDecided e -> {
-        line.put("change", e.change());
-        e.effectiveHeight().ifPresent(height -> line.put("effective_height", height));
-      }
+      case Event.ChangeScheduled e ->
+          line.put("node", e.node())
+              .put("chain", e.chain())
+              .put("effective_height", e.effectiveHeight());
       case Event.UpgradeStepReached e -> line.put("node", e.node()).put("step", e.step());
       case Event.OperationStarted e -> line.put("number", e.number());
       case Event.OperationEnded e -> {

@@ -43,9 +43,7 @@ final class HistoryLineReader {
               line.smallNumber("number"), line.optional("failure", line::text));
       case "rule-started" -> new Event.RuleStarted(line.text("rule"));
       case "rule-ended" -> new Event.RuleEnded(line.text("rule"));
-      case "change-decided" ->
-          new Event.ChangeDecided(
-              line.smallNumber("change"), line.optionalNumber("effective_height"));
+
       case "overloaded" -> new Event.Overloaded(line.number("lag_millis"));
       case "calm-started" -> new Event.CalmStarted();
       case "client-answered" ->
@@ -111,6 +109,8 @@ final class HistoryLineReader {
               chain(line),
               line.number("height"),
               line.optional("last_signed", line::object).map(messages::signature));
+      case "change-scheduled" ->
+          new Event.ChangeScheduled(node, chain(line), line.number("effective_height"));
       case "node-rebuilt" -> new Event.NodeRebuilt(node);
       case "signer-signed" ->
           new Event.SignerSigned(node, chain(line), messages.signature(line.object("signed")));

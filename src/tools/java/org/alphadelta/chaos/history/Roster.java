@@ -2,25 +2,17 @@ package org.alphadelta.chaos.history;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Member;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 
 /** The nodes of a run, with their keys. */
 public record Roster(List<Node> nodes) {
-  /** The keys to which a node can rotate by the behaviour {@value Rule#ROTATE_AGAIN}. */
-  private static final int SPARE_KEYS = 16;
 
   /** What a node is to the source chains. */
   public enum Part implements Labeled {
@@ -89,34 +81,6 @@ public record Roster(List<Node> nodes) {
    */
   public static KeyPair keysOf(String name) {
     return KeyPair.ofSeed(Sha256.tagged("sim/key", Bytes.utf8(name)).bytes());
-  }
-
-  /** Returns a node's keys after a number of rotations. */
-  public static KeyPair keysOf(String name, int rotations) {
-    return keysOf(rotations == 0 ? name : name + " key " + rotations);
-  }
-
-  /** Returns all keys that a node of a scenario may come to use, oldest first. */
-  public static List<KeyPair> keysOf(String name, Scenario scenario) {
-    boolean restless =
-        scenario.rulesOf(name).stream().anyMatch(rule -> rule.does().equals(Rule.ROTATE_AGAIN));
-    return IntStream.rangeClosed(
-            0, Change.rotations(scenario.changes(), name) + (restless ? SPARE_KEYS : 0))
-        .mapToObj(rotations -> keysOf(name, rotations))
-        .toList();
-  }
-
-  /** Returns the committee of some validators after the rotations that these changes ask for. */
-  public static Committee committee(
-      List<String> members, List<String> governors, List<Change> changes) {
-    return Committee.of(
-        members.stream()
-            .map(
-                name ->
-                    new Member(
-                        keysOf(name, Change.rotations(changes, name)).publicKey(),
-                        governors.contains(name) ? Role.GOVERNOR : Role.PUBLIC))
-            .toList());
   }
 
   /**

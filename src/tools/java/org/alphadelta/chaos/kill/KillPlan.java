@@ -116,10 +116,8 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
         TRANSFERS_PER_SECOND,
         rules,
         List.of(),
-        Optional.empty(),
-        List.of(),
         Optional.of(new Scenario.Calm(calmHeight, time)),
-        new Scenario.End(calmHeight + BLOCKS_TO_RETURN, 0, time.multipliedBy(2)),
+        new Scenario.End(calmHeight + BLOCKS_TO_RETURN, time.multipliedBy(2)),
         Scenario.Expectations.NONE);
   }
 

@@ -14,8 +14,7 @@ import org.alphadelta.consensus.message.SigningStep;
 
 /**
  * Holds a chain at a height while the run waits for something that takes no time in the simulator,
- * such as a JVM start or an operator's command. A slow machine then cannot make the chain outrun
- * the scenario.
+ * such as a JVM start. A slow machine then cannot make the chain outrun the scenario.
  *
  * <p>Only the messages that could decide a later block are delayed. Nodes still propose and
  * prevote, so the chain continues in the same round once the brake is released.

@@ -83,7 +83,7 @@ final class Homes {
     this.roster = new Roster(nodes().stream().map(NodeHome::node).toList());
     this.genesis = new ScenarioGenesisFiles(scenario, directory, nodes(), terminal);
     this.clients = genesis.clients();
-    pairs.putAll(genesis.create(scenario.deployment().startsAs()));
+    pairs.put(PairName.SOURCE, genesis.create(scenario.deployment().startsAs()));
     own.parallelStream()
         .filter(name -> arrival(name).isEmpty() || isEarly(name))
         .map(this::node)
@@ -149,7 +149,7 @@ final class Homes {
   boolean isFirst(String name) {
     return hasGenesis(name)
         && scenario.nodeOf(name).equals(name)
-        && (!scenario.isLife() || part(name) != Roster.Part.NEWCOMER || isEarly(name));
+        && (part(name) != Roster.Part.NEWCOMER || isEarly(name));
   }
 
   private boolean hasGenesis(String name) {

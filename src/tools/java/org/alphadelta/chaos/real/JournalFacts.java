@@ -11,6 +11,7 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.journal.EventCodecs;
@@ -21,11 +22,18 @@ import org.alphadelta.journal.Streams;
 record JournalFacts(Homes homes, NodeHome node) {
   private static final Map<String, Codec<? extends Canonical>> CODECS =
       Map.of(
-          "evidence.found.1", Offence.CODEC,
-          "node.sign-state-ended.1", NodeEvent.SignStateEnded.CODEC,
-          "ratifier.proposal-approved.2", RatifierEvent.ProposalApproved.CODEC,
-          "ratifier.proposal-closed.2", RatifierEvent.ProposalClosed.CODEC,
-          "genesis.accepted.1", GenesisEvent.GenesisAccepted.CODEC);
+          "evidence.found.1",
+          Offence.CODEC,
+          "node.sign-state-ended.1",
+          NodeEvent.SignStateEnded.CODEC,
+          "ratifier.proposal-approved.2",
+          RatifierEvent.ProposalApproved.CODEC,
+          "ratifier.proposal-closed.2",
+          RatifierEvent.ProposalClosed.CODEC,
+          "validators.change-scheduled.1",
+          ChangeEvent.ChangeScheduled.CODEC,
+          "genesis.accepted.1",
+          GenesisEvent.GenesisAccepted.CODEC);
 
   /** Returns the event for a record, or empty if the history has no use for it. */
   Optional<Event> event(EventJson record) {
@@ -53,6 +61,10 @@ record JournalFacts(Homes homes, NodeHome node) {
           homes
               .chain(ended.chain().genesis())
               .map(chain -> new Event.ChainLeft(name, chain, ended.lastHeight()));
+      case ChangeEvent.ChangeScheduled scheduled ->
+          homes
+              .chain(scheduled.chain())
+              .map(chain -> new Event.ChangeScheduled(name, chain, scheduled.effectiveHeight()));
       case RatifierEvent.ProposalApproved approved ->
           Optional.of(new Event.ProposalDecided(name, approved.proposal(), true));
       case RatifierEvent.ProposalClosed closed when closed.status() == ProposalStatus.REJECTED ->

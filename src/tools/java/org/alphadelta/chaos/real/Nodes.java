@@ -141,9 +141,8 @@ final class Nodes implements Machines {
           DATABASE_RESTORE,
           STANDBY_POWER_LOSS,
           LOST_DISK,
-          SIGNER_POWER_LOSS,
-          SIGNER_CUT ->
-          throw new IllegalStateException(fault.label() + " runs only in the simulator");
+          SIGNER_POWER_LOSS ->
+          throw new IllegalStateException(fault.label() + " runs only in the engine simulator");
       case KILL -> {
         node.holdDown(rule.id());
         node.kill();
@@ -157,6 +156,10 @@ final class Nodes implements Machines {
         services.inBackground(
             () -> services.signer(node.home().name()).orElseThrow().holdDown(rule.id()));
         fired(rule, "kills the signer");
+      }
+      case SIGNER_CUT -> {
+        services.inBackground(services.signer(node.home().name()).orElseThrow()::cut);
+        fired(rule, "cuts the link to the signer");
       }
       case DATABASE_RESTART -> {
         services.inBackground(services.cluster(node.home().name())::restartDatabase);
@@ -184,6 +187,8 @@ final class Nodes implements Machines {
       launcher.agent(node.home().name()).orElseThrow().lift(fault, rule);
     } else if (fault == HostFault.RESTORED_DISK) {
       restoreDisk(rule, node);
+    } else if (fault == HostFault.SIGNER_CUT) {
+      services.inBackground(services.signer(node.home().name()).orElseThrow()::reconnect);
     } else if (fault == HostFault.SIGNER_KILL) {
       services.inBackground(
           () -> services.signer(node.home().name()).orElseThrow().release(rule.id()));

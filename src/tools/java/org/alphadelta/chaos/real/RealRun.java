@@ -16,7 +16,6 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.RunHistory;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
@@ -69,32 +68,19 @@ public final class RealRun {
     refusals.addAll(ofDeployment(scenario));
     Sentries.refusal(scenario).ifPresent(refusals::add);
     ScenarioGenesisFiles.refusal(scenario).ifPresent(refusals::add);
-    if (scenario.changes().stream().anyMatch(change -> change.kind() == Change.Kind.ROTATE)) {
-      refusals.add(
-          "A change that rotates a key runs only in the simulator. Use 'replace', or rotate it in a 'life'.");
-    }
+
     for (Rule rule : scenario.faults()) {
       Labeled.of(HostFault.class, rule.does())
           .flatMap(fault -> ofFault(fault, rule.node().orElseThrow(), scenario.stageAfter(0)))
           .ifPresent(why -> refusals.add("'" + rule.id() + "' " + why));
     }
-    scenario
-        .upgrade()
-        .flatMap(Scenario.Upgrade::target)
-        .filter(target -> OtherBuilds.isNeededFor(target))
-        .ifPresent(
-            target ->
-                refusals.add(
-                    "This build cannot run an upgrade to "
-                        + target
-                        + " on real processes. Remove"
-                        + " 'upgrade.target', or upgrade in a 'life'."));
+
     return List.copyOf(refusals);
   }
 
   private static Optional<String> ofFault(HostFault fault, String node, Stage first) {
     if (!fault.entry().runsOn().contains(Mode.SIM)) {
-      return Optional.of("runs only in the simulator. Remove it, or use --on sim.");
+      return Optional.of("runs only in the engine simulator. Remove it, or use --on engine.");
     }
     if (fault.needsSigner() && !first.hasSigner(node)) {
       return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");

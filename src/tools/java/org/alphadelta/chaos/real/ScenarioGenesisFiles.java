@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +29,9 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Terminal;
 
-/** Creates the genesis that a scenario describes, and the genesis of its upgrade. */
+/** Creates the genesis that a scenario describes. */
 record ScenarioGenesisFiles(
     Scenario scenario, Path directory, List<NodeHome> nodes, Terminal terminal) {
-
-  /** The blocks in which the proposal must be included, after the first that may hold it. */
-  static final long INCLUSION_BLOCKS = 6;
 
   /** A Delta gate that no run reaches. */
   private static final long NEVER = 900_000;
@@ -89,70 +85,41 @@ record ScenarioGenesisFiles(
     return LongStream.range(0, count).mapToObj(i -> Roster.keysOf("client " + i)).toList();
   }
 
-  Map<PairName, GenesisPair> create(NetworkId network) {
-    Scenario.Network source = scenario.network();
-    long gate = source.deltaGate().orElse(NEVER);
-    Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
-    GenesisPair first =
-        create(
-            PairName.SOURCE, new Generation(network, 0), Optional.empty(), source.members(), gate);
-    pairs.put(PairName.SOURCE, first);
-    scenario
-        .upgrade()
-        .ifPresent(
-            upgrade -> {
-              NetworkId target = upgrade.target().orElse(network);
-              Generation next = new Generation(target, target == network ? 1 : 0);
-              pairs.put(
-                  PairName.TARGET,
-                  create(
-                      PairName.TARGET,
-                      next,
-                      Optional.of(first.id()),
-                      upgrade.yes(),
-                      upgrade.deltaGate()));
-            });
-    return pairs;
-  }
-
-  private GenesisPair create(
-      PairName pair,
-      Generation generation,
-      Optional<GenesisPairId> predecessor,
-      List<String> committee,
-      long gate) {
-    List<String> options = new ArrayList<>(parameters(gate));
-    options.addAll(members(pair, generation.network(), committee));
-    options.addAll(
-        accounts(
-            generation.network(),
-            nodes.stream()
-                .filter(node -> committee.contains(node.name()))
-                .map(node -> node.node().key())
-                .toList()));
-    terminal.setup().genesis(folder(pair), generation, predecessor, options);
-    return read(pair);
+  GenesisPair create(NetworkId network) {
+    terminal
+        .setup()
+        .genesis(
+            folder(PairName.SOURCE),
+            new Generation(network, 0),
+            Optional.empty(),
+            options(scenario.network(), network, false));
+    return read(PairName.SOURCE);
   }
 
   /** Leaves out a newcomer that has no home, because the life ends before the upgrade. */
   GenesisPairId listSuccessor(Path folder, Operation upgrade) {
     Stage voted = scenario.stageAfter(0).proposing(upgrade);
-    Scenario.Network next = voted.successors();
+
     NetworkId network = upgrade.target().orElse(voted.network());
-    List<String> options = new ArrayList<>(parameters(next.deltaGate().orElseThrow()));
-    List<PublicKey> keys = new ArrayList<>();
-    for (NodeHome node : nodes) {
-      if (next.members().contains(node.name())) {
-        keys.add(node.node().key());
-        options.add(next.governors().contains(node.name()) ? "--governor" : "--public");
-        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
-      }
-    }
-    options.addAll(upgrade.inherits() ? List.of("--inherit-accounts") : accounts(network, keys));
+    List<String> options = options(voted.successors(), network, upgrade.inherits());
     Generation generation = new Generation(network, network == voted.network() ? 1 : 0);
     return terminal
         .setup()
         .genesis(folder, generation, Optional.of(read(PairName.SOURCE).id()), options);
+  }
+
+  private List<String> options(Scenario.Network committee, NetworkId network, boolean inherits) {
+    List<String> options = new ArrayList<>(parameters(committee.deltaGate().orElse(NEVER)));
+    List<PublicKey> keys = new ArrayList<>();
+    for (NodeHome node : nodes) {
+      if (committee.members().contains(node.name())) {
+        keys.add(node.node().key());
+        options.add(committee.governors().contains(node.name()) ? "--governor" : "--public");
+        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
+      }
+    }
+    options.addAll(inherits ? List.of("--inherit-accounts") : accounts(network, keys));
+    return options;
   }
 
   GenesisPair read(PairName pair) {
@@ -163,24 +130,6 @@ record ScenarioGenesisFiles(
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** Members keep their roles. If that leaves a committee without a governor, all become one. */
-  private List<String> members(PairName pair, NetworkId network, List<String> committee) {
-    List<String> governors =
-        scenario
-            .network()
-            .after(pair == PairName.SOURCE ? List.of() : scenario.changes())
-            .governors();
-    boolean governed = committee.stream().anyMatch(governors::contains);
-    List<String> options = new ArrayList<>();
-    for (NodeHome node : nodes) {
-      if (committee.contains(node.name())) {
-        options.add(!governed || governors.contains(node.name()) ? "--governor" : "--public");
-        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
-      }
-    }
-    return options;
   }
 
   /** Returns the options that fund these validators and the clients. */
@@ -194,12 +143,7 @@ record ScenarioGenesisFiles(
 
   private List<String> parameters(long gate) {
     Scenario.Network network = scenario.network();
-    long lastInclusion = network.deltaGate().orElse(0) + 1 + INCLUSION_BLOCKS;
-    long activation =
-        scenario
-            .upgrade()
-            .map(Scenario.Upgrade::activationHeight)
-            .orElse(Defaults.activation(network, scenario.changes()));
+
     Map<String, Long> numbers =
         new TreeMap<>(
             Map.of(
@@ -210,20 +154,16 @@ record ScenarioGenesisFiles(
                 "delta-min-alpha-blocks",
                 gate,
                 "voting-period",
-                scenario.changesCommittee()
-                    ? Defaults.VOTING_PERIOD
-                    : Math.max(1, activation - notice(scenario) - lastInclusion),
+                LIFE_VOTING_PERIOD,
                 "notice",
                 notice(scenario),
                 "freeze",
                 Defaults.FREEZE,
                 "horizon",
-                activation + NEVER,
+                NEVER,
                 "resubmission-pause",
                 0L));
-    if (scenario.isLife()) {
-      numbers.put("voting-period", LIFE_VOTING_PERIOD);
-    }
+
     numbers.putAll(scenario.deployment().parameters());
     return numbers.entrySet().stream()
         .flatMap(one -> Stream.of("--" + one.getKey(), one.getValue().toString()))

@@ -117,6 +117,7 @@ final class Services implements AutoCloseable {
   public void close() {
     lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
     clusters.values().forEach(Cluster::close);
+    signers.values().forEach(SignerHost::closeRelays);
   }
 
   synchronized Map<String, LiveMember> archives() {

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.real;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,10 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.TokenUri;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 
@@ -35,6 +39,9 @@ final class SignerHost {
 
   /** The port on which each machine listens for the signer. */
   private final Map<String, Integer> ports = new LinkedHashMap<>();
+
+  /** The relay before each of those ports, if the scenario cuts or delays the link. */
+  private final Map<Integer, Relay> relays = new LinkedHashMap<>();
 
   private final Set<String> heldDownBy = new HashSet<>();
 
@@ -129,10 +136,37 @@ final class SignerHost {
         ports.entrySet().stream()
             .map(
                 one ->
-                    run.homes().node(one.getKey()).nodeKey().hex() + "@127.0.0.1:" + one.getValue())
+                    run.homes().node(one.getKey()).nodeKey().hex()
+                        + "@127.0.0.1:"
+                        + route(one.getValue()))
             .collect(Collectors.joining(","));
     terminal.start(
         run.processes(), name(), run.log(name()), "signer serve --home %s --node %s", home, nodes);
+  }
+
+  private int route(int port) {
+    Duration distance = run.scenario().network().signers().distance();
+    boolean isDirect =
+        distance.equals(Scenario.Signers.NONE.distance())
+            && run.scenario().faults().stream()
+                .noneMatch(rule -> rule.does().equals(HostFault.SIGNER_CUT.label()));
+    return isDirect
+        ? port
+        : relays.computeIfAbsent(port, any -> Relay.delaying(port, distance)).port();
+  }
+
+  synchronized void cut() {
+    relays.values().forEach(Relay::cut);
+  }
+
+  /** Ends a {@link #cut}. The old connections close, so nothing that they held back arrives. */
+  synchronized void reconnect() {
+    relays.forEach((port, relay) -> relay.redirect(port));
+    relays.values().forEach(Relay::heal);
+  }
+
+  synchronized void closeRelays() {
+    relays.values().forEach(Relay::close);
   }
 
   /** Kills the signer, and keeps it from starting until {@link #release}. */

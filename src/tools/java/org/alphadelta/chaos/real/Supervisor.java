@@ -41,7 +41,6 @@ final class Supervisor implements AutoCloseable {
   private final Life life;
   private final Narrator narrator;
   private final Scene scene;
-  private final Optional<ChangeOperators> changes;
 
   /**
    * The time in which the chain was held, a node was starting or the machine was overloaded. It
@@ -65,11 +64,8 @@ final class Supervisor implements AutoCloseable {
     this.narrator = narrator;
     this.scene = new Scene(run, crew, clients);
     this.life = new Life(run, crew, clients, narrator);
-    this.changes =
-        run.scenario().changes().isEmpty()
-            ? Optional.empty()
-            : Optional.of(new ChangeOperators(run, nodes, brake));
-    this.finishLine = new FinishLine(run, nodes, changes);
+
+    this.finishLine = new FinishLine(run, nodes);
     run.subscribe(new SlowStarters(run, brake, plan.schedule())::follow);
   }
 
@@ -132,10 +128,7 @@ final class Supervisor implements AutoCloseable {
     try (clients) {
       loop.startClock();
       plan.begin(() -> waitedMillis);
-      if (run.scenario().upgrade().isPresent()) {
-        new Operators(run, nodes, brake, plan.schedule()).begin();
-      }
-      changes.ifPresent(ChangeOperators::begin);
+
       traffic.begin();
       overload.measure();
       clients.begin();

@@ -8,13 +8,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
@@ -216,11 +214,8 @@ final class Page {
             violation.stream()
                 .mapToLong(finding -> timeline.millisOf(finding.entry()))
                 .findFirst());
-    if (!scenario.changes().isEmpty()) {
-      changes();
-    }
-    if (scenario.upgrade().isPresent()) {
-      main.add("h2").text("The upgrade at height " + scenario.upgrade().get().activationHeight());
+    if (!timeline.steps.isEmpty()) {
+      main.add("h2").text("The steps of each upgrade");
       UpgradeChart.draw(main.add("figure"), timeline);
     }
   }
@@ -244,22 +239,6 @@ final class Page {
         .text(
             "Each row is a proposal, vote or polka. A dot marks its sender, an arrow a delivery, a red cross a loss, and a bar a message that was withheld. A dotted line without an end was still under way when the run ended. Shaded rows are the work of a Byzantine behaviour.  "
                 + diagram.key());
-  }
-
-  private void changes() {
-    main.add("h2").text("The changes of the committee");
-    Element rows = table("Change", "Proposed from", "First Alpha height", "Closing block on Delta");
-    int number = 0;
-    for (Change change : scenario.changes()) {
-      OptionalLong effective = timeline.changes.getOrDefault(++number, OptionalLong.empty());
-      String failure = timeline.changes.containsKey(number) ? "failed" : "not decided";
-      Long closing = timeline.closingBlocks.get(effective.orElse(0) - 1);
-      Element row = rows.add("tr");
-      row.add("th").text(number + ". " + change.describe());
-      row.add("td").text(String.valueOf(change.height()));
-      row.add("td").text(effective.isPresent() ? String.valueOf(effective.getAsLong()) : failure);
-      row.add("td").text(closing == null ? "none" : String.valueOf(closing));
-    }
   }
 
   private void properties() {

@@ -20,7 +20,6 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Header;
 
 /** The course of a run, without its messages: blocks, rules, outages, transfers and the upgrade. */
 final class RunTimeline implements Consumer<Entry> {
@@ -51,14 +50,6 @@ final class RunTimeline implements Consumer<Entry> {
   /** The times at which each rule acted, to a tenth of a second. */
   final Map<String, Set<Long>> firings = new HashMap<>();
 
-  /**
-   * The effective height of each decided change, by its number. It is empty if the change failed.
-   */
-  final Map<Integer, OptionalLong> changes = new HashMap<>();
-
-  /** The height of Delta's closing block, by that of the Alpha block that changes the committee. */
-  final Map<Long, Long> closingBlocks = new HashMap<>();
-
   Mode mode = Mode.ENGINE;
   Roster roster = new Roster(List.of());
   OptionalLong calmMillis = OptionalLong.empty();
@@ -81,15 +72,16 @@ final class RunTimeline implements Consumer<Entry> {
         CommitCertificate commit = e.block().certificate();
         blocks.add(
             new Stored(now, e.node(), e.chain(), commit.height(), commit.round(), commit.value()));
-        Header header = e.block().block().header();
-        if (e.chain() == ChainName.DELTA && !header.committee().equals(header.nextCommittee())) {
-          closingBlocks.putIfAbsent(header.anchor().orElseThrow().height(), header.height());
-        }
       }
       case Event.KeyAdded e -> roster = roster.after(e);
       case Event.OperationStarted e -> operations.add(new Period("", now, Long.MAX_VALUE, ""));
       case Event.OperationEnded e -> close(operations, "", now);
-      case Event.ChangeDecided e -> changes.put(e.change(), e.effectiveHeight());
+      case Event.ChangeScheduled e ->
+          once(
+              now,
+              Words.chain(e.chain()),
+              "schedules a new committee for height " + e.effectiveHeight(),
+              "");
       case Event.RuleStarted e -> rules.add(new Period(e.rule(), now, Long.MAX_VALUE, ""));
       case Event.RuleEnded e -> close(rules, e.rule(), now);
       case Event.RuleFired e ->

@@ -29,8 +29,9 @@ import org.alphadelta.harness.Directories;
  *     .assertValid();
  * }</pre>
  *
- * <p>Instances are immutable. The default is the simulator with the scenario's own seed. An error
- * in the scenario is thrown as an {@link OperatorError} that lists each problem with its line.
+ * <p>Instances are immutable. The default is {@code --on sim} with the scenario's own seed. An
+ * error in the scenario is thrown as an {@link OperatorError} that lists each problem with its
+ * line.
  */
 public final class ChaosRun {
   private final ScenarioSource source;
@@ -46,7 +47,7 @@ public final class ChaosRun {
   }
 
   private static ChaosRun of(ScenarioSource source) {
-    return new ChaosRun(source, ChaosCatalog.builtIn(), Mode.ENGINE, OptionalLong.empty());
+    return new ChaosRun(source, ChaosCatalog.builtIn(), Mode.SIM, OptionalLong.empty());
   }
 
   public static ChaosRun text(String scenario) {
@@ -108,13 +109,14 @@ public final class ChaosRun {
   }
 
   private Scenario scenario() {
-    Scenario scenario = catalog.read(source, Set.of(mode));
+    Scenario scenario = catalog.read(source, Set.of(catalog.choose(source, mode)));
     return scenario.withSeed(seed.orElse(scenario.seed()));
   }
 
   private Outcome run(Scenario scenario, Path directory) {
     try {
-      return ScenarioRunner.of(catalog).run(scenario, mode, RunDirectory.create(directory));
+      return ScenarioRunner.of(catalog)
+          .run(scenario, catalog.choose(source, mode), RunDirectory.create(directory));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

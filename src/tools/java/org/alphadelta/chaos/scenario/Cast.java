@@ -14,15 +14,19 @@ import java.util.Set;
 record Cast(
     Scenario.Network network,
     List<String> nodes,
-    List<Change> changes,
-    Optional<Scenario.Upgrade> upgrade,
     boolean joins,
     Deployment deployment,
     List<Operation> life) {
 
+  static final String UPGRADE_ADVICE = "Add { does = upgrade } to 'life'.";
+
+  List<Change> changes() {
+    return life.stream().flatMap(one -> one.change().stream()).toList();
+  }
+
   /** Returns the number of upgrades that are proposed. */
   long upgrades() {
-    return upgrade.isPresent() ? 1 : life.stream().filter(one -> one.kind().proposes()).count();
+    return life.stream().filter(one -> one.kind().proposes()).count();
   }
 
   /** Reads the name of a chain that exists in this scenario. */
@@ -31,7 +35,7 @@ record Cast(
     if (chain
         .filter(name -> List.of(PairName.values()).indexOf(name.pair()) > upgrades())
         .isPresent()) {
-      field.refuse("Only an upgrade creates this chain. " + upgradeAdvice());
+      field.refuse("Only an upgrade creates this chain. " + UPGRADE_ADVICE);
     }
     if (chain.equals(Optional.of(ChainName.DELTA)) && network.deltaGate().isEmpty()) {
       field.refuse("Delta never starts in this scenario. Set 'network.delta-starts-at'.");
@@ -66,9 +70,13 @@ record Cast(
       case MEMBER -> outside(node, "validator", network.members());
       case GOVERNOR -> outside(node, "governor", network.governors());
       case UPGRADE ->
-          Optional.of("needs an upgrade. " + upgradeAdvice()).filter(text -> upgrades() == 0);
-      case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
-      case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
+          Optional.of("needs an upgrade. " + UPGRADE_ADVICE).filter(text -> upgrades() == 0);
+      case YES_VOTE ->
+          node.filter(this::alwaysVotesNo)
+              .map(name -> "needs a Yes voter. Remove " + name + " from 'no'.");
+      case JOINER ->
+          Optional.of("needs a joiner. Add { does = join, node = j1 } to 'life'.")
+              .filter(text -> !joins);
       case LIFE -> Optional.of("needs operations. Add a 'life'.").filter(text -> life.isEmpty());
       case SENTRIES ->
           Optional.of("needs tunnels. Add 'network.sentries.v1 = [s1, s2]'.")
@@ -77,12 +85,12 @@ record Cast(
           Optional.of("needs Delta. Set 'network.delta-starts-at'.")
               .filter(text -> network.deltaGate().isEmpty());
       case OLD_KEY, ROTATION ->
-          node.filter(name -> !Change.meet(need, changes, name))
+          node.filter(name -> !Change.meet(need, changes(), name))
               .map(
                   name ->
-                      "needs a key that leaves. Add 'changes = [{ does = rotate, node = "
+                      "needs a key that leaves. Add { does = rotate, node = "
                           + name
-                          + " }]'.");
+                          + " } to 'life'.");
     };
   }
 
@@ -94,7 +102,10 @@ record Cast(
                     .formatted(noun, name, String.join(", ", group)));
   }
 
-  String upgradeAdvice() {
-    return life.isEmpty() ? "Add an 'upgrade {}' block." : "Add { does = upgrade } to 'life'.";
+  private boolean alwaysVotesNo(String node) {
+    return upgrades() > 0
+        && life.stream()
+            .filter(one -> one.kind().proposes())
+            .allMatch(one -> one.arguments().list("no").contains(node));
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.scenario;
 
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
@@ -15,9 +14,6 @@ public enum ChainName implements Labeled {
   THIRD_DELTA(PairName.THIRD, ChainKind.DELTA),
   FOURTH_ALPHA(PairName.FOURTH, ChainKind.ALPHA),
   FOURTH_DELTA(PairName.FOURTH, ChainKind.DELTA);
-
-  /** The chains of a scenario that is not a life. */
-  public static final List<ChainName> OF_ONE_UPGRADE = List.of(ALPHA, DELTA, NEW_ALPHA, NEW_DELTA);
 
   private final PairName pair;
   private final ChainKind kind;

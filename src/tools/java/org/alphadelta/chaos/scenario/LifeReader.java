@@ -30,9 +30,7 @@ final class LifeReader {
     if (stage.committee().deltaGate().isEmpty()) {
       list.refuse("A life begins when Delta has started. Remove 'never'.");
     }
-    Stream.concat(
-            Stream.of("changes", "upgrade", "joiners", "calm").map(root::get),
-            Stream.of("height", "height-after-upgrade").map(root.get("end")::get))
+    Stream.of(root.get("joiners"), root.get("calm"), root.get("end").get("height"))
         .filter(ScenarioKey::isGiven)
         .forEach(
             field ->

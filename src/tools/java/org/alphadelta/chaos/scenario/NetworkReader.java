@@ -196,49 +196,6 @@ final class NetworkReader {
     }
   }
 
-  Optional<Scenario.Upgrade> upgrade(
-      ScenarioKey upgrade, Scenario.Network network, List<Change> changes) {
-    if (!upgrade.isGiven()) {
-      return Optional.empty();
-    }
-    upgrade.block(List.of("target", "activation-height", "yes", "no", "delta-starts-at"));
-    if (network.deltaGate().isEmpty()) {
-      upgrade.refuse("A chain accepts upgrades only after Delta has started. Remove 'never'.");
-    }
-    List<String> members = network.after(changes).members();
-    List<String> no = upgrade.get("no").someOf("validator", members);
-    List<String> yes =
-        upgrade.get("yes").isGiven()
-            ? upgrade.get("yes").someOf("validator", members)
-            : members.stream().filter(name -> !no.contains(name)).toList();
-    if (yes.isEmpty()) {
-      upgrade.get("yes").refuse("An upgrade needs a Yes voter, who proposes it.");
-    }
-    yes.stream()
-        .filter(no::contains)
-        .forEach(name -> upgrade.get("no").refuse(name + " cannot vote both Yes and No."));
-    return Optional.of(
-        new Scenario.Upgrade(
-            upgrade.get("target").label("network", List.of(NetworkId.values())),
-            activation(upgrade.get("activation-height"), network, changes),
-            yes,
-            no,
-            gate(upgrade.get("delta-starts-at"))));
-  }
-
-  private static long activation(
-      ScenarioKey field, Scenario.Network network, List<Change> changes) {
-    long height =
-        field.number(1, ScenarioLimits.HEIGHT).orElse(Defaults.activation(network, changes));
-    long earliest = Defaults.earliestActivation(network, changes);
-    if (height < earliest) {
-      field.refuse(
-          "The validators cannot propose, approve and prepare an upgrade by height %s. The earliest activation height is %s."
-              .formatted(height, earliest));
-    }
-    return height;
-  }
-
   /** Reads one joiner: a name, or a block with a name and a start. */
   Optional<Scenario.Joiner> joiner(ScenarioKey joiner, Cast cast) {
     ScenarioKey name = joiner.isBlock() ? joiner.get("name") : joiner;

@@ -195,9 +195,7 @@ public record Operation(Kind kind, Arguments arguments) {
     Role role =
         arguments.text("role").flatMap(word -> Labeled.of(Role.class, word)).orElse(Role.GOVERNOR);
     return Labeled.of(Change.Kind.class, kind.label())
-        .map(
-            same ->
-                new Change(same, node(), arguments.text("with"), role, 0, List.of(), List.of()));
+        .map(same -> new Change(same, node(), arguments.text("with"), role));
   }
 
   /** Returns the new nodes that this operation brings into a committee. */

@@ -28,7 +28,7 @@ public record Rule(
     Arguments arguments) {
   public static final String FLOOD_PREFIX = "flood-";
 
-  /** The name of the behaviour that changes the committee by itself, and needs spare keys. */
+  /** The name of the behaviour that changes the committee by itself. */
   public static final String ROTATE_AGAIN = "rotate-again";
 
   /** The name of the behaviour that signs with keys that honest validators once had. */

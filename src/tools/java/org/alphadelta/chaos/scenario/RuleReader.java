@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ChangeRules;
 
 /** Reads the behaviours and faults of a scenario, and checks each against its catalogue entry. */
@@ -139,7 +140,7 @@ final class RuleReader {
       at.refuse("'at' needs a height, a round, 'signs', 'step' or 'change'.");
     }
     if (step.isPresent() && cast.upgrades() == 0) {
-      at.get("step").refuse("'at.step' names a step of an upgrade. " + cast.upgradeAdvice());
+      at.get("step").refuse("'at.step' names a step of an upgrade. " + Cast.UPGRADE_ADVICE);
     }
     if (step.isPresent() && (height.isPresent() || round.isPresent() || signs.isPresent())) {
       at.refuse("'at.step' cannot be combined with a height, a round or 'signs'.");
@@ -165,17 +166,14 @@ final class RuleReader {
       }
       return Optional.empty();
     }
-    if (!cast.life().isEmpty()) {
-      change.refuse("A life goes by operations. Use 'during' in place of 'at.change'.");
-      return Optional.empty();
-    }
+
     if (cast.changes().isEmpty()) {
-      change.refuse("'at.change' names a change of the committee. Add a 'changes' list.");
+      change.refuse("'at.change' names a change of the committee. Add one to 'life'.");
       return Optional.empty();
     }
     if (at.get("height").isGiven()
         || at.get("step").isGiven()
-        || window.counted() != ChainName.ALPHA) {
+        || window.counted().kind() != ChainKind.ALPHA) {
       at.refuse("'at.change' gives an Alpha height. Remove 'at.height', 'at.step' or 'chain'.");
     }
     // The block that schedules a change is the first to show its height.

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.alphadelta.core.chain.NetworkId;
 
 /**
  * A chaos test: a network, the rules that attack it, when it ends and what must hold.
@@ -16,9 +15,8 @@ import org.alphadelta.core.chain.NetworkId;
  * @param transfersPerSecond the load that clients send to honest validators
  * @param rules the behaviours and faults. A node is Byzantine if it is the actor of a rule. An
  *     actor that is not a validator is an attacker from outside the committee.
- * @param changes the changes of the source chains' committee, by height
- * @param life what the operators do, in order. A scenario with a life has no changes, upgrade,
- *     joiners or calm of its own: its calm period begins after the last operation.
+ * @param life what the operators do, in order. A scenario with a life has no joiners or calm of its
+ *     own: its calm period begins after the last operation.
  */
 public record Scenario(
     String name,
@@ -27,8 +25,6 @@ public record Scenario(
     Network network,
     int transfersPerSecond,
     List<Rule> rules,
-    List<Change> changes,
-    Optional<Upgrade> upgrade,
     List<Joiner> joiners,
     Optional<Calm> calm,
     End end,
@@ -113,27 +109,12 @@ public record Scenario(
       return signers.nodes().contains(node);
     }
 
-    /** Returns the network with the committee that these changes lead to, in this order. */
-    public Network after(List<Change> changes) {
-      Network network = this;
-      for (Change change : changes) {
-        network = change.applyTo(network);
-      }
-      return network;
-    }
-
     /** Returns the network with the newcomers of a life among its other validators. */
     Network withNewcomersOf(List<Operation> life) {
       return withCommittee(
           governors,
           Stream.concat(validators.stream(), life.stream().flatMap(one -> one.newcomers().stream()))
               .toList());
-    }
-
-    /** Returns the network with the newcomers of these changes among its other validators. */
-    public Network withNewcomers(List<Change> changes) {
-      Stream<String> newcomers = changes.stream().flatMap(change -> change.newcomer().stream());
-      return withCommittee(governors, Stream.concat(validators.stream(), newcomers).toList());
     }
   }
 
@@ -147,25 +128,6 @@ public record Scenario(
 
     public Signers {
       nodes = List.copyOf(nodes);
-    }
-  }
-
-  /**
-   * An upgrade that the first Yes voter proposes. Validators in neither list do not vote.
-   *
-   * @param target the network of the new chains, or empty for the next generation of the same
-   *     network
-   * @param deltaGate the height of the new Alpha at which the new Delta starts
-   */
-  public record Upgrade(
-      Optional<NetworkId> target,
-      long activationHeight,
-      List<String> yes,
-      List<String> no,
-      long deltaGate) {
-    public Upgrade {
-      yes = List.copyOf(yes);
-      no = List.copyOf(no);
     }
   }
 
@@ -184,13 +146,12 @@ public record Scenario(
   /**
    * The end of a run: when every honest node has reached its last height, or after {@code atMost}.
    *
-   * @param height the last height of the source Alpha, for the nodes that stay on it
-   * @param heightAfterUpgrade the last height of both new chains, for the nodes that move to them
+   * @param height the last Alpha height
    */
-  public record End(long height, long heightAfterUpgrade, Duration atMost) {
+  public record End(long height, Duration atMost) {
 
     public End at(long otherHeight) {
-      return new End(otherHeight, heightAfterUpgrade, atMost);
+      return new End(otherHeight, atMost);
     }
   }
 
@@ -218,7 +179,6 @@ public record Scenario(
 
   public Scenario {
     rules = List.copyOf(rules);
-    changes = List.copyOf(changes);
     joiners = List.copyOf(joiners);
     life = List.copyOf(life);
   }
@@ -231,8 +191,6 @@ public record Scenario(
       Network network,
       int transfersPerSecond,
       List<Rule> rules,
-      List<Change> changes,
-      Optional<Upgrade> upgrade,
       List<Joiner> joiners,
       Optional<Calm> calm,
       End end,
@@ -244,8 +202,6 @@ public record Scenario(
         network,
         transfersPerSecond,
         rules,
-        changes,
-        upgrade,
         joiners,
         calm,
         end,
@@ -285,13 +241,7 @@ public record Scenario(
 
   /** Returns the founders, followed by the nodes that a change may bring into the committee. */
   public List<String> validators() {
-    return network.withNewcomers(changes).withNewcomersOf(life).members();
-  }
-
-  /** Returns whether an operator or a behaviour asks for a change of the committee. */
-  public boolean changesCommittee() {
-    return !changes.isEmpty()
-        || rules.stream().anyMatch(rule -> rule.does().equals(Rule.ROTATE_AGAIN));
+    return network.withNewcomersOf(life).members();
   }
 
   /** Returns the nodes that run a behaviour, in the order of their first rule. */

@@ -12,8 +12,6 @@ public final class ScenarioDraft {
   public Scenario.Network network;
   public int transfersPerSecond;
   public List<Rule> rules;
-  public List<Change> changes;
-  public Optional<Scenario.Upgrade> upgrade;
   public List<Scenario.Joiner> joiners;
   public Optional<Scenario.Calm> calm;
   public Scenario.End end;
@@ -28,8 +26,6 @@ public final class ScenarioDraft {
     network = original.network();
     transfersPerSecond = original.transfersPerSecond();
     rules = original.rules();
-    changes = original.changes();
-    upgrade = original.upgrade();
     joiners = original.joiners();
     calm = original.calm();
     end = original.end();
@@ -49,8 +45,6 @@ public final class ScenarioDraft {
         d.network,
         d.transfersPerSecond,
         d.rules,
-        d.changes,
-        d.upgrade,
         d.joiners,
         d.calm,
         d.end,

@@ -12,7 +12,6 @@ public final class ScenarioLimits {
 
   static final int VALIDATORS = 100;
   static final int JOINERS = 10;
-  static final int CHANGES = 50;
   public static final int OPERATIONS = 500;
   static final int MACHINES = 5;
   static final int OUTSIDERS = 10;

@@ -10,8 +10,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.core.OperatorError;
 
@@ -25,15 +23,21 @@ public final class ScenarioReader {
           "load",
           "byzantine",
           "faults",
-          "changes",
-          "upgrade",
           "joiners",
           "life",
           "calm",
           "end",
           "expect");
-  private static final Pattern ABOUT_UPGRADE = Pattern.compile("upgrade|activation|Yes");
-  private static final List<String> END_KEYS = List.of("height", "height-after-upgrade", "at-most");
+
+  /** The keys of earlier versions, each with the way to say it in a life. */
+  private static final Map<String, String> FORMER_KEYS =
+      Map.of(
+          "changes",
+          "life = [{ does = add, node = v5 }]",
+          "upgrade",
+          "life = [{ does = upgrade, no = [v4] }]");
+
+  private static final List<String> END_KEYS = List.of("height", "at-most");
   private static final Duration MILLISECOND = Duration.ofMillis(1);
 
   private final ScenarioKey root;
@@ -109,7 +113,7 @@ public final class ScenarioReader {
     ScenarioReader reader = new ScenarioReader(root, catalog, Set.of());
     Scenario scenario =
         reader.scenario(name, (nodes, network) -> nodes.running(network, actors, blockInterval));
-    for (String key : List.of("faults", "changes", "upgrade", "joiners", "life")) {
+    for (String key : List.of("faults", "joiners", "life")) {
       ScenarioKey field = root.get(key);
       if (field.isGiven() && !(field.isList() && field.elements().isEmpty())) {
         field.refuse(
@@ -141,9 +145,7 @@ public final class ScenarioReader {
     ScenarioKey block =
         refusal.contains("cluster")
             ? root.get("network").get("clustered")
-            : refusal.contains("rotates")
-                ? root.get("changes")
-                : root.get(ABOUT_UPGRADE.matcher(refusal).find() ? "upgrade" : "network");
+            : root.get(refusal.contains("Joiners") ? "joiners" : "network");
     return rules.entrySet().stream()
         .filter(rule -> refusal.startsWith(rule.getKey().id() + ":"))
         .map(Map.Entry::getValue)
@@ -157,34 +159,28 @@ public final class ScenarioReader {
     checkTopLevel();
     NetworkReader nodes = new NetworkReader(!root.get("life").elements().isEmpty());
     Scenario.Network network = networks.apply(nodes, root.get("network"));
-    List<Change> changes = new ChangeReader(nodes, network).readAll(root.get("changes"));
+
     Deployment deployment = nodes.deployment(root.get("network"), network);
     List<Operation> life = new LifeReader(nodes, Stage.first(network, deployment)).readAll(root);
-    Scenario.Network everyone = network.withNewcomers(changes).withNewcomersOf(life);
-    Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network, changes);
+    Scenario.Network everyone = network.withNewcomersOf(life);
+
     Map<Scenario.Joiner, ScenarioKey> joiners =
-        joiners(nodes, new Cast(everyone, List.of(), changes, upgrade, true, deployment, life));
+        joiners(nodes, new Cast(everyone, List.of(), true, deployment, life));
     nodes.attackers(root.get("byzantine"), everyone, deployment);
     root.get("network").get("pruned").someOf("node", nodes.nodes());
     Cast cast =
         new Cast(
             everyone,
             nodes.nodes(),
-            Stream.concat(changes.stream(), life.stream().flatMap(one -> one.change().stream()))
-                .toList(),
-            upgrade,
             !joiners.isEmpty() || life.stream().anyMatch(one -> one.kind() == Operation.Kind.JOIN),
             deployment,
             life);
     rules.putAll(rules(cast));
     Defaults defaults =
-        new Defaults(
-            network, List.copyOf(rules.keySet()), changes, upgrade, List.copyOf(joiners.keySet()));
+        new Defaults(network, List.copyOf(rules.keySet()), List.copyOf(joiners.keySet()));
     Scenario.End end = life.isEmpty() ? end(defaults) : end(Defaults.endOf(life));
-    joiners.forEach((joiner, field) -> checkStart(joiner.chain(), joiner.height(), field, end));
-    if (!changes.isEmpty()) {
-      checkStart(ChainName.ALPHA, changes.getLast().height(), root.get("changes"), end);
-    }
+    joiners.forEach((joiner, field) -> checkStart(joiner.height(), field, end));
+
     return new Scenario(
         name,
         root.get("about").text().orElse(""),
@@ -192,8 +188,6 @@ public final class ScenarioReader {
         network,
         load(root.get("load")),
         defaults.rules(),
-        changes,
-        upgrade,
         defaults.joiners(),
         life.isEmpty() ? calm(root.get("calm"), defaults.calm(end)) : Optional.empty(),
         end,
@@ -205,7 +199,12 @@ public final class ScenarioReader {
   private void checkTopLevel() {
     for (String key : root.keys()) {
       ScenarioKey field = root.get(key);
-      if (NetworkReader.NETWORK_KEYS.contains(key)) {
+      if (FORMER_KEYS.containsKey(key)) {
+        field.refuse(
+            "The key '%s' is gone. Write it as an operation, without heights: %s"
+                .formatted(key, FORMER_KEYS.get(key)));
+        throw root.problems().error(); // All that refers to it would be wrong too.
+      } else if (NetworkReader.NETWORK_KEYS.contains(key)) {
         field.refuse("Unknown key '" + key + "'. Did you mean 'network." + key + "'?");
       } else if (!KEYS.contains(key)) {
         root.problems().unknown(field.line(), "key", key, KEYS);
@@ -248,16 +247,7 @@ public final class ScenarioReader {
         end.get("height")
             .number(1, ScenarioLimits.HEIGHT)
             .orElse(Math.max(defaults.endHeight(), calmHeight + Defaults.CALM_HEIGHTS));
-    ScenarioKey after = end.get("height-after-upgrade");
-    long heightAfter = after.number(0, ScenarioLimits.HEIGHT).orElse(defaults.heightAfterUpgrade());
-    long activation = defaults.upgrade().map(Scenario.Upgrade::activationHeight).orElse(0L);
-    ScenarioKey last = end.get("height");
-    if (activation > height && last.isGiven()) {
-      last.refuse(
-          "The run would end before the upgrade activates at height %s. Raise 'end.height' or leave it out."
-              .formatted(activation));
-    }
-    Duration standard = defaults.atMost(height, heightAfter);
+    Duration standard = defaults.atMost(height);
     Duration atMost =
         end.get("at-most")
             .duration(MILLISECOND, ScenarioLimits.RUN_DURATION)
@@ -267,14 +257,13 @@ public final class ScenarioReader {
                         .filter(time -> time.compareTo(standard) >= 0)
                         .map(standard::plus))
             .orElse(standard);
-    return new Scenario.End(height, heightAfter, atMost);
+    return new Scenario.End(height, atMost);
   }
 
   private Scenario.End end(Scenario.End ofLife) {
     ScenarioKey atMost = root.get("end").block(END_KEYS).get("at-most");
     return new Scenario.End(
         ofLife.height(),
-        ofLife.heightAfterUpgrade(),
         atMost.duration(MILLISECOND, ScenarioLimits.RUN_DURATION).orElse(ofLife.atMost()));
   }
 
@@ -297,14 +286,11 @@ public final class ScenarioReader {
             calmTime(calm).orElse(standard.atLatest())));
   }
 
-  private static void checkStart(
-      ChainName chain, long height, ScenarioKey where, Scenario.End end) {
-    boolean source = chain.pair() == PairName.SOURCE;
-    long last = source ? end.height() : end.heightAfterUpgrade();
-    if (height > last) {
+  private static void checkStart(long height, ScenarioKey where, Scenario.End end) {
+    if (height > end.height()) {
       where.refuse(
-          "This would start at height %s, but the run ends at height %s. Start earlier, or raise '%s'."
-              .formatted(height, last, source ? "end.height" : "end.height-after-upgrade"));
+          "This would start at height %s, but the run ends at height %s. Start earlier, or raise 'end.height'."
+              .formatted(height, end.height()));
     }
   }
 

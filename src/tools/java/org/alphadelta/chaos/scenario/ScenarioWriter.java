@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.core.chain.Role;
 
 /**
  * Writes a scenario as a short file without default values. {@link ScenarioReader} reads it back
@@ -77,10 +76,7 @@ public final class ScenarioWriter {
                 Defaults.TRANSFERS_PER_SECOND,
                 "load.transfers-per-second",
                 scenario.transfersPerSecond());
-    file.unlessEmpty("changes", scenario.changes(), all -> changes(all, scenario.network()));
-    scenario
-        .upgrade()
-        .ifPresent(upgrade -> file.written.add("upgrade " + upgrade(upgrade, scenario)));
+
     file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
     List<String> life =
         scenario.life().stream()
@@ -170,41 +166,6 @@ public final class ScenarioWriter {
     return names.equals(Defaults.names(before, names.size())) ? names.size() : words(names);
   }
 
-  private static String changes(List<Change> changes, Scenario.Network network) {
-    List<String> lines = new ArrayList<>();
-    for (Change change : changes) {
-      long standard = Defaults.changeHeight(network, changes.subList(0, lines.size()));
-      lines.add(
-          new Keys()
-              .add("does", change.kind().label())
-              .add("node", word(change.node()))
-              .optional("with", change.successor(), ScenarioWriter::word)
-              .unless(Role.GOVERNOR, "role", change.role(), Labeled::label)
-              .unless(standard, "at.height", change.height())
-              .unlessEmpty("yes", change.yes(), ScenarioWriter::words)
-              .unlessEmpty("no", change.no(), ScenarioWriter::words)
-              .toString());
-    }
-    return oneOnEachLine(lines);
-  }
-
-  private static Keys upgrade(Scenario.Upgrade upgrade, Scenario scenario) {
-    Scenario.Network network = scenario.network();
-    List<String> others =
-        network.after(scenario.changes()).members().stream()
-            .filter(name -> !upgrade.no().contains(name))
-            .toList();
-    return new Keys()
-        .optional("target", upgrade.target(), Labeled::label)
-        .unless(
-            Defaults.activation(network, scenario.changes()),
-            "activation-height",
-            upgrade.activationHeight())
-        .unless(others, "yes", upgrade.yes(), ScenarioWriter::words)
-        .unlessEmpty("no", upgrade.no(), ScenarioWriter::words)
-        .unless(Defaults.DELTA_GATE, "delta-starts-at", upgrade.deltaGate());
-  }
-
   private static String joiner(Scenario.Joiner joiner) {
     Keys keys =
         new Keys()
@@ -265,12 +226,8 @@ public final class ScenarioWriter {
     Defaults defaults = Defaults.of(scenario);
     Scenario.End end = scenario.end();
     Optional<Scenario.Calm> calm = scenario.calm();
-    Duration limit = defaults.atMost(end.height(), end.heightAfterUpgrade());
-    Keys ending =
-        new Keys()
-            .add("height", end.height())
-            .unless(
-                defaults.heightAfterUpgrade(), "height-after-upgrade", end.heightAfterUpgrade());
+    Duration limit = defaults.atMost(end.height());
+    Keys ending = new Keys().add("height", end.height());
     if (!end.atMost().equals(limit)
         || calm.filter(given -> given.atLatest().compareTo(limit) >= 0).isPresent()) {
       ending.add("at-most", text(end.atMost()));

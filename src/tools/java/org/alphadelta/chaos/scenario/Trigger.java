@@ -40,7 +40,7 @@ public record Trigger(
   /**
    * An Alpha height near a change of the committee.
    *
-   * @param number counts the scenario's changes from 1
+   * @param number counts the changes of the rule's chain from 1
    * @param offset the distance from the first height of the new committee; it may be negative
    */
   public record AtChange(int number, long offset) {}
@@ -68,10 +68,6 @@ public record Trigger(
 
   public Trigger signing(Optional<SigningStep> message) {
     return new Trigger(height, round, message, step, by, change);
-  }
-
-  public Trigger near(int number, long offset) {
-    return new Trigger(height, round, signs, step, by, Optional.of(new AtChange(number, offset)));
   }
 
   /** Returns whether the rule starts again after it has ended. */

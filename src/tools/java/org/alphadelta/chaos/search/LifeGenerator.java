@@ -46,7 +46,7 @@ public final class LifeGenerator {
 
   /** These need a process or a schedule of their own, or would change an operation's outcome. */
   private static final Set<String> UNFIT =
-      Set.of("twin", "costly-proposal", "false-readiness", Rule.RETIRED_KEYS);
+      Set.of("twin", "costly-proposal", "false-readiness", Rule.ROTATE_AGAIN, Rule.RETIRED_KEYS);
 
   private static final Set<Kind> BRIEF = Set.of(Kind.BACKUP, Kind.STOP, Kind.TRANSFER);
   private static final List<UpgradeStep> STEPS =

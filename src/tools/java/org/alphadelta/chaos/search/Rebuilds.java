@@ -26,7 +26,7 @@ import org.alphadelta.consensus.message.SigningStep;
 final class Rebuilds {
   private static final List<Integer> DISTANCES_MILLIS = List.of(1, 1, 5, 20, 60, 150);
   private static final List<HostFault> SIGNER_FAULTS =
-      List.of(HostFault.SIGNER_KILL, HostFault.SIGNER_POWER_LOSS, HostFault.SIGNER_CUT);
+      List.of(HostFault.SIGNER_KILL, HostFault.SIGNER_POWER_LOSS);
   private static final List<SigningStep> STEPS =
       List.of(SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT);
   private static final int MAX_INCIDENTS = 6;
@@ -41,15 +41,13 @@ final class Rebuilds {
   }
 
   /**
-   * Adds signers and their faults. A signer keeps no blocks, so only one validator loses its disk,
-   * and never the sole member of a committee.
+   * Adds signers and their faults. A signer keeps no blocks, so only one validator loses its disk.
    */
   static Scenario addTo(Scenario stormy, Dice dice) {
     Scenario sound =
         stormy.withRules(stormy.rules().stream().filter(rule -> !Tolerance.forgets(rule)).toList());
     Scenario.Network network = sound.network();
-    List<String> honest =
-        ScenarioGenerator.honest(sound).stream().filter(network.members()::contains).toList();
+    List<String> honest = ScenarioGenerator.honest(sound);
     List<String> signing = dice.oneIn(2) ? honest : dice.part(honest);
     String victim = dice.among(signing);
     Rebuilds faults = new Rebuilds(sound, dice);
@@ -72,18 +70,16 @@ final class Rebuilds {
    * node.
    */
   private void addIncident(String victim, String withSigner, List<String> honest) {
-    ChainName chain = chain();
-    long height = height(chain);
-    Window window = new Window(Optional.of(chain), Span.ALL, Span.ALL);
+    long height = dice.between(1, (int) scenario.end().height());
+    Window window = new Window(Optional.of(ChainName.ALPHA), Span.ALL, Span.ALL);
     Trigger moment = moment(height, victim);
     add(
         new RuleDraft(dice.among(SIGNER_FAULTS)).on(withSigner).in(window),
         moment(height, withSigner));
-    if (Tolerance.groups(scenario).noneMatch(List.of(victim)::equals)) {
-      boolean restores = dice.oneIn(3) && !scenario.network().clustered().contains(victim);
-      HostFault fault = restores ? HostFault.RESTORED_DISK : HostFault.LOST_DISK;
-      add(new RuleDraft(fault).on(victim).in(window), moment);
-    }
+
+    boolean restores = dice.oneIn(3) && !scenario.network().clustered().contains(victim);
+    HostFault fault = restores ? HostFault.RESTORED_DISK : HostFault.LOST_DISK;
+    add(new RuleDraft(fault).on(victim).in(window), moment);
     if (dice.oneIn(3)) {
       add(new RuleDraft(HostFault.POWER_LOSS).on(dice.among(honest)).in(window), moment);
     }
@@ -102,40 +98,14 @@ final class Rebuilds {
     rules.add(rule.at(at).lasting(dice.millis(50, 2_000)).build());
   }
 
-  private ChainName chain() {
-    if (scenario.network().deltaGate().isEmpty() || !dice.oneIn(3)) {
-      return ChainName.ALPHA;
-    }
-    return scenario.upgrade().isPresent() ? dice.among(ChainName.OF_ONE_UPGRADE) : ChainName.DELTA;
-  }
-
-  private long height(ChainName chain) {
-    if (chain != ChainName.ALPHA) {
-      return dice.between(1, ScenarioGenerator.HEIGHTS_AFTER_UPGRADE);
-    }
-    return scenario
-        .upgrade()
-        .filter(any -> dice.oneIn(2))
-        .map(upgrade -> upgrade.activationHeight() + dice.between(-1, 1))
-        .orElseGet(() -> (long) dice.between(1, (int) scenario.end().height()));
-  }
-
-  /**
-   * Draws the start of a height or a signature there. Half of the moments move to a change of the
-   * committee.
-   */
+  /** Draws the start of a height or a signature there. */
   private Trigger moment(long height, String node) {
     Optional<SigningStep> signs = Optional.of(dice.among(STEPS)).filter(any -> !dice.oneIn(4));
-    Trigger at =
-        new Trigger(
-            OptionalLong.empty(),
-            OptionalInt.empty(),
-            signs,
-            Optional.empty(),
-            signs.map(any -> node));
-    int changes = scenario.changes().size();
-    return height > ScenarioGenerator.HEIGHTS_AFTER_UPGRADE && changes > 0 && dice.oneIn(2)
-        ? at.near(dice.between(1, changes), dice.between(-1, 0))
-        : at.fromHeight(OptionalLong.of(height));
+    return new Trigger(
+        OptionalLong.of(height),
+        OptionalInt.empty(),
+        signs,
+        Optional.empty(),
+        signs.map(any -> node));
   }
 }

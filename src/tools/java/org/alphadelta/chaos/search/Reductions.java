@@ -18,7 +18,6 @@ import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -101,20 +100,13 @@ final class Reductions {
     return rule.actor().filter(scenario.expect().evidenceAgainst()::contains).isPresent();
   }
 
-  /**
-   * Removes the load, the upgrade, a change, a joiner, the clusters, Delta, or an unused calm
-   * period.
-   */
+  /** Removes the load, a joiner, the clusters, Delta, or an unused calm period. */
   static List<Scenario> withoutParts(Failure failure) {
     Scenario scenario = failure.scenario();
     Scenario.Network n = scenario.network();
     List<Consumer<ScenarioDraft>> changes = new ArrayList<>();
     changes.add(d -> d.transfersPerSecond = 0);
-    changes.add(d -> d.upgrade = Optional.empty());
-    for (int number = scenario.changes().size(); number > 0; number--) {
-      int removed = number;
-      changes.add(d -> removeChange(d, removed));
-    }
+
     for (Scenario.Joiner joiner : scenario.joiners()) {
       changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
     }
@@ -124,26 +116,6 @@ final class Reductions {
       changes.add(d -> d.calm = Optional.empty());
     }
     return changes.stream().map(change -> ScenarioDraft.of(scenario, change)).toList();
-  }
-
-  /** Removes a change, with its newcomer and the rules that wait for it. */
-  private static void removeChange(ScenarioDraft d, int number) {
-    List<Change> kept = new ArrayList<>(d.changes);
-    Change removed = kept.remove(number - 1);
-    d.changes = kept;
-    d.rules = d.rules.stream().flatMap(rule -> withoutChange(rule, number).stream()).toList();
-    removed.newcomer().ifPresent(node -> remove(d, node));
-  }
-
-  private static Optional<Rule> withoutChange(Rule rule, int number) {
-    Optional<Trigger.AtChange> near = rule.at().flatMap(Trigger::change);
-    if (near.isEmpty() || near.get().number() < number) {
-      return Optional.of(rule);
-    }
-    Trigger at = rule.at().orElseThrow();
-    return near.filter(later -> later.number() > number)
-        .map(later -> at.near(later.number() - 1, later.offset()))
-        .map(moved -> new RuleDraft(rule).at(moved).build());
   }
 
   /** Removes one validator, together with the rules that are only about it. */
@@ -163,21 +135,8 @@ final class Reductions {
     d.network =
         n.withCommittee(except(n.governors(), node), except(n.validators(), node))
             .with(except(n.clustered(), node), signers);
-    d.upgrade = d.upgrade.map(upgrade -> except(upgrade, node));
-    d.changes = d.changes.stream().map(change -> except(change, node)).toList();
+
     d.rules = d.rules.stream().flatMap(rule -> except(rule, node).stream()).toList();
-  }
-
-  private static Scenario.Upgrade except(Scenario.Upgrade u, String voter) {
-    List<String> yes = except(u.yes(), voter);
-    return new Scenario.Upgrade(
-        u.target(), u.activationHeight(), yes, except(u.no(), voter), u.deltaGate());
-  }
-
-  private static Change except(Change c, String voter) {
-    List<String> yes = except(c.yes(), voter);
-    return new Change(
-        c.kind(), c.node(), c.successor(), c.role(), c.height(), yes, except(c.no(), voter));
   }
 
   private static Optional<Rule> except(Rule rule, String node) {
@@ -240,8 +199,7 @@ final class Reductions {
   /** Removes the heights before the failure, by moving every rule towards height 1. */
   static List<Scenario> startingSooner(Failure failure) {
     Scenario scenario = failure.scenario();
-    if (scenario.upgrade().isPresent()
-        || scenario.changesCommittee()
+    if (scenario.isLife()
         || !scenario.joiners().isEmpty()
         || !scenario.expect().evidenceAgainst().isEmpty()) {
       return List.of();

@@ -8,14 +8,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
@@ -24,8 +22,6 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
-import org.alphadelta.core.Quorum;
-import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Turns a seed into an ordinary scenario that a correct node must survive.
@@ -52,39 +48,24 @@ public final class ScenarioGenerator {
   /** A flood costs more than all other messages of a run, so it lasts only for these heights. */
   private static final Span FLOODED_HEIGHTS = new Span(1, 6);
 
-  /** The behaviours that matter most while members join, leave and rotate. */
-  private static final List<String> CHANGE_ATTACKS =
-      List.of("departed-key", "both-keys", Rule.ROTATE_AGAIN, "equivocate-votes");
-
-  private static final int STORM_HEIGHTS = 40;
-  private static final Duration STORM_PACE = Duration.ofMillis(450);
+  private static final List<Shape> STORMS =
+      List.of(
+          Shape.plain(40),
+          new Shape(40, false, true, Duration.ZERO),
+          new Shape(40, false, false, Duration.ofMillis(450)),
+          new Shape(8, true, false, Duration.ZERO),
+          new Shape(8, true, true, Duration.ZERO));
   private static final String EXPLORED = "explored";
-  static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
 
   /**
    * What all scenarios of a campaign have in common.
    *
-   * @param heights the heights to decide. With an upgrade or changes, the seed chooses them.
+   * @param heights the heights to decide
    * @param clustered whether each honest validator runs on several machines
-   * @param changes whether the committee changes. Some seeds then add an upgrade by themselves.
    * @param signers whether honest validators have remote signers, and lose their disks
    */
-  public record Shape(
-      int heights,
-      boolean upgrade,
-      boolean clustered,
-      Duration minBlockInterval,
-      boolean changes,
-      boolean signers) {
-    public Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval) {
-      this(heights, upgrade, clustered, minBlockInterval, false, false);
-    }
-
-    public static Shape changing() {
-      return new Shape(1, false, false, Duration.ZERO, true, false);
-    }
-
+  public record Shape(int heights, boolean signers, boolean clustered, Duration minBlockInterval) {
     public static Shape plain(int heights) {
       return new Shape(heights, false, false, Duration.ZERO);
     }
@@ -97,6 +78,10 @@ public final class ScenarioGenerator {
     this.behaviours =
         behaviours.stream()
             .filter(entry -> entry.runsOn().contains(Mode.ENGINE))
+            .filter(
+                entry ->
+                    Set.of(CatalogEntry.Need.MEMBER, CatalogEntry.Need.GOVERNOR)
+                        .containsAll(entry.needs()))
             .filter(entry -> entry.parameters().stream().noneMatch(Parameter::required))
             .toList();
   }
@@ -105,52 +90,25 @@ public final class ScenarioGenerator {
   public Scenario scenario(long seed, Shape shape) {
     Dice dice = new Dice(seed);
     if (shape.signers()) {
-      return withSigners(seed, shape, dice);
+      int size = SIGNER_SIZES.get(Math.floorMod(seed, SIGNER_SIZES.size()));
+      return Rebuilds.addTo(stormy(seed, size, shape, dice), dice);
     }
-    if (shape.changes()) {
-      return changing(
-          seed, dice.oneIn(TINY_EVERY) ? dice.between(1, 3) : dice.among(SMALL_SIZES), shape, dice);
-    }
+
     int size =
         Math.floorMod(seed, TINY_EVERY) == 0
             ? 1 + Math.floorMod(seed / TINY_EVERY, 3)
             : SIZES.get(Math.floorMod(seed, SIZES.size()));
-    return fixed(seed, size, shape, dice);
+    return stormy(seed, size, shape, dice);
   }
 
-  private Scenario withSigners(long seed, Shape shape, Dice dice) {
-    int size = SIGNER_SIZES.get(Math.floorMod(seed, SIGNER_SIZES.size()));
-    return Rebuilds.addTo(
-        shape.changes() ? changing(seed, size, shape, dice) : fixed(seed, size, shape, dice), dice);
-  }
-
-  /** Attacks a committee that changes at most by an upgrade. */
-  private Scenario fixed(long seed, int size, Shape shape, Dice dice) {
+  private Scenario stormy(long seed, int size, Shape shape, Dice dice) {
     Scenario quiet = quiet("seed-" + seed, seed, size, shape);
-    if (!shape.upgrade()
-        && !shape.clustered()
-        && size == 4
-        && Math.floorMod(seed, LONE_LOCK_EVERY) == 6) {
+    if (!shape.clustered() && size == 4 && Math.floorMod(seed, LONE_LOCK_EVERY) == 6) {
       return loneLocks(quiet, dice);
     }
-    Scenario faulty = withFaultyValidators(shape.upgrade() ? upgraded(quiet, dice) : quiet, dice);
+    Scenario faulty = withFaultyValidators(quiet, dice);
     Scenario hurried = shape.minBlockInterval().isZero() ? faulty : hurrying(faulty);
     return Storms.addTo(shape.clustered() ? clustered(hurried) : hurried, dice);
-  }
-
-  /** Changes a small committee under attack, with storms throughout and crashes at each change. */
-  private Scenario changing(long seed, int size, Shape shape, Dice dice) {
-    Scenario scenario = Changes.addTo(quiet("seed-" + seed, seed, size, shape), dice);
-    if (shape.upgrade() || dice.oneIn(3)) {
-      scenario = Changes.withUpgrade(scenario, dice);
-    }
-    Scenario faulty = dice.oneIn(3) ? withFaultyValidators(scenario, dice) : scenario;
-    for (String attack : dice.shuffled(CHANGE_ATTACKS)) {
-      Optional<CatalogEntry> kind = named(attack);
-      faulty = kind.isEmpty() ? faulty : withByzantine(faulty, kind.get(), dice, rule -> rule);
-    }
-    return Changes.withCrashes(
-        Storms.addTo(shape.minBlockInterval().isZero() ? faulty : hurrying(faulty), dice), dice);
   }
 
   /**
@@ -220,10 +178,10 @@ public final class ScenarioGenerator {
         SMALL_SIZES.stream().distinct().map(size -> quiet(EXPLORED, 0, size, Shape.plain(size)));
     List<Scenario> solos = new ArrayList<>();
     for (Scenario network : frame.map(List::of).orElseGet(small::toList)) {
-      usableIn(network).forEach(kind -> solos.add(solo(network, kind, dice)));
+      behaviours.forEach(kind -> solos.add(solo(network, kind, dice)));
     }
     Scenario slow = frame.orElseGet(() -> small(4, 2, dice));
-    usableIn(slow).forEach(kind -> solos.add(Rounds.withLateDecisions(solo(slow, kind, dice))));
+    behaviours.forEach(kind -> solos.add(Rounds.withLateDecisions(solo(slow, kind, dice))));
     return dice.shuffled(solos);
   }
 
@@ -244,55 +202,19 @@ public final class ScenarioGenerator {
         List.of(),
         List.of(),
         Optional.empty(),
-        List.of(),
-        Optional.empty(),
-        new Scenario.End(shape.heights(), Defaults.HEIGHT_AFTER_UPGRADE, Storms.PATIENCE),
+        new Scenario.End(shape.heights(), Storms.PATIENCE),
         Scenario.Expectations.NONE);
   }
 
-  /** Adds an upgrade. Usually at most a third stay behind, and in one seed of eight most do. */
-  private static Scenario upgraded(Scenario quiet, Dice dice) {
-    Scenario.Network n = quiet.network();
-    int size = n.members().size();
-    int staying =
-        size > 3 && dice.oneIn(8)
-            ? size / 2 + dice.between(0, size / 3 - 1)
-            : dice.between(0, size / 3);
-    List<String> yes = dice.some(size - staying, n.members());
-    List<String> stayers = n.members().stream().filter(node -> !yes.contains(node)).toList();
-    List<String> governors = new ArrayList<>(n.members());
-    for (String node : stayers) {
-      if (yes.size() < Quorum.governanceNeeded(governors.size()) || dice.oneIn(3)) {
-        governors.remove(node);
-      }
-    }
-    List<String> others = stayers.stream().filter(node -> !governors.contains(node)).toList();
-    List<String> no = dice.some(dice.between(0, staying), stayers);
-    OptionalLong gate = OptionalLong.of(dice.between(1, 4));
-    Scenario.Network network = n.withCommittee(governors, others).withDeltaGate(gate);
-    // In every other seed, another build runs the new chains.
-    Optional<NetworkId> target =
-        Optional.of(NetworkId.TESTNET).filter(any -> quiet.seed() % 2 == 0);
-    long activation = Defaults.earliestActivation(network) + dice.between(0, 4);
-    return endingWith(
-        new Scenario.Upgrade(target, activation, yes, no, dice.between(1, 3)),
-        ScenarioDraft.of(quiet, d -> d.network = network));
-  }
-
-  /** Adds an upgrade, and ends the run a few heights after it. */
-  static Scenario endingWith(Scenario.Upgrade upgrade, Scenario scenario) {
-    long last = upgrade.activationHeight() + HEIGHTS_AFTER_UPGRADE;
-    return ScenarioDraft.of(
-        scenario,
-        d -> {
-          d.upgrade = Optional.of(upgrade);
-          d.end = new Scenario.End(last, HEIGHTS_AFTER_UPGRADE, d.end.atMost());
-        });
-  }
-
+  /**
+   * Every other seed also runs Delta, whose blocks a new holder of the seat may have to hold back.
+   */
   private static Scenario clustered(Scenario scenario) {
+    OptionalLong gate =
+        scenario.seed() % 2 == 0 ? OptionalLong.empty() : OptionalLong.of(Defaults.DELTA_GATE);
     Scenario.Network n = scenario.network();
-    return ScenarioDraft.of(scenario, d -> d.network = n.with(honest(scenario), n.signers()));
+    return ScenarioDraft.of(
+        scenario, d -> d.network = n.with(honest(scenario), n.signers()).withDeltaGate(gate));
   }
 
   /** Replaces the rules, the calm period and the expectations of a scenario with random ones. */
@@ -306,26 +228,15 @@ public final class ScenarioGenerator {
       scenario = withDamagedDisk(scenario, dice);
     }
     int most = Tolerance.of(frame.network().members().size());
-    List<CatalogEntry> kinds = dice.some(dice.oneIn(3) ? most : 1, usableIn(frame));
+    List<CatalogEntry> kinds = dice.some(dice.oneIn(3) ? most : 1, behaviours);
     for (int i = dice.oneIn(4) ? dice.between(0, most) : most; i > 0 && !kinds.isEmpty(); i--) {
       scenario = withByzantine(scenario, dice.among(kinds), dice, rule -> rule);
     }
     return scenario;
   }
 
-  /** Returns the behaviours that can act in this scenario. */
-  List<CatalogEntry> usableIn(Scenario scenario) {
-    Predicate<CatalogEntry.Need> isMet =
-        need ->
-            switch (need) {
-              case LIFE -> scenario.isLife();
-              case SENTRIES -> !scenario.deployment().sentries().isEmpty();
-              case UPGRADE -> scenario.upgrade().isPresent();
-              case JOINER -> !scenario.joiners().isEmpty();
-              case DELTA, OLD_KEY, ROTATION -> !scenario.changes().isEmpty();
-              case MEMBER, GOVERNOR, YES_VOTE -> true;
-            };
-    return behaviours.stream().filter(kind -> kind.needs().stream().allMatch(isMet)).toList();
+  List<CatalogEntry> usable() {
+    return behaviours;
   }
 
   static Rule behaviour(CatalogEntry kind, String node) {
@@ -345,11 +256,8 @@ public final class ScenarioGenerator {
   }
 
   private static boolean isAble(String node, CatalogEntry kind, Scenario scenario) {
-    List<String> yes = scenario.upgrade().map(Scenario.Upgrade::yes).orElse(List.of());
-    return (!kind.needs().contains(CatalogEntry.Need.GOVERNOR)
-            || scenario.network().governors().contains(node))
-        && (!kind.needs().contains(CatalogEntry.Need.YES_VOTE) || yes.contains(node))
-        && kind.needs().stream().allMatch(need -> Change.meet(need, scenario.changes(), node));
+    return !kind.needs().contains(CatalogEntry.Need.GOVERNOR)
+        || scenario.network().governors().contains(node);
   }
 
   private static Scenario withFaulty(
@@ -394,13 +302,8 @@ public final class ScenarioGenerator {
     return scenario.validators().stream().filter(node -> !faulty.contains(node)).toList();
   }
 
-  /**
-   * Returns a long scenario. Of each three groups of seeds, one has clusters and one a minimum
-   * block interval.
-   */
+  /** Returns a scenario with storms. Groups of seeds take the {@link #STORMS} in turn. */
   public Scenario storms(long seed) {
-    long group = Math.floorMod(seed / SIZES.size(), 3);
-    return scenario(
-        seed, new Shape(STORM_HEIGHTS, false, group == 1, group == 2 ? STORM_PACE : Duration.ZERO));
+    return scenario(seed, STORMS.get(Math.floorMod(seed / SIZES.size(), STORMS.size())));
   }
 }

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.fault.RuleSchedule;
-import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -71,15 +69,7 @@ final class Storms {
     List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), scenario, dice);
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
-    if ((scenario.upgrade().isPresent() || !scenario.changes().isEmpty())
-        && scenario.faults().stream().noneMatch(Tolerance::forgets)
-        && dice.oneIn(2)) {
-      // Delta starts late, often after Alpha has passed several changes or the activation.
-      total = dice.millis(1_000, 20_000);
-      Window delta = new Window(Optional.of(ChainName.DELTA), Span.ALL, Span.ALL);
-      Rule late = new RuleDraft(NetworkFault.DROP).in(delta).lasting(total).build();
-      stormy = stormy.withRules(RuleDraft.join(stormy.rules(), List.of(late)));
-    }
+
     for (Window window : stormWindows(scenario, dice)) {
       Duration length = dice.millis(2_000, 10_000);
       for (Storm.Kind kind : dice.some(dice.between(2, 4), kinds)) {
@@ -91,32 +81,19 @@ final class Storms {
     Duration paced = scenario.network().blockInterval().multipliedBy(last);
     // A calm period that begins in the middle of a storm tests the recovery from that storm.
     Duration atLatest = paced.plusMillis(total.toMillis() / 100 * dice.between(60, 120));
-    return calmed(
-        stormy, new Scenario.Calm(scenario.upgrade().isPresent() ? last : last - 1, atLatest));
+    return calmed(stormy, new Scenario.Calm(last - 1, atLatest));
   }
 
-  /** Spreads storms over the heights, and over the first blocks of the chains of an upgrade. */
+  /** Spreads storms over the heights. */
   private static List<Window> stormWindows(Scenario scenario, Dice dice) {
     List<Window> windows = new ArrayList<>();
     long first = dice.between(1, 3);
     while (first < scenario.end().height() - 1) {
       long last = first + dice.between(0, 3);
       windows.add(new Window(Optional.empty(), new Span(first, last), Span.ALL));
-      first =
-          last
-              + dice.between(2, 6)
-                  * Math.ceilDiv(
-                      scenario.end().height(),
-                      scenario.changes().isEmpty() ? LONG_RUN : LONG_RUN / 4);
+      first = last + dice.between(2, 6) * Math.ceilDiv(scenario.end().height(), LONG_RUN);
     }
-    if (scenario.upgrade().isPresent()) {
-      long activation = scenario.upgrade().get().activationHeight();
-      windows.add(new Window(Optional.empty(), new Span(activation - 1, activation + 1), Span.ALL));
-      for (ChainName chain :
-          dice.some(dice.between(0, 2), List.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA))) {
-        windows.add(new Window(Optional.of(chain), new Span(1, 2), Span.ALL));
-      }
-    }
+
     return windows;
   }
 
@@ -127,9 +104,7 @@ final class Storms {
     if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
       return scenario;
     }
-    Storm storm =
-        new Storm(
-            scenario.network().withNewcomers(scenario.changes()), honest, window, length, dice);
+    Storm storm = new Storm(scenario.network(), honest, window, length, dice);
     List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
     return rules.size() > ScenarioLimits.RULES ? scenario : scenario.withRules(rules);
   }
@@ -161,9 +136,7 @@ final class Storms {
         scenario,
         d -> {
           d.calm = Optional.of(calm);
-          d.end =
-              new Scenario.End(
-                  end.height(), end.heightAfterUpgrade(), Duration.ofMinutes(atMost.toMinutes()));
+          d.end = new Scenario.End(end.height(), Duration.ofMinutes(atMost.toMinutes()));
           d.expect =
               new Scenario.Expectations(
                   List.of(), List.of(), OptionalInt.of(rounds), Optional.empty());

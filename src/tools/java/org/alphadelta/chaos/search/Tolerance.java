@@ -1,15 +1,12 @@
 package org.alphadelta.chaos.search;
 
 import com.google.common.collect.Sets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -41,34 +38,13 @@ final class Tolerance {
       return IntStream.range(0, scenario.life().size())
           .allMatch(n -> survives(scenario.stageAfter(n), scenario.life().get(n), faulty));
     }
-    return groups(scenario)
-        .allMatch(group -> group.stream().filter(faulty::contains).count() <= of(group.size()));
+    List<String> members = scenario.network().members();
+    return members.stream().filter(faulty::contains).count() <= of(members.size());
   }
 
   private static boolean isRebuild(Rule rule, Scenario scenario) {
     return rule.does().equals(HostFault.RESTORED_DISK.label())
         && rule.node().filter(scenario.network()::hasSigner).isPresent();
-  }
-
-  /** Returns every committee that the scenario may come to have. */
-  static Stream<List<String>> groups(Scenario scenario) {
-    List<String> members = scenario.network().after(scenario.changes()).members();
-    List<String> leaving = scenario.upgrade().map(Scenario.Upgrade::yes).orElse(List.of());
-    List<String> staying = members.stream().filter(node -> !leaving.contains(node)).toList();
-    return Stream.concat(committees(scenario), Stream.of(members, leaving, staying));
-  }
-
-  /** Returns the committee before each change, and after it even if it overtakes its rivals. */
-  private static Stream<List<String>> committees(Scenario scenario) {
-    List<Change> changes = scenario.changes();
-    List<Scenario.Network> networks = new ArrayList<>();
-    for (int i = 0; i < changes.size(); i++) {
-      Change change = changes.get(i);
-      networks.add(scenario.network().after(changes.subList(0, i)));
-      List<Change> lower = changes.stream().filter(one -> one.height() < change.height()).toList();
-      networks.add(change.applyTo(scenario.network().after(lower)));
-    }
-    return networks.stream().map(Scenario.Network::members);
   }
 
   /** Returns whether a fault can make its node forget signatures. */

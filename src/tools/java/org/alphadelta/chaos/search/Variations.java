@@ -58,7 +58,7 @@ record Variations(ScenarioGenerator generator, Dice dice) {
 
   /** Makes one more validator Byzantine, or gives a Byzantine node another behaviour. */
   private Scenario withBehaviour(Scenario scenario, Optional<ConsensusStates.Place> from) {
-    List<CatalogEntry> kinds = generator.usableIn(scenario);
+    List<CatalogEntry> kinds = generator.usable();
     if (kinds.isEmpty()) {
       return scenario;
     }

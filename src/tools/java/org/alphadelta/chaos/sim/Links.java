@@ -8,7 +8,6 @@ import org.alphadelta.chaos.fault.Route;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.wire.Envelope;
 import org.alphadelta.wire.FrameKind;
@@ -16,9 +15,8 @@ import org.alphadelta.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections between simulated nodes. As between real nodes, there is one for each chain pair
- * that both nodes run. It delivers messages in order unless a fault delays them, and is dialed
- * again after it was closed.
+ * The connections between simulated nodes. Each delivers messages in order unless a fault delays
+ * them, and is dialed again after it was closed.
  */
 final class Links {
   private static final int MAX_LATENCY_MILLIS = 20;
@@ -36,15 +34,13 @@ final class Links {
   static final class End {
     final SimNode node;
     final SimNode peer;
-    final PairName pair;
     private End other = this;
     private boolean open = true;
     private long lastArrivalMillis;
 
-    private End(SimNode node, SimNode peer, PairName pair) {
+    private End(SimNode node, SimNode peer) {
       this.node = node;
       this.peer = peer;
-      this.pair = pair;
     }
   }
 
@@ -59,11 +55,11 @@ final class Links {
     this.latencies = world.draws.of("latency");
   }
 
-  /** Connects a node that has started a pair to the other nodes that run it. */
-  void dialAll(SimNode node, PairName pair) {
+  /** Connects a node that has started to the other nodes. */
+  void dialAll(SimNode node) {
     for (SimNode peer : world.nodes()) {
       if (!peer.key().equals(node.key())) {
-        dial(node, peer, pair, 1 + draws(node, peer).below(MAX_LATENCY_MILLIS));
+        dial(node, peer, 1 + draws(node, peer).below(MAX_LATENCY_MILLIS));
       }
     }
   }
@@ -72,25 +68,25 @@ final class Links {
     return latencies.of(node.name()).of(peer.name());
   }
 
-  private void dial(SimNode node, SimNode peer, PairName pair, long millis) {
-    world.time.after(millis, () -> connect(node, peer, pair));
+  private void dial(SimNode node, SimNode peer, long millis) {
+    world.time.after(millis, () -> connect(node, peer));
   }
 
-  private void connect(SimNode node, SimNode peer, PairName pair) {
-    Optional<End> mine = node.connection(pair, peer.name());
-    Optional<End> theirs = peer.connection(pair, node.name());
-    if (!node.serves(pair) || !peer.serves(pair) || (mine.isPresent() && theirs.isPresent())) {
+  private void connect(SimNode node, SimNode peer) {
+    Optional<End> mine = node.connection(peer.name());
+    Optional<End> theirs = peer.connection(node.name());
+    if (!node.serves() || !peer.serves() || (mine.isPresent() && theirs.isPresent())) {
       return;
     }
     if (node.process().isFrozen()
         || peer.process().isFrozen()
         || mine.isPresent()
         || theirs.isPresent()) {
-      dial(node, peer, pair, MAX_LATENCY_MILLIS);
+      dial(node, peer, MAX_LATENCY_MILLIS);
       return;
     }
-    End near = new End(node, peer, pair);
-    End far = new End(peer, node, pair);
+    End near = new End(node, peer);
+    End far = new End(peer, node);
     near.other = far;
     far.other = near;
     node.add(near);
@@ -105,7 +101,7 @@ final class Links {
       world.record(new Event.PeerDisconnected(end.node.name(), end.peer.name(), reason));
       close(end);
       int check = draws(end.node, end.peer).of("redial").below(DIAL_EVERY_MILLIS);
-      dial(end.node, end.peer, end.pair, REDIAL_MILLIS + check);
+      dial(end.node, end.peer, REDIAL_MILLIS + check);
     }
   }
 

@@ -1,10 +1,7 @@
 package org.alphadelta.chaos.sim;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
@@ -12,23 +9,19 @@ import org.alphadelta.consensus.engine.Effect;
 import org.alphadelta.consensus.engine.EngineInput;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.governance.Application;
-import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.OwnSignatures;
-import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 
 /**
  * One chain in a running simulated node. It loads the chain from disk, stores blocks and starts
- * each height. It stops signing when an upgrade removes the validator from the committee.
+ * each height.
  */
 final class SimChain {
   private static final int MAX_START_MILLIS = 10;
@@ -41,10 +34,8 @@ final class SimChain {
   private final Optional<SimChain> alpha;
   private final SimLedger ledger;
   private final SimSync sync;
-  private final SimPool pool;
   private final Optional<SimVoter> voter;
   private long advancedAtMillis;
-  private boolean left;
 
   /** Loads a chain from the node's disk. A Delta needs its Alpha to be open. */
   SimChain(World world, SimNode node, ChainHome home) throws IOException {
@@ -53,16 +44,16 @@ final class SimChain {
     this.home = home;
     this.name = home.name();
     this.draws = world.draws.of(node.name()).of(name.ordinal());
-    this.alpha = node.chain(ChainName.of(name.pair(), ChainKind.ALPHA));
+    this.alpha = node.chain(ChainName.ALPHA);
     this.ledger = new SimLedger(world.genesis.origin(name), alpha.map(a -> a.ledger), world.cache);
     this.sync = new SimSync(world, node, this);
-    this.pool = new SimPool(world, node, this);
+
     home.place();
     load();
     FileSignState signState = home.signState();
     Optional<OwnMessage> lastSigned = signState.load().flatMap(SignRecord::last);
     this.voter =
-        node.isMember(name.pair())
+        node.isMember()
             ? Optional.of(new SimVoter(world, node, this, home.log(), signState))
             : Optional.empty();
     home.stored(head().height());
@@ -124,18 +115,17 @@ final class SimChain {
   private void recordStored(CertifiedBlock block) {
     home.stored(head().height());
     world.record(new Event.BlockStored(node.name(), name, block));
-    world.stored(name, block, head());
+    world.stored(name, block);
   }
 
   /** Begins to take part, once the chain is loaded. */
   void start() {
-    world.admitJoiners(name);
+
     long own = new OwnSignatures(node::holds).newest(ledger.store(), head().height());
     ledger
         .store()
         .block(own)
         .ifPresent(block -> voter.ifPresent(v -> v.seeOwn(block.certificate())));
-    node.upgrade().advanced(name, head());
     startHeight();
   }
 
@@ -151,17 +141,8 @@ final class SimChain {
     return ledger;
   }
 
-  SimPool pool() {
-    return pool;
-  }
-
   Optional<SimVoter> voter() {
     return voter;
-  }
-
-  /** Returns whether this process has stored that the validator never signs on this chain again. */
-  boolean hasLeft() {
-    return left;
   }
 
   /** Returns the time that some work at the current height takes, from 0 to {@code most - 1}. */
@@ -171,9 +152,7 @@ final class SimChain {
 
   /** Returns the time at which a proposer stops waiting for a transaction. */
   long emptyBlockDueMillis() {
-    boolean urgent =
-        alpha.isPresent()
-            && (head().height() == 0 || !alpha.get().head().committee().equals(head().committee()));
+    boolean urgent = alpha.isPresent() && head().height() == 0;
     return advancedAtMillis + (urgent ? 0 : world.emptyBlockMillis(name));
   }
 
@@ -190,7 +169,7 @@ final class SimChain {
   void receive(Links.End from, PeerMessage.OfChain message) {
     switch (message) {
       case PeerMessage.ConsensusFrame frame -> {
-        if (voter.isPresent() && from.peer.isMember(name.pair())) {
+        if (voter.isPresent() && from.peer.isMember()) {
           voter.get().handle(new EngineInput.Receive(voter.get().identity(from), frame.message()));
         }
       }
@@ -201,15 +180,9 @@ final class SimChain {
     }
   }
 
-  void gossiped(List<SignedTransaction> transactions) {
-    transactions.forEach(pool::add);
-    voter.ifPresent(SimVoter::gather);
-  }
-
   void tick() {
     sync.tick();
-    pool.tick();
-    voter.ifPresent(SimVoter::showDeparture);
+
     voter.ifPresent(SimVoter::judgeWaiting);
   }
 
@@ -253,60 +226,24 @@ final class SimChain {
     ledger.advance(applied);
     advancedAtMillis = world.time.now();
     recordStored(applied.block());
-    pool.advanced(applied.block());
-    node.upgrade().advanced(name, head());
+
     sync.advanced();
     SimProcess process = node.process();
     // The next height starts only when the block is on disk. Late messages can arrive until then.
     process.later(process.stallMillis() + 1 + jitter("start", MAX_START_MILLIS), this::startHeight);
     if (name.kind() == ChainKind.ALPHA) {
-      node.chain(ChainName.of(name.pair(), ChainKind.DELTA))
-          .ifPresent(delta -> process.later(1, delta::alphaAdvanced));
-    }
-    if (name == ChainName.NEW_ALPHA) {
-      process.later(1, node::openDue);
+      node.chain(ChainName.DELTA).ifPresent(delta -> process.later(1, delta::alphaAdvanced));
     }
   }
 
-  /**
-   * Starts consensus for the next height. If an upgrade has removed the validator from the
-   * committee, this instead stores that the validator must never sign on this chain again.
-   */
   private void startHeight() {
-    if (voter.isEmpty() || left) {
-      return;
-    }
-    ChainHead head = head();
-    reportMembership();
-    if (node.identity().isIn(head.lastBeforeSplit()) && !node.identity().isIn(head.committee())) {
-      voter.get().handle(new EngineInput.StopAfter(head.split().orElseThrow()));
-    } else if (isGateOpen() && !head.concluded()) {
+    if (voter.isPresent() && isGateOpen()) {
       voter
           .get()
           .handle(
-              new EngineInput.StartHeight(head.nextHeight(), head.committee(), world.time.now()));
+              new EngineInput.StartHeight(
+                  head().nextHeight(), head().committee(), world.time.now()));
     }
-  }
-
-  /** Tells the engine which keys have left, and which may sign the next height. */
-  private void reportMembership() {
-    ChainHead leading = alpha.orElse(this).head();
-    Optional<ChangeProposal> scheduled = leading.state().governance().changes().scheduled();
-    if (scheduled.isPresent() || leading.committees().lastChange() > 0) {
-      SortedSet<PublicKey> joining = new TreeSet<>(leading.committee().keys());
-      scheduled
-          .flatMap(next -> next.change().incoming())
-          .map(Application::key)
-          .ifPresent(joining::add);
-      voter
-          .orElseThrow()
-          .handle(new EngineInput.Membership(head().committees().departed(), joining));
-    }
-  }
-
-  void marked(long lastHeight) {
-    left = true;
-    node.upgrade().left(name, lastHeight);
   }
 
   private boolean isGateOpen() {

@@ -14,6 +14,7 @@ import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Trigger;
 
 /**
  * Injects host faults into simulated nodes. A fault on a clustered validator strikes the machine
@@ -117,10 +118,7 @@ final class SimFaults implements Machines {
         case FLIPPED_BIT -> node.process().interrupt(this::flip);
         case RESTORED_DISK -> backUp();
         case LOST_DISK -> node.process().interrupt(this::erase);
-        case SIGNER_CUT -> {
-          fired("loses the signer's answers");
-          undo = node.remoteSigner().orElseThrow().cut(rule.id());
-        }
+        case SIGNER_CUT -> throw new IllegalStateException(fault.label() + " needs whole nodes");
         case DATABASE_RESTART -> inCluster(SimCluster::restartDatabase);
         case DATABASE_ROLLBACK -> inCluster(SimCluster::rollBack);
         case DATABASE_WRITE_ERROR ->
@@ -153,15 +151,13 @@ final class SimFaults implements Machines {
     }
 
     /**
-     * Ends the process. A trigger that names a signature or a step is obeyed exactly. Otherwise the
-     * crash waits for a disk operation, because a crash between two writes is the dangerous one.
+     * Ends the process. A trigger that names a signature is obeyed exactly. Otherwise the crash
+     * waits for a disk operation, because a crash between two writes is the dangerous one.
      */
     private void crash(Event.StopCause cause) {
       if (rule.arguments().flag("after-next-signature")) {
         crashAt(cause, FaultyDisk.Fault.CRASH_AFTER, this::syncsSignature);
-      } else if (rule.at()
-          .filter(at -> at.signs().isPresent() || at.step().isPresent())
-          .isPresent()) {
+      } else if (rule.at().flatMap(Trigger::signs).isPresent()) {
         kill(cause);
         return;
       } else {

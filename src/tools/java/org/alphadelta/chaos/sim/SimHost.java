@@ -12,7 +12,6 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.ChainHead;
 
 /** What the simulator provides to the behaviours of one Byzantine node. */
 record SimHost(World world, SimNode node) implements Host {
@@ -38,12 +37,7 @@ record SimHost(World world, SimNode node) implements Host {
 
   @Override
   public Optional<GenesisPair> genesis(PairName pair) {
-    return world.genesis.pair(pair);
-  }
-
-  @Override
-  public Optional<ChainHead> head(ChainName chain) {
-    return node.chain(chain).map(SimChain::head);
+    return Optional.of(world.genesis.pair()).filter(any -> pair == PairName.SOURCE);
   }
 
   @Override
@@ -53,13 +47,12 @@ record SimHost(World world, SimNode node) implements Host {
 
   @Override
   public List<String> peers(PairName pair) {
-    return node.connections(pair).stream().map(end -> end.peer.name()).toList();
+    return node.connections().stream().map(end -> end.peer.name()).toList();
   }
 
   @Override
   public void transmit(Transmission outgoing) {
-    node.connection(outgoing.pair(), outgoing.to())
-        .ifPresent(end -> world.links.transmit(end, outgoing));
+    node.connection(outgoing.to()).ifPresent(end -> world.links.transmit(end, outgoing));
   }
 
   @Override

@@ -13,7 +13,6 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
-import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 
 /** One simulated node's ledger for one chain. It applies the real block rules. */
@@ -57,9 +56,9 @@ final class SimLedger {
     return executor.held();
   }
 
-  /** Builds the next block, or returns empty if none can be built yet. */
-  Optional<Block> build(PublicKey self, List<SignedTransaction> candidates, long nowMillis) {
-    return executor.build(head, self, candidates, nowMillis) instanceof BuiltBlock.Built built
+  /** Builds an empty block, or returns empty if none can be built yet. */
+  Optional<Block> build(PublicKey self, long nowMillis) {
+    return executor.build(head, self, List.of(), nowMillis) instanceof BuiltBlock.Built built
         ? Optional.of(built.block())
         : Optional.empty();
   }

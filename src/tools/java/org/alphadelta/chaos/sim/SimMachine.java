@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
@@ -17,7 +16,6 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.disk.DiskFailure;
 
@@ -114,13 +112,12 @@ final class SimMachine {
 
   /**
    * Copies decided blocks up to height {@code served} to this machine's disk, as a non-signing
-   * machine does to keep up. Stops at the first height at which the validator is not in the
-   * committee.
+   * machine does to keep up.
    */
   void follow(ChainHome chain, long served) {
     ChainName of = chain.name();
-    long alphaHeight = stored(ChainName.of(of.pair(), ChainKind.ALPHA));
-    for (long height = stored(of) + 1; height <= served && isMember(of, height); height++) {
+    long alphaHeight = stored(ChainName.ALPHA);
+    for (long height = stored(of) + 1; height <= served; height++) {
       Optional<CertifiedBlock> block =
           world.block(of, height).filter(found -> ChainHome.anchor(found) <= alphaHeight);
       if (block.isEmpty()) {
@@ -129,10 +126,6 @@ final class SimMachine {
       StoredBlock.append(home.disk(), chain.blocksFile(), StoredBlock.of(block.get()));
       stores(of, height);
     }
-  }
-
-  private boolean isMember(ChainName of, long height) {
-    return world.committee(of, height).filter(all -> all.contains(node.key())).isPresent();
   }
 
   /**
@@ -194,17 +187,15 @@ final class SimMachine {
       askedAt = doubted.sinceMillis();
       heights.clear();
     }
-    PairName pair =
-        isMember(ChainName.ALPHA, stored(ChainName.ALPHA) + 1) ? PairName.SOURCE : PairName.TARGET;
+
     Map<ChainId, Position> watermarks = new LinkedHashMap<>();
     boolean passed = true;
     for (ChainHome chain : node.homes()) {
-      if (chain.name().pair() == pair) {
-        long safe = heights.computeIfAbsent(chain.name(), world::height) + 2;
-        passed &= stored(chain.name()) >= safe;
-        watermarks.put(chain.chain(), new Position(safe, Integer.MAX_VALUE, SigningStep.PRECOMMIT));
-      }
+
+      long safe = heights.computeIfAbsent(chain.name(), world::height) + 2;
+      passed &= stored(chain.name()) >= safe;
+      watermarks.put(chain.chain(), new Position(safe, Integer.MAX_VALUE, SigningStep.PRECOMMIT));
     }
-    return passed && !watermarks.isEmpty() ? Optional.of(watermarks) : Optional.empty();
+    return passed ? Optional.of(watermarks) : Optional.empty();
   }
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Interceptor;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
@@ -18,8 +17,6 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -35,18 +32,16 @@ final class SimNode {
 
   private final World world;
   private final Roster.Node identity;
+  private final Signer signer;
   private final SimProcess process;
   private final SimulatedHome home;
   private final WallClock clock;
-  private final SimUpgrade upgrade;
   private final Optional<SimCluster> cluster;
   private final Optional<SimSigner> remoteSigner;
   private final Map<ChainName, ChainHome> homes = new EnumMap<>(ChainName.class);
   private final Map<ChainName, SimChain> open = new EnumMap<>(ChainName.class);
-  private final Map<PairName, SortedMap<String, Links.End>> connections =
-      new EnumMap<>(PairName.class);
+  private final SortedMap<String, Links.End> connections = new TreeMap<>();
   private Optional<Interceptor> interceptor = Optional.empty();
-  private boolean admitted;
   private boolean damaged;
   private boolean gone;
 
@@ -57,9 +52,9 @@ final class SimNode {
     this.process = new SimProcess(world.time, this::failed);
     this.home = new SimulatedHome(draws);
     this.clock = new WallClock(world.time, draws);
-    this.upgrade = new SimUpgrade(world, this);
-    for (ChainName chain : ChainName.OF_ONE_UPGRADE) {
-      if (mayRun(chain)) {
+    this.signer = world.cache.signer(Roster.keysOf(world.roster.nameOf(identity.key())));
+    for (ChainName chain : List.of(ChainName.ALPHA, ChainName.DELTA)) {
+      if (chain == ChainName.ALPHA || world.scenario.network().deltaGate().isPresent()) {
         homes.put(chain, new ChainHome(this, chain, world.genesis.origin(chain).chain()));
       }
     }
@@ -73,22 +68,10 @@ final class SimNode {
             : Optional.empty();
   }
 
-  private boolean mayRun(ChainName chain) {
-    if (chain == ChainName.DELTA && world.scenario.network().deltaGate().isEmpty()) {
-      return false;
-    }
-    return world.scenario.joiners().stream()
-        .filter(joiner -> joiner.name().equals(name()))
-        .findFirst()
-        .map(joiner -> joiner.chain().pair() == chain.pair())
-        .orElseGet(() -> chain.pair() == PairName.SOURCE || isMember(PairName.TARGET));
-  }
-
   String name() {
     return identity.name();
   }
 
-  /** Returns the node's first key. */
   PublicKey key() {
     return identity.key();
   }
@@ -97,35 +80,16 @@ final class SimNode {
     return identity.keys().contains(key);
   }
 
-  Roster.Node identity() {
-    return identity;
-  }
-
-  /** Returns all keys that the node may come to use. It holds them from the start. */
-  ValidatorKeys keys() {
-    return new ValidatorKeys(
-        Roster.keysOf(world.roster.nameOf(key()), world.scenario).stream()
-            .map(world.cache::signer)
-            .toList());
-  }
-
   Signer signer() {
-    return world.cache.signer(world.genesis.key(world.roster.nameOf(key())));
+    return signer;
+  }
+
+  boolean isMember() {
+    return identity.isMember();
   }
 
   boolean isByzantine() {
     return identity.byzantine();
-  }
-
-  boolean isJoiner() {
-    return identity.part() == Roster.Part.JOINER;
-  }
-
-  /** Returns whether the node is, was or may become a validator of a pair. */
-  boolean isMember(PairName pair) {
-    return pair == PairName.SOURCE
-        ? identity.isMember() || identity.part() == Roster.Part.NEWCOMER
-        : world.genesis.pair(pair).filter(next -> identity.isIn(next.committee())).isPresent();
   }
 
   /** Returns whether the node has refused to continue, so that only its operator could help. */
@@ -141,10 +105,6 @@ final class SimNode {
     return clock;
   }
 
-  SimUpgrade upgrade() {
-    return upgrade;
-  }
-
   Optional<SimSigner> remoteSigner() {
     return remoteSigner;
   }
@@ -158,7 +118,7 @@ final class SimNode {
     return cluster.isPresent() ? cluster.get().home() : home;
   }
 
-  /** Returns the files of all chains that the node may come to run. */
+  /** Returns the files of all chains that the node runs. */
   Collection<ChainHome> homes() {
     return homes.values();
   }
@@ -178,20 +138,17 @@ final class SimNode {
     return open.values();
   }
 
-  boolean serves(PairName pair) {
-    return open.containsKey(ChainName.of(pair, ChainKind.ALPHA));
+  boolean serves() {
+    return open.containsKey(ChainName.ALPHA);
   }
 
   void interceptBy(Interceptor adversary) {
     interceptor = Optional.of(adversary);
   }
 
-  /** Starts the node for the first time. Later calls do nothing. */
+  /** Starts the node for the first time. */
   void admit() {
-    if (!admitted) {
-      admitted = true;
-      cluster.ifPresentOrElse(SimCluster::start, () -> restartAfter(0));
-    }
+    cluster.ifPresentOrElse(SimCluster::start, () -> restartAfter(0));
   }
 
   /** Starts the node after this time, unless a fault holds it down then. */
@@ -199,7 +156,7 @@ final class SimNode {
     world.time.after(
         millis,
         () -> {
-          if (admitted && cluster.isEmpty() && !gone && !process.runs() && !home.isHeld()) {
+          if (cluster.isEmpty() && !gone && !process.runs() && !home.isHeld()) {
             run();
           }
         });
@@ -209,24 +166,18 @@ final class SimNode {
   void run() {
     process.start();
     world.record(new Event.NodeStarted(name()));
-    process.execute(this::openDue);
+    process.execute(this::openChains);
     process.later(TICK_MILLIS, this::tick);
   }
 
-  /** Opens the chains whose time has come. */
-  void openDue() throws IOException {
+  private void openChains() throws IOException {
     for (ChainHome files : homes.values()) {
-      ChainName name = files.name();
-      if (!open.containsKey(name) && upgrade.prepare(name)) {
-        SimChain chain = new SimChain(world, this, files);
-        open.put(name, chain);
-        upgrade.opened(name);
-        if (name.kind() == ChainKind.ALPHA) {
-          world.links.dialAll(this, name.pair());
-        }
-        connections(name.pair()).forEach(chain::connected);
-        chain.start();
+      SimChain chain = new SimChain(world, this, files);
+      open.put(files.name(), chain);
+      if (files.name() == ChainName.ALPHA) {
+        world.links.dialAll(this);
       }
+      chain.start();
     }
   }
 
@@ -280,49 +231,39 @@ final class SimNode {
   void end(Event.StopCause cause, String detail) {
     process.end();
     open.clear();
-    for (PairName pair : List.of(PairName.SOURCE, PairName.TARGET)) {
-      List.copyOf(connections(pair)).forEach(world.links::close);
-    }
+    List.copyOf(connections()).forEach(world.links::close);
     world.record(new Event.NodeStopped(name(), cause, detail));
   }
 
-  /** Returns the open connections of a pair, sorted by peer. */
-  Collection<Links.End> connections(PairName pair) {
-    return ends(pair).values();
+  /** Returns the open connections, sorted by peer. */
+  Collection<Links.End> connections() {
+    return connections.values();
   }
 
-  Optional<Links.End> connection(PairName pair, String peer) {
-    return Optional.ofNullable(ends(pair).get(peer));
-  }
-
-  private SortedMap<String, Links.End> ends(PairName pair) {
-    return connections.computeIfAbsent(pair, any -> new TreeMap<>());
+  Optional<Links.End> connection(String peer) {
+    return Optional.ofNullable(connections.get(peer));
   }
 
   void add(Links.End end) {
-    ends(end.pair).put(end.peer.name(), end);
+    connections.put(end.peer.name(), end);
   }
 
   void connected(Links.End end) {
-    chainsOf(end.pair).forEach(chain -> chain.connected(end));
+    chains().forEach(chain -> chain.connected(end));
   }
 
   void remove(Links.End end) {
-    ends(end.pair).remove(end.peer.name());
-    process.later(0, () -> chainsOf(end.pair).forEach(chain -> chain.disconnected(end)));
-  }
-
-  private Stream<SimChain> chainsOf(PairName pair) {
-    return open.values().stream().filter(chain -> chain.name().pair() == pair);
+    connections.remove(end.peer.name());
+    process.later(0, () -> chains().forEach(chain -> chain.disconnected(end)));
   }
 
   /** Sends a message of the honest node, unless the connection has closed. */
-  void send(PairName pair, String to, PeerMessage message) {
-    Links.End end = ends(pair).get(to);
+  void send(String to, PeerMessage message) {
+    Links.End end = connections.get(to);
     if (end == null) {
       return;
     }
-    Transmission outgoing = new Transmission(name(), to, pair, message);
+    Transmission outgoing = new Transmission(name(), to, PairName.SOURCE, message);
     if (interceptor.isPresent()) {
       interceptor.get().sending(outgoing);
     } else {
@@ -349,17 +290,15 @@ final class SimNode {
   }
 
   private void route(Transmission incoming) {
-    Links.End from = ends(incoming.pair()).get(incoming.from());
+    Links.End from = connections.get(incoming.from());
     if (from == null) {
       return;
     }
     if (incoming.message() instanceof PeerMessage.OfChain message) {
-      SimChain chain = open.get(ChainName.of(from.pair, message.chain()));
+      SimChain chain = open.get(ChainName.of(PairName.SOURCE, message.chain()));
       if (chain != null) {
         chain.receive(from, message);
       }
-    } else if (incoming.message() instanceof PeerMessage.TransactionGossip gossip) {
-      chainsOf(from.pair).forEach(chain -> chain.gossiped(gossip.transactions()));
     }
   }
 }

@@ -5,20 +5,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.signer.SignerChannels;
@@ -29,23 +22,19 @@ import org.alphadelta.store.signing.FollowedCommittee;
 
 /**
  * A validator's remote signer: the real {@link ChainGuard} of each chain, on a machine of its own.
- * It serves every chain of the scenario without an approval.
+ * It is here for power cuts and for the seat, which whole nodes cannot simulate.
  */
 final class SimSigner {
   private final World world;
   private final SimNode node;
   private final SimulatedHome home;
   private final Map<ChainName, ChainGuard> guards = new EnumMap<>(ChainName.class);
-  private final Set<String> cuts = new HashSet<>();
   private final List<Connection> connections = new ArrayList<>();
-  private final Map<PublicKey, Signer> keys = new HashMap<>();
 
   SimSigner(World world, SimNode node) {
     this.world = world;
     this.node = node;
     this.home = new SimulatedHome(world.draws.of(node.name()).of("signer"));
-    Roster.keysOf(node.name(), world.scenario)
-        .forEach(key -> keys.put(key.publicKey(), world.cache.signer(key)));
   }
 
   SimulatedHome home() {
@@ -65,19 +54,6 @@ final class SimSigner {
   void die(Event.StopCause cause) {
     guards.clear();
     home.crash(cause == Event.StopCause.POWER_LOSS);
-    disconnect();
-  }
-
-  /** Loses all answers until the returned action closes the connections. */
-  Runnable cut(String rule) {
-    cuts.add(rule);
-    return () -> {
-      cuts.remove(rule);
-      disconnect();
-    };
-  }
-
-  private void disconnect() {
     connections.forEach(Connection::close);
     connections.clear();
   }
@@ -108,8 +84,8 @@ final class SimSigner {
     if (!(request instanceof SignerMessage.SignConsensus asked)) {
       return guard(chain).recall((SignerMessage.Recall) request);
     }
-    Signer key = Objects.requireNonNull(keys.get(asked.request().message().author()));
-    SignerMessage answer = guard(chain).sign(asked, key);
+
+    SignerMessage answer = guard(chain).sign(asked, node.signer());
     if (answer instanceof SignerMessage.Signed signed) {
       world.record(
           new Event.SignerSigned(node.name(), chain, asked.request().signed(signed.signature())));
@@ -156,12 +132,7 @@ final class SimSigner {
     private void serve(SignerMessage request) {
       try {
         SignerMessage answer = answer(chain, request);
-        transmit(
-            () -> {
-              if (cuts.isEmpty()) {
-                awaited.remove().complete(answer);
-              }
-            });
+        transmit(() -> awaited.remove().complete(answer));
       } catch (FaultyDisk.Crash crash) {
         die(home.takeCause().orElseThrow());
       } catch (IOException | RuntimeException bug) {

@@ -32,8 +32,7 @@ final class SimSync {
     this.chain = chain;
     this.announcedMillis = world.time.now();
     this.sync =
-        new BlockSync<>(
-            node::holds, end -> !end.peer.isMember(end.pair), end -> end, world.time.now());
+        new BlockSync<>(node::holds, end -> !end.peer.isMember(), end -> end, world.time.now());
   }
 
   void connected(Links.End end) {
@@ -46,7 +45,7 @@ final class SimSync {
   }
 
   private void send(Links.End to, PeerMessage message) {
-    node.send(to.pair, to.peer.name(), message);
+    node.send(to.peer.name(), message);
   }
 
   private PeerMessage status() {

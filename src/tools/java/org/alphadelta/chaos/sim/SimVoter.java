@@ -21,11 +21,11 @@ import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.signer.ChainChannel;
-import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -47,9 +47,7 @@ final class SimVoter {
   private final World world;
   private final SimNode node;
   private final SimChain chain;
-  private final PairName pair;
   private final Engine engine;
-  private final Optional<SignerChannels> link;
   private final Optional<ChainChannel> signer;
 
   /** The running timers, each with the time at which it is due. */
@@ -62,12 +60,13 @@ final class SimVoter {
     this.world = world;
     this.node = node;
     this.chain = chain;
-    this.pair = chain.name().pair();
-    this.link = node.remoteSigner().map(remote -> remote.link(chain.name()));
     this.signer =
-        link.map(
-            channels ->
-                channels.open(chain.head().origin(), new OpenStore(chain.ledger().store())));
+        node.remoteSigner()
+            .map(
+                remote ->
+                    remote
+                        .link(chain.name())
+                        .open(chain.head().origin(), new OpenStore(chain.ledger().store())));
     Runnable answered = node.process().waker(() -> handle(new EngineInput.AskSigner()));
     signer.ifPresent(channel -> channel.onAnswer(answered));
     this.engine =
@@ -77,13 +76,11 @@ final class SimVoter {
             new Engine.Storage(log, signState, signer.map(channel -> channel)),
             world.cache,
             world.cache::names,
-            Optional.of(node.keys()));
+            Optional.of(ValidatorKeys.of(node.signer())));
   }
 
-  /** Returns a peer with the key that it has in the committee of this height. */
   PeerIdentity identity(Links.End end) {
-    return new PeerIdentity(
-        end.peer.name(), Optional.of(end.peer.identity().keyIn(chain.head().committee())));
+    return new PeerIdentity(end.peer.name(), Optional.of(end.peer.key()));
   }
 
   /**
@@ -122,11 +119,6 @@ final class SimVoter {
     }
   }
 
-  /** Tells a remote signer that the validator has left the chain, unless it knows. */
-  void showDeparture() {
-    var unused = link.map(SignerChannels::showDepartures);
-  }
-
   private List<Effect> effectsOf(EngineInput input) {
     try {
       return engine.handle(input);
@@ -145,7 +137,7 @@ final class SimVoter {
   private void perform(Effect effect) {
     switch (effect) {
       case Effect.Broadcast e -> broadcast(e.message());
-      case Effect.Send e -> node.send(pair, e.to().name(), frame(e.message()));
+      case Effect.Send e -> node.send(e.to().name(), frame(e.message()));
       case Effect.RequestBody e -> sendTo(e.holder(), frame(e.message()));
       case Effect.Schedule e -> schedule(e.timeout(), e.millis());
       case Effect.BuildBlock e -> {
@@ -166,11 +158,11 @@ final class SimVoter {
         signer.ifPresent(channel -> channel.decided(e.certificate()));
         chain.decided(e);
       }
-      case Effect.Marked e -> chain.marked(e.height());
+      case Effect.Marked e -> throw new IllegalStateException("no validator leaves a chain here");
       case Effect.EvidenceFound e ->
           world.record(new Event.EvidenceRecorded(node.name(), chain.name(), e.evidence()));
       case Effect.PeerRefused e ->
-          node.connection(pair, e.peer().name())
+          node.connection(e.peer().name())
               .ifPresent(end -> world.links.refuse(end, e.reason().sentence()));
       case Effect.SigningRefused e -> {}
       case Effect.SafetyStop e ->
@@ -192,14 +184,14 @@ final class SimVoter {
       if (peer.key().equals(node.key())) {
         continue;
       }
-      if (!peer.isMember(pair)) {
+      if (!peer.isMember()) {
         if (peer.isByzantine()) {
-          node.send(pair, peer.name(), frame(withoutBlock(message)));
+          node.send(peer.name(), frame(withoutBlock(message)));
         }
-      } else if (node.isByzantine() || node.connection(pair, peer.name()).isPresent()) {
-        node.send(pair, peer.name(), frame);
+      } else if (node.isByzantine() || node.connection(peer.name()).isPresent()) {
+        node.send(peer.name(), frame);
       } else {
-        world.links.lose(new Transmission(node.name(), peer.name(), pair, frame));
+        world.links.lose(new Transmission(node.name(), peer.name(), PairName.SOURCE, frame));
       }
     }
   }
@@ -213,7 +205,7 @@ final class SimVoter {
   private void sendTo(PublicKey member, PeerMessage frame) {
     for (SimNode peer : world.nodes()) {
       if (peer.holds(member)) {
-        node.send(pair, peer.name(), frame);
+        node.send(peer.name(), frame);
       }
     }
   }
@@ -232,16 +224,14 @@ final class SimVoter {
             });
   }
 
-  /** Builds the requested block if it has a transaction, or if the wait for one is over. */
+  /** Builds the requested block once the wait for a transaction is over. */
   void gather() {
     gathering = gathering.filter(wanted -> wanted.height() == chain.head().nextHeight());
     if (gathering.isEmpty()) {
       return;
     }
     Effect.BuildBlock wanted = gathering.get();
-    if (!wanted.mayWait()
-        || world.time.now() >= chain.emptyBlockDueMillis()
-        || !chain.pool().candidates().isEmpty()) {
+    if (!wanted.mayWait() || world.time.now() >= chain.emptyBlockDueMillis()) {
       gathering = Optional.empty();
       node.process().later(chain.jitter("build", MAX_BUILD_MILLIS), () -> build(wanted));
     }
@@ -250,10 +240,10 @@ final class SimVoter {
   private void build(Effect.BuildBlock wanted) {
     long height = wanted.height();
     if (height == chain.head().nextHeight()) {
-      PublicKey self = node.identity().keyIn(chain.head().committee());
+
       chain
           .ledger()
-          .build(self, chain.pool().candidates(), node.clock().millis())
+          .build(node.key(), node.clock().millis())
           .map(b -> new EngineInput.ValueBuilt(height, wanted.round(), b.hash(), b.canonical()))
           .ifPresent(this::handle);
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.fault.HostFault;
@@ -14,7 +13,6 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.Labeled;
 
 /**
@@ -50,7 +48,6 @@ public final class Simulator {
         entry ->
             progressed |=
                 entry.event() instanceof Event.BlockStored
-                    || entry.event() instanceof Event.ChainLeft
                     || entry.event() instanceof Event.NodeStopped);
   }
 
@@ -74,16 +71,9 @@ public final class Simulator {
 
   private void start(Behaviors behaviors) {
     world.record(new Event.RunStarted(Mode.ENGINE, world.roster));
-    for (PairName pair : List.of(PairName.SOURCE, PairName.TARGET)) {
-      world
-          .genesis
-          .pair(pair)
-          .ifPresent(genesis -> world.record(new Event.GenesisCreated(pair, genesis)));
-    }
+    world.record(new Event.GenesisCreated(PairName.SOURCE, world.genesis.pair()));
     for (SimNode node : world.nodes()) {
-      if (!node.isJoiner()) {
-        node.admit();
-      }
+      node.admit();
       if (node.isByzantine()) {
         Adversary adversary =
             new Adversary(
@@ -94,7 +84,6 @@ public final class Simulator {
       }
     }
     world.time.after(0, world.plan::begin);
-    new SimClients(world).start();
   }
 
   private Event.EndCause loop() {
@@ -117,18 +106,13 @@ public final class Simulator {
     if (scenario.validators().size() > MAX_VALIDATORS) {
       refusals.add("the simulator runs at most " + MAX_VALIDATORS + " validators");
     }
-    scenario
-        .upgrade()
-        .flatMap(upgrade -> refusal(scenario.network().after(scenario.changes()), upgrade))
-        .ifPresent(refusals::add);
+    if (!scenario.joiners().isEmpty() || scenario.expect().sometimes().contains("transfer-final")) {
+      refusals.add("Joiners and transfers need whole nodes, and faults that those can have");
+    }
     for (Rule rule : scenario.rules()) {
       refusal(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
     }
-    if (scenario.changesCommittee()
-        && scenario.validators().stream()
-            .anyMatch(name -> SimCluster.isClustered(scenario, name))) {
-      refusals.add("the simulator cannot change a committee that has a clustered validator");
-    }
+
     for (String name : scenario.byzantine()) {
       if (scenario.network().hasSigner(name)) {
         refusals.add(
@@ -141,27 +125,13 @@ public final class Simulator {
     return refusals;
   }
 
-  private static Optional<String> refusal(Scenario.Network network, Scenario.Upgrade upgrade) {
-    long earliest = SimGenesis.earliestActivation(network);
-    if (network.deltaGate().isEmpty()) {
-      return Optional.of("an upgrade needs Delta; set network.delta-starts-at to a height");
-    }
-    if (upgrade.yes().stream().noneMatch(network.governors()::contains)) {
-      return Optional.of(
-          "the Yes voters form the new committee, so one of them must be a governor");
-    }
-    return upgrade.activationHeight() < earliest
-        ? Optional.of("the vote and the notice need an activation height of at least " + earliest)
-        : Optional.empty();
-  }
-
   private static Optional<String> refusal(Scenario scenario, Rule rule) {
-    if (rule.at().flatMap(Trigger::step).equals(Optional.of(UpgradeStep.ANNOUNCED))) {
-      return Optional.of(
-          "no simulated preflight fails, so no node reaches the step announced; use preflighted");
-    }
+
     Optional<HostFault> fault = Labeled.of(HostFault.class, rule.does());
     String node = rule.node().orElse("");
+    if (fault.filter(kind -> !kind.entry().runsOn().contains(Mode.ENGINE)).isPresent()) {
+      return Optional.of("this fault needs whole nodes");
+    }
     if (fault.filter(HostFault::needsSigner).isPresent() && !scenario.network().hasSigner(node)) {
       return Optional.of(
           "this fault needs a remote signer; add " + node + " to network.remote-signers");

@@ -19,10 +19,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
 
 /** Everything that the nodes of one simulated run share. */
 final class World {
@@ -39,12 +36,8 @@ final class World {
   final Roster roster;
   final FaultPlan plan;
   final Links links;
-  final SimOperators operators;
   private final Map<String, SimNode> nodes = new LinkedHashMap<>();
-  private final Map<ChainName, List<Final>> finals = new EnumMap<>(ChainName.class);
-
-  /** A block that some node has stored, and the committee of the next height. */
-  private record Final(CertifiedBlock block, Committee next) {}
+  private final Map<ChainName, List<CertifiedBlock>> finals = new EnumMap<>(ChainName.class);
 
   World(Scenario scenario, RunHistory history, Simulator.Options options) {
     this.scenario = scenario;
@@ -52,9 +45,9 @@ final class World {
     this.cache = options.cache();
     this.engines = options.engines();
     this.draws = new Draws(scenario.seed()).of("simulator");
-    this.genesis = new SimGenesis(scenario);
+    this.genesis = new SimGenesis(scenario.network());
     this.roster = roster(scenario);
-    this.operators = new SimOperators(this);
+
     this.plan = new FaultPlan(scenario, time, history, new SimFaults(this));
     this.links = new Links(this);
     history.timeBy(time);
@@ -65,18 +58,16 @@ final class World {
     Map<String, Roster.Part> parts = new LinkedHashMap<>();
     scenario.network().governors().forEach(name -> parts.put(name, Roster.Part.GOVERNOR));
     scenario.network().validators().forEach(name -> parts.put(name, Roster.Part.VALIDATOR));
-    scenario.validators().forEach(name -> parts.putIfAbsent(name, Roster.Part.NEWCOMER));
-    scenario.joiners().forEach(joiner -> parts.put(joiner.name(), Roster.Part.JOINER));
+
     scenario.byzantine().forEach(name -> parts.putIfAbsent(name, Roster.Part.OUTSIDER));
     List<Roster.Node> all = new ArrayList<>();
     parts.forEach(
         (name, part) -> {
-          List<PublicKey> keys =
-              Roster.keysOf(name, scenario).stream().map(KeyPair::publicKey).toList();
-          all.add(new Roster.Node(name, part, keys, scenario.byzantine().contains(name)));
+          PublicKey key = Roster.keysOf(name).publicKey();
+          all.add(new Roster.Node(name, part, key, scenario.byzantine().contains(name)));
           if (scenario.rulesOf(name).stream()
               .anyMatch(rule -> rule.does().equals(Adversary.TWIN))) {
-            all.add(new Roster.Node(name + Adversary.TWIN_SUFFIX, part, keys, true));
+            all.add(new Roster.Node(name + Adversary.TWIN_SUFFIX, part, key, true));
           }
         });
     return new Roster(all);
@@ -109,24 +100,10 @@ final class World {
     return Timeouts.STANDARD.withBlockInterval(least, emptyBlockMillis(chain));
   }
 
-  /**
-   * Notes that a node has stored a block, and prompts the operators and joiners that wait for it.
-   */
-  void stored(ChainName chain, CertifiedBlock block, ChainHead head) {
+  /** Notes that a node has stored a block. */
+  void stored(ChainName chain, CertifiedBlock block) {
     if (block.block().height() == height(chain) + 1) {
-      finals(chain).add(new Final(block, head.committee()));
-      if (chain == ChainName.ALPHA) {
-        operators.advance(head);
-      }
-      admitJoiners(chain);
-    }
-  }
-
-  void admitJoiners(ChainName chain) {
-    for (Scenario.Joiner joiner : scenario.joiners()) {
-      if (joiner.chain() == chain && joiner.height() <= height(chain)) {
-        node(joiner.name()).admit();
-      }
+      finals(chain).add(block);
     }
   }
 
@@ -138,21 +115,10 @@ final class World {
   Optional<CertifiedBlock> block(ChainName chain, long height) {
     return height > height(chain)
         ? Optional.empty()
-        : Optional.of(finals(chain).get((int) height - 1).block());
+        : Optional.of(finals(chain).get((int) height - 1));
   }
 
-  /** Returns the committee of a height, or empty if no node has stored the block before it. */
-  Optional<Committee> committee(ChainName chain, long height) {
-    if (height > height(chain) + 1) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        height == 1
-            ? genesis.origin(chain).founders()
-            : finals(chain).get((int) height - 2).next());
-  }
-
-  private List<Final> finals(ChainName chain) {
+  private List<CertifiedBlock> finals(ChainName chain) {
     return finals.computeIfAbsent(chain, any -> new ArrayList<>());
   }
 }

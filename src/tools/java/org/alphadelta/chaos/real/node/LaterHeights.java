@@ -4,6 +4,7 @@ import java.util.Map;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
@@ -15,22 +16,15 @@ import org.alphadelta.chaos.scenario.Window;
  */
 record LaterHeights(Map<ChainName, Long> before) {
   Scenario of(Scenario scenario) {
-    Scenario.End end = scenario.end();
-    return new Scenario(
-        scenario.name(),
-        scenario.about(),
-        scenario.seed(),
-        scenario.network(),
-        scenario.transfersPerSecond(),
-        scenario.rules().stream().map(this::of).toList(),
-        scenario.changes(),
-        scenario.upgrade(),
-        scenario.joiners(),
-        scenario
-            .calm()
-            .map(calm -> new Scenario.Calm(of(ChainName.ALPHA, calm.height()), calm.atLatest())),
-        new Scenario.End(of(ChainName.ALPHA, end.height()), end.heightAfterUpgrade(), end.atMost()),
-        scenario.expect());
+    return ScenarioDraft.of(
+        scenario,
+        d -> {
+          d.rules = d.rules.stream().map(this::of).toList();
+          d.calm =
+              d.calm.map(
+                  calm -> new Scenario.Calm(of(ChainName.ALPHA, calm.height()), calm.atLatest()));
+          d.end = d.end.at(of(ChainName.ALPHA, d.end.height()));
+        });
   }
 
   private Rule of(Rule rule) {

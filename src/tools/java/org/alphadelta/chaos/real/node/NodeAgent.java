@@ -20,6 +20,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.EventLine;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.OperatorError;
@@ -86,22 +87,7 @@ public final class NodeAgent implements AutoCloseable {
 
   /** Leaves out the expectations, which may name properties that the node does not know. */
   private static String text(Scenario all) {
-    return ScenarioWriter.write(
-        new Scenario(
-            all.name(),
-            all.about(),
-            all.seed(),
-            all.network(),
-            all.transfersPerSecond(),
-            all.rules(),
-            all.changes(),
-            all.upgrade(),
-            all.joiners(),
-            all.calm(),
-            all.end(),
-            Scenario.Expectations.NONE,
-            all.deployment(),
-            all.life()));
+    return ScenarioWriter.write(ScenarioDraft.of(all, d -> d.expect = Scenario.Expectations.NONE));
   }
 
   /**

@@ -1,0 +1,132 @@
+package org.alphadelta.chaos.search;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.RunHistory;
+import org.alphadelta.chaos.real.Narrator;
+import org.alphadelta.chaos.real.RealRun;
+import org.alphadelta.chaos.real.Scene;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.sim.VerificationCache;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.Sandbox;
+
+/**
+ * A life in which other proposals compete with the changes. The operations of a life never overlap,
+ * so this narrator types the rival commands.
+ */
+final class RivalProposals implements Narrator, Function<Path, String> {
+  private static final String LIFE =
+      """
+      network.parameters { voting-period = 30, notice = 10 }
+      life = [
+        { does = role, node = v4, role = public }
+        { does = rotate, node = v4 }
+        { does = join, node = j1 }
+        { does = role, node = v4, role = governor }
+        { does = wait, blocks = 40 }
+        { does = add, node = v5, early = true }
+      ]
+      byzantine.v4 = [{ does = departed-key, during = 3 }]
+      faults = [
+        # Delta misses the rotation, j1 gets its first blocks from v4, and v5 cannot confirm.
+        { does = drop, chain = delta, at { change = 2, offset = -5 }, for = 4s }
+        { does = drop, from = [v1, v2, v3], to = j1, kind = blocks, during = 3, for = 15s }
+        { does = partition, sides = [[v5]], during = "4-5" }
+      ]
+      """;
+  private static final List<String> GOVERNORS = List.of("v1", "v2", "v3");
+
+  private int number;
+  private String rival = "";
+
+  /** Runs the life on whole simulated nodes, with these classes in place of the real ones. */
+  static Result run(List<Path> edited, Path directory) {
+    return Json.read(Sandbox.with(edited).run(1, RivalProposals.class, directory), Result.class);
+  }
+
+  @Override
+  public String apply(Path directory) {
+    ChaosCatalog catalog = ChaosCatalog.builtIn();
+    Scenario life = ScenarioReader.read("rivals", LIFE, catalog.names());
+    Checker checker = new Checker(life, new VerificationCache(true), List.of());
+    RunHistory history = new RunHistory();
+    history.subscribe(checker);
+    RealRun.run(
+        life,
+        history,
+        new RealRun.Options(directory, List.of(), checker::violated, line -> {}, this));
+    return Json.tree(checker.result()).toString();
+  }
+
+  @Override
+  public void before(Operation operation, Scene scene) {
+    switch (++number) {
+      case 1, 2 -> rival = propose(scene, "role", scene.node("v3").address(), "public");
+      case 4 -> approveUpgrade(scene);
+      case 5 -> electAbsentNewcomer(scene);
+      default -> {}
+    }
+  }
+
+  /** Votes on the rival that the first change has lapsed. A correct node refuses that. */
+  @Override
+  public void after(Operation operation, Scene scene) {
+    if (number == 1) {
+      vote(scene, "v3", rival);
+    }
+  }
+
+  private static String propose(Scene scene, Object... change) {
+    return scene
+        .terminal()
+        .adn("validator propose %s --home %s", List.of(change), scene.node("v2").home())
+        .findPath("change_id")
+        .asText();
+  }
+
+  private static Terminal.Outcome vote(Scene scene, String node, String id) {
+    return scene
+        .terminal()
+        .type("proposal vote %s yes --force --yes --home %s", id, scene.node(node).home());
+  }
+
+  private static void approve(Scene scene, String id) {
+    for (String node : GOVERNORS) {
+      scene.await(
+          "the vote of " + node,
+          () -> Optional.of(vote(scene, node, id)).filter(typed -> typed.exitCode() == 0));
+    }
+  }
+
+  private static void approveUpgrade(Scene scene) {
+    Path home = scene.node("v2").home();
+    Path genesis = home.resolveSibling("rival-genesis");
+    Path terms = genesis.resolve("upgrade.terms");
+    Terminal terminal = scene.terminal();
+    terminal.adn(
+        "genesis create --from %s --out %s --network devnet --inherit-accounts", home, genesis);
+    terminal.adn(
+        "proposal draft %s --params %s --activation-height %s --home %s",
+        terms, genesis, scene.height(ChainName.ALPHA) + 50, home);
+    approve(
+        scene,
+        terminal.adn("proposal submit %s --home %s", terms, home).findPath("proposal_id").asText());
+  }
+
+  private static void electAbsentNewcomer(Scene scene) {
+    Path home = scene.node("v5").home();
+    Path application = home.resolveSibling("early-application.json");
+    scene.terminal().adn("validator apply --name v5 --out %s --home %s", application, home);
+    approve(scene, propose(scene, "add", application, "--role", "public"));
+  }
+}
