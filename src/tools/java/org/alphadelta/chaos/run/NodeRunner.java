@@ -22,29 +22,24 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
 
 /**
- * Runs the scenarios of a search on whole nodes, each in the {@linkplain RunDirectory#next next}
- * directory of a series. A simulated run leaves no files, because its seed repeats it. A real run
- * loses only its homes, and only if it violates nothing.
+ * Runs the scenarios of a search on whole nodes. A simulated run leaves no files, because its seed
+ * repeats it. A real run stays in the {@linkplain RunDirectory#next next} directory of a series,
+ * without its homes if it violates nothing.
  */
 record NodeRunner(ChaosCatalog catalog, Mode mode, Path series, Consumer<String> notes)
     implements Runner {
+  /** LevelDB syncs for real when it opens, which takes a tenth of a life's time on a disk. */
+  private static final Path MEMORY = Path.of("/dev/shm");
+
+  private static final long SCRATCH_BYTES = 2L << 30;
+
   @Override
   public Result run(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled) {
-    RunDirectory directory = RunDirectory.next(series);
     try {
-      RunDirectory.create(directory.path());
       if (mode == Mode.SIM) {
-        // If the simulator itself fails, this file remains.
-        Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
-        Result result =
-            SimulatedRun.run(
-                new ScenarioRunner(catalog, reader, cancelled, line -> {}),
-                scenario,
-                directory,
-                false);
-        Directories.delete(directory.path());
-        return result;
+        return simulate(scenario, reader, cancelled);
       }
+      RunDirectory directory = RunDirectory.create(RunDirectory.next(series).path());
       notes.accept(
           directory.path() + ": " + scenario.life().stream().map(Operation::describe).toList());
       // The scenario's own limit does not count the time in which nodes start.
@@ -58,10 +53,27 @@ record NodeRunner(ChaosCatalog catalog, Mode mode, Path series, Consumer<String>
       }
       return result;
     } catch (OperatorError | IllegalStateException e) {
-      notes.accept(directory.scenario() + " could not run: " + e.getMessage());
+      notes.accept("Seed " + scenario.seed() + " could not run: " + e.getMessage());
       return new Result(Verdict.UNKNOWN, String.valueOf(e.getMessage()), List.of(), List.of());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private Result simulate(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled)
+      throws IOException {
+    Path scratch =
+        Files.isWritable(MEMORY) && MEMORY.toFile().getUsableSpace() > SCRATCH_BYTES
+            ? Files.createTempDirectory(MEMORY, "adn-chaos")
+            : Files.createTempDirectory("adn-chaos");
+    try {
+      return SimulatedRun.run(
+          new ScenarioRunner(catalog, reader, cancelled, line -> {}),
+          scenario,
+          new RunDirectory(scratch),
+          false);
+    } finally {
+      Directories.delete(scratch);
     }
   }
 

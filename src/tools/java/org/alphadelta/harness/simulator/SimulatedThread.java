@@ -30,6 +30,7 @@ final class SimulatedThread {
 
   private static final long MAX_SLOW_WAKE_NANOS = 20_000_000;
   private static final long REAL_LOCK_SECONDS = 30;
+  private static final long RELEASE_NANOS = 1_000_000_000;
 
   /**
    * Prints where each step ends. The first difference between two such traces shows why a seed does
@@ -176,12 +177,15 @@ final class SimulatedThread {
    */
   private boolean needsARealThread() {
     Object blocker = LockSupport.getBlocker(thread);
-    if (blocker != null
-        && blocker.getClass().getName().endsWith("ReentrantLock$NonfairSync")
-        && !(invoke(LOCK_OWNER, blocker) instanceof Thread owner
-            && owner.getContextClassLoader() == SimulatedThread.class.getClassLoader())) {
-      for (long end = System.nanoTime() + 1_000_000_000;
-          wokenFromOutside.isEmpty() && System.nanoTime() < end; ) {
+    if (blocker != null && blocker.getClass().getName().endsWith("ReentrantLock$NonfairSync")) {
+      Thread owner = (Thread) invoke(LOCK_OWNER, blocker);
+      if (owner != null
+          && (!owner.isVirtual() || owner.getContextClassLoader() != getClass().getClassLoader())) {
+        return true;
+      }
+      // A lock without an owner has just been released, most likely by a real thread.
+      long end = System.nanoTime() + RELEASE_NANOS;
+      while (owner == null && wokenFromOutside.isEmpty() && System.nanoTime() - end < 0) {
         Thread.yield();
       }
     }

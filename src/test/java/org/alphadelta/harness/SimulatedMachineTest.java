@@ -1,0 +1,116 @@
+package org.alphadelta.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ProcessLocal;
+import org.alphadelta.harness.simulator.SimulatedProcess;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The promises of the simulated machine, with a small program in place of a node. */
+@Simulated
+@Tag("slow")
+class SimulatedMachineTest {
+  private static final int PORT = 20_000;
+  private static final ProcessLocal<AtomicInteger> STARTS = new ProcessLocal<>(AtomicInteger::new);
+
+  @TempDir Path home;
+
+  /** Holds a static lock, the home's lock and a port, and prints a line each minute. */
+  public static synchronized void main(String[] arguments) throws Exception {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("hook")));
+    try (HomeLock lock = HomeLock.require(new HomeLayout(Path.of(arguments[0])));
+        ServerSocket port = new ServerSocket(PORT, 0, InetAddress.getLoopbackAddress())) {
+      System.out.println("start " + STARTS.get().incrementAndGet());
+      while (true) {
+        Thread.sleep(Duration.ofMinutes(1));
+        System.out.println("tick");
+      }
+    } finally {
+      System.out.println("finally");
+    }
+  }
+
+  private SimulatedProcess launch() {
+    return (SimulatedProcess)
+        Launch.start(
+            List.of("java", getClass().getName(), home.toString()), Map.of(), home.resolve("log"));
+  }
+
+  private SimulatedProcess start() throws InterruptedException {
+    SimulatedProcess process = launch();
+    Thread.sleep(Duration.ofSeconds(1));
+    return process;
+  }
+
+  private List<String> log() throws IOException {
+    return Files.readAllLines(home.resolve("log"));
+  }
+
+  @Test
+  void aKillRunsNoCodeAndLeavesNothingToTheSuccessor() throws Exception {
+    Process first = start();
+    Socket client = new Socket(InetAddress.getLoopbackAddress(), PORT);
+    assertThat(first.destroyForcibly().waitFor()).isEqualTo(137);
+    assertThat(client.getInputStream().read()).isEqualTo(-1);
+    assertThat(start().isAlive()).isTrue();
+    assertThat(log()).containsExactly("start 1", "start 1");
+  }
+
+  @Test
+  void aSecondProcessFindsTheHomeLocked() throws Exception {
+    long holder = start().pid();
+    assertThat(start().exitValue()).isEqualTo(ExitCode.FAILURE);
+    assertThat(log()).anyMatch(line -> line.contains("process " + holder));
+  }
+
+  @Test
+  void aPausePostponesTimersAndSigtermRunsTheHooks() throws Exception {
+    SimulatedProcess process = start();
+    process.pause(true);
+    Thread.sleep(Duration.ofHours(1));
+    process.pause(false);
+    Thread.sleep(Duration.ofSeconds(1));
+    process.destroy();
+    assertThat(process.waitFor()).isEqualTo(143);
+    assertThat(log()).containsExactly("start 1", "tick", "hook");
+  }
+
+  @Test
+  void aProcessCanDieInsideASync() throws Exception {
+    SimulatedProcess process = launch();
+    process.onSync(file -> process.destroyForcibly());
+    process.waitFor();
+    assertThat(home.resolve("lock")).hasContent(String.valueOf(process.pid()));
+    assertThat(log()).isEmpty();
+  }
+
+  @Test
+  void aTimeoutTakesVirtualTimeAndIsNoInterrupt() throws Exception {
+    Instant before = Instant.now();
+    assertThat(new CountDownLatch(1).await(1, TimeUnit.HOURS)).isFalse();
+    assertThat(Duration.between(before, Instant.now())).hasHours(1);
+    assertThat(Thread.interrupted()).isFalse();
+    Thread.ofPlatform().start(Thread.currentThread()::interrupt);
+    assertThatThrownBy(() -> new CountDownLatch(1).await(1, TimeUnit.HOURS))
+        .isInstanceOf(InterruptedException.class);
+  }
+}
