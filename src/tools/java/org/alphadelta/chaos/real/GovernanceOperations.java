@@ -208,6 +208,12 @@ final class GovernanceOperations {
     String id = terms.id(sent.chain(), sent.sender(), sent.sequence()).hex();
     activation = terms.activationHeight();
     narrator.submitted(upgrade, Hash.ofHex(id), activation, new Scene(run, crew, clients));
+    if (upgrade.arguments().flag("preflight")) {
+      yes.forEach(
+          node ->
+              crew.insist(
+                  "the preflight of " + node, () -> crew.type(node, "upgrade preflight %s", id)));
+    }
     List<String> voters = new ArrayList<>(voted.signing());
     Collections.shuffle(voters, new Random(run.scenario().seed()));
     for (String node : voters) {

@@ -50,6 +50,7 @@ public record ScenarioSource(String name, String text) {
           "sentries",
           "payments",
           "runbooks",
+          "to-mainnet",
           "mission",
           "changing-validators",
           "whole-life");

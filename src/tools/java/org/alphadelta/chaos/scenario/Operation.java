@@ -164,6 +164,10 @@ public record Operation(Kind kind, Arguments arguments) {
                 "Whether the new chains inherit the accounts (the default) or list their own.")
             .oneOf(List.of("inherited", "listed")),
         Parameter.optional(
+            "preflight",
+            Type.FLAG,
+            "Each Yes voter must pass 'adn upgrade preflight' before it votes."),
+        Parameter.optional(
             "promoted",
             Type.NODES,
             "The public validators that become governors of the new chains."),
