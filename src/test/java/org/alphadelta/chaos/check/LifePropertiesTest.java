@@ -157,8 +157,8 @@ class LifePropertiesTest {
   }
 
   /** Gives v4 ten credits before the split and ten after it. The split is reported last. */
-  static HandMadeRun upgraded() {
-    HandMadeRun life = life(new Operation(Operation.Kind.UPGRADE, Arguments.NONE));
+  static HandMadeRun upgraded(String... liars) {
+    HandMadeRun life = life(new Operation(Operation.Kind.UPGRADE, Arguments.NONE), liars);
     ProposalTerms terms =
         Records.with(
             Pairs.terms(HandMadeRun.SOURCE, life.inheriting(), 18), "readinessRequired", false);
@@ -251,5 +251,65 @@ class LifePropertiesTest {
       run.add(new Event.NodeStopped("v1", Event.StopCause.KILLED, ""));
     }
     assertThat(run.verdict("final-is-kept")).isEqualTo(Verdict.VALID);
+  }
+
+  /** v4 lies, and is the whole committee of the old chains. j has stayed there. */
+  private static HandMadeRun leftToALiar(Operation next) {
+    HandMadeRun life = upgraded("v4");
+    life.living(
+        new Operation(
+            Operation.Kind.UPGRADE, Arguments.NONE.with("no", new Arguments.Words(List.of("v4")))),
+        next);
+    life.add(new Event.OperationEnded(1, Optional.empty()));
+    life.add(new Event.OperationStarted(2));
+    return life;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"j, 10, false", "j, 1, true", "v1, 10, true"})
+  void liarsOnOldChainsExcuseOnlyASafetyStopThere(String node, int exitCode, boolean blamed) {
+    HandMadeRun life = leftToALiar(Operation.of(Operation.Kind.BACKUP, "v1"));
+    life.add(
+        new Event.NodeStopped(
+            node, Event.StopCause.CRASHED, "exit code " + exitCode + ": invalid block"));
+    assertThat(life.violated().contains("no-crash")).isEqualTo(blamed);
+  }
+
+  @Test
+  void liarsOnOldChainsExcuseNoRunbookOnTheNewOnes() {
+    HandMadeRun life = leftToALiar(Operation.of(Operation.Kind.LOSE_DISK, "v1"));
+    life.add(new Event.OperationEnded(2, Optional.of("refused")));
+    assertThat(life.verdict(OPERATIONS)).isEqualTo(Verdict.INVALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LOSE_DISK, UNKNOWN", "MOVE, INVALID", "FOLLOW, INVALID"})
+  void aRunbookMayBeRefusedOnlyIfNobodyHasTheChains(Operation.Kind kind, Verdict verdict) {
+    Arguments.Words last = new Arguments.Words(List.of("v4"));
+    run.living(
+        new Operation(
+            Operation.Kind.UPGRADE, Arguments.NONE.with("absent", last).with("kept", last)),
+        Operation.of(kind, "v4"));
+    run.add(new Event.OperationEnded(2, Optional.of("refused")));
+    assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v1, chain-stalled, 45, INVALID",
+    "v1, evidence-found, 45, INVALID",
+    "v1, chain-stalled, 35, VALID",
+    "v1, margin-lost, 45, VALID",
+    "j, chain-stalled, 45, NOT_CHECKED"
+  })
+  void criticalConditionsMustEndOnChainsWithAnHonestQuorum(
+      String node, String code, int seconds, Verdict verdict) {
+    HandMadeRun life = leftToALiar(Operation.of(Operation.Kind.STOP, "v4"));
+    life.add(new Event.CalmStarted());
+    for (int i = 0; i < 2 * seconds; i++) {
+      life.pass(1_000);
+      life.add(new Event.HealthReported(node, i == seconds ? List.of() : List.of(code)));
+    }
+    assertThat(life.verdict("no-false-alarm")).isEqualTo(verdict);
   }
 }

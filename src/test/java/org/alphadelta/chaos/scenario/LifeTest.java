@@ -54,6 +54,8 @@ class LifeTest {
       life = [{ does = rotat, node = v1 }] | Did you mean 'rotate'?
       life = [{ does = rotate }] | 'rotate' needs 'node'
       life = [{ does = activate }] | Nothing is proposed
+          life = [{ does = upgrade, no = [v4] }, { does = follow, node = v4 }] | Name it under 'kept'
+          life = [{ does = hijack, node = v1 }] | has no remote signer
       life = [{ does = leave, node = v1 }, { does = rotate, node = v1 }] | v1 is not a validator at this point
       life = [{ does = upgrade, target = mainnet }, { does = upgrade }] | No upgrade leads from mainnet
       life = [{ does = upgrade, no = [v1, v2] }, { does = upgrade }] | none after a rejected one
@@ -88,5 +90,20 @@ class LifeTest {
         .isInstanceOfSatisfying(
             OperatorError.class,
             error -> assertThat(error.lines()).singleElement().asString().contains(advice));
+  }
+
+  @Test
+  void sentriesStayAndFollowWithTheirValidator() {
+    Scenario life =
+        read(
+            """
+            network { relays = false, sentries.v4 = [s1] }
+            life = [{ does = upgrade, absent = [v4], kept = [v4] }, { does = follow, node = v4 }]
+            """);
+    assertThat(life.stageAfter(1).stayers()).containsExactly("v4");
+    assertThat(life.stageAfter(1).signing()).containsExactly("v1", "v2", "v3");
+    assertThat(life.stageAfter(1).place("s1")).isEqualTo(PairName.SOURCE);
+    assertThat(life.stageAfter(2).signing()).contains("v4");
+    assertThat(life.stageAfter(2).place("s1")).isEqualTo(PairName.TARGET);
   }
 }

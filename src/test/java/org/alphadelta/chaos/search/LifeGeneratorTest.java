@@ -7,8 +7,6 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
-import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.junit.jupiter.api.Tag;
@@ -37,11 +35,7 @@ class LifeGeneratorTest {
       String text = ScenarioWriter.write(life);
       assertThat(read(text)).as(text).isEqualTo(life).isEqualTo(LifeGenerator.draw(names, seed));
       assertThat(Tolerance.holds(life)).as(text).isTrue();
-      assertThat(life.life()).hasSizeBetween(5, 8);
-      assertThat(life.life().getLast().kind()).isEqualTo(Operation.Kind.JOIN);
-      if (life.life().getFirst().kind() == Operation.Kind.ROTATE) {
-        assertThat(life.rules()).map(Rule::does).contains(Rule.RETIRED_KEYS);
-      }
+      assertThat(life.stageAfter(life.life().size()).hasQuorum()).isTrue();
       assertThat(life.faults()).allMatch(fault -> fault.duration().isPresent());
     }
   }
@@ -57,11 +51,13 @@ class LifeGeneratorTest {
       true  | {does=remove, node=v4}    | byzantine.v4=[{does=mute}]
       true  | {does=upgrade, no=v1}     | seed=1
       false | {does=upgrade, no=v1}     | byzantine.v4=[{does=mute}]
-      false | {does=upgrade, no=v4}     | byzantine.v4=[{does=mute}]
+      true  | {does=upgrade, no=v4}     | byzantine.v4=[{does=mute}]
       true  | {does=lose-disk, node=v1} | seed=1
-      false | {does=lose-disk, node=v1} | network.governors=3
+      false | {does=lose-disk, node=v1} | network.governors=1
       true  | {does=lose-disk, node=v1} | network {governors=3, remote-signers=v1}
-      false | {does=propose, no=v1}, {does=stop, node=v2} | seed=1
+      false | {does=lose-disk, node=v1} | byzantine.v4=[{does=mute}]
+          false | {does=lose-disk, node=v1} | network {governors=2, pruned=[v2]}
+          true  | {does=propose, no=v1}, {does=stop, node=v2}, {does=activate}, {does=start, node=v2} | seed=1
       """)
   void countsStoppedAndLyingValidatorsAgainstEveryQuorum(boolean holds, String life, String rest) {
     assertThat(Tolerance.holds(read("life=[" + life + "], " + rest))).isEqualTo(holds);

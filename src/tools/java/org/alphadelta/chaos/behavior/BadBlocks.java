@@ -1,9 +1,13 @@
 package org.alphadelta.chaos.behavior;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.wire.PeerMessage;
 
 /** Proposes a block that honest validators must not prevote, and votes for it. */
 abstract class BadBlocks extends BuiltIn {
@@ -20,6 +24,9 @@ abstract class BadBlocks extends BuiltIn {
 
   @Override
   public final void sending(Message message, Context context) {
+    if (message.content() instanceof PeerMessage.BlocksResponse response && message.hasChain()) {
+      certify(response, message, context);
+    }
     Optional<Block> bad = message.block().map(block -> spoil(block, context));
     if (bad.isPresent()) {
       int round = message.proposal().orElseThrow().round();
@@ -30,6 +37,25 @@ abstract class BadBlocks extends BuiltIn {
         .vote()
         .filter(vote -> spoiled.has(message.chain(), vote.height(), vote.round()))
         .ifPresent(vote -> message.drop());
+  }
+
+  /**
+   * A validator that is the whole committee needs no prevotes, and serves the bad block as final.
+   */
+  private void certify(PeerMessage.BlocksResponse response, Message message, Context context) {
+    Forger forger = message.chain().forger();
+    List<PublicKey> alone = List.of(forger.key());
+    if (message.chain().committee().keys().equals(alone)) {
+      response.decode().toOptional().stream()
+          .flatMap(List::stream)
+          .findFirst()
+          .map(first -> spoil(first.block(), context))
+          .map(bad -> new CertifiedBlock(bad, forger.forgedCommit(bad.header(), alone)))
+          .ifPresent(
+              bad ->
+                  message.replace(
+                      new PeerMessage.BlocksResponse(response.chain(), List.of(bad.canonical()))));
+    }
   }
 
   static final class InvalidBlock extends BadBlocks {

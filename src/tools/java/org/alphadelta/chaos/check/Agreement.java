@@ -43,7 +43,9 @@ final class Agreement extends NamedProperty.GapTolerant {
     }
     findings.checked();
     Claim earlier = first.putIfAbsent(at, claim);
-    if (earlier == null || earlier.block().equals(claim.block())) {
+    if (earlier == null
+        || earlier.block().equals(claim.block())
+        || run.life().isAbandoned(at.chain(), at.height())) {
       return;
     }
     List<String> culprits =

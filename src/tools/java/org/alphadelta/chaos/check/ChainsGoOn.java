@@ -36,9 +36,7 @@ final class ChainsGoOn extends NamedProperty {
     heightsAtCalm.forEach(
         (name, height) -> {
           ObservedChain chain = run.chain(name);
-          if (run.life()
-              .canDecide(
-                  chain.committee(height + 1).keys().stream().map(run::nameOf).toList(), stage)) {
+          if (run.life().canDecide(name.pair(), stage)) {
             stage.running().stream()
                 .flatMap(node -> stage.deployment().machinesOf(node, stage.committee()).stream())
                 .filter(node -> !run.life().isFaulty(node) && run.life().place(node) == name.pair())

@@ -114,6 +114,7 @@ public final class Checker implements Consumer<Entry> {
         OperationsSucceed.ofJoiners(),
         OperationsSucceed.ofOperators(),
         new ChainsGoOn(),
+        new NoFalseAlarm(),
         new Progress());
   }
 

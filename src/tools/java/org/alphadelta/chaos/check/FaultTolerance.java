@@ -50,7 +50,9 @@ final class FaultTolerance extends NamedProperty.GapTolerant {
       boolean abandoned =
           !committee.equals(run.chain(offence.chain()).founders())
               && committee.keys().stream().noneMatch(run::isHonest);
-      if (committee.contains(offence.equivocation().key()) && !abandoned) {
+      if (committee.contains(offence.equivocation().key())
+          && !abandoned
+          && !run.life().isAbandoned(offence.chain(), offence.equivocation().height())) {
         firstOffences
             .computeIfAbsent(committee, any -> new LinkedHashMap<>())
             .putIfAbsent(run.nameOf(offence.equivocation().key()), offence);

@@ -65,8 +65,16 @@ final class LifeFacts {
    * Returns the chains on which a machine belongs, as far as their upgrades have been activated.
    */
   PairName place(String machine) {
+    // A late follower belongs on the old chains until its operator has got it across.
+    boolean crossing =
+        begun > 0
+            && scenario.life().get(begun - 1).kind() == Operation.Kind.FOLLOW
+            && (ended.size() < begun || ended.getLast().outcome().equals("failed"));
     PairName place =
-        scenario.stageAfter(begun).places().getOrDefault(scenario.nodeOf(machine), PairName.SOURCE);
+        scenario
+            .stageAfter(crossing ? begun - 1 : begun)
+            .places()
+            .getOrDefault(scenario.nodeOf(machine), PairName.SOURCE);
     return place
         .previous()
         .filter(old -> run.chain(ChainName.of(old, ChainKind.ALPHA)).split().isEmpty())
@@ -100,12 +108,26 @@ final class LifeFacts {
   }
 
   /** Returns whether more than two thirds of these validators run and are not faulty. */
-  boolean canDecide(List<String> members, Stage stage) {
-    return 3
-            * members.stream()
-                .filter(node -> !isFaulty(node) && stage.running().contains(node))
-                .count()
-        > 2L * members.size();
+  boolean canDecide(PairName pair, Stage stage) {
+    return 3 * stage.signing(pair).stream().filter(node -> !isFaulty(node)).count()
+        > 2L * stage.members(pair).size();
+  }
+
+  /** Returns whether a machine is sound, and ends the life on chains that can decide. */
+  boolean mustWork(String machine) {
+    return !isFaulty(machine)
+        && canDecide(place(machine), scenario.stageAfter(scenario.life().size()));
+  }
+
+  /**
+   * Returns whether an upgrade has left this height to too many liars, so that nothing is promised
+   * for it.
+   */
+  boolean isAbandoned(ChainName name, long height) {
+    return scenario.isLife()
+        && run.has(name)
+        && run.chain(name).split().orElse(Long.MAX_VALUE) < height
+        && !run.isSound(run.chain(name).committee(height));
   }
 
   /** Returns what has hindered the present operation or the calm period. Liars are no excuse. */

@@ -1,12 +1,16 @@
 package org.alphadelta.chaos.check;
 
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
 
 /** Reports the stops of honest nodes that no fault explains. */
 final class NoCrash extends NamedProperty {
   NoCrash() {
     super(
-        "no-crash", "No honest node stops, unless a fault has killed it or has affected its disk.");
+        "no-crash",
+        "No honest node stops, unless a fault has killed it or has affected its disk. A node that stays on chains that an upgrade has left to liars may make a safety stop.");
   }
 
   @Override
@@ -16,8 +20,15 @@ final class NoCrash extends NamedProperty {
     } else if (event instanceof Event.NodeStopped(String node, Event.StopCause cause, String detail)
         && cause == Event.StopCause.CRASHED
         && run.isHonest(node)
-        && !run.isDamaged(node)) {
+        && !run.isDamaged(node)
+        && !isRequired(node, detail, run)) {
       findings.violation(node + " crashed: " + FindingPhrases.clause(detail) + ".", node);
     }
+  }
+
+  private static boolean isRequired(String node, String detail, RunFacts run) {
+    return detail.startsWith("exit code " + ExitCode.SAFETY_STOP + ":")
+        && run.life()
+            .isAbandoned(ChainName.of(run.life().place(node), ChainKind.ALPHA), Long.MAX_VALUE);
   }
 }

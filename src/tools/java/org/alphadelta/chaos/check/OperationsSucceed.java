@@ -3,6 +3,7 @@ package org.alphadelta.chaos.check;
 import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Operation;
@@ -68,10 +69,23 @@ final class OperationsSucceed extends NamedProperty {
     LifeFacts life = run.life();
     Stage after = run.scenario().stageAfter(number);
     Stage before =
-        operation.kind() == Operation.Kind.START ? after : run.scenario().stageAfter(number - 1);
-    if (!Stream.of(before, after).allMatch(one -> life.canDecide(one.committee().members(), one))
+        operation.kind() == Operation.Kind.START || operation.kind() == Operation.Kind.FOLLOW
+            ? after
+            : run.scenario().stageAfter(number - 1);
+    if (!Stream.of(before, after).allMatch(one -> life.canDecide(one.pair(), one))
         || needsFaultyVotes(operation, before, life)) {
       return Optional.of("too many validators were faulty or stopped");
+    }
+    String own = operation.node();
+    if (Set.of(Operation.Kind.LOSE_DISK, Operation.Kind.HIJACK).contains(operation.kind())
+        && !after.isClustered(own)
+        && after.running().stream()
+            .noneMatch(
+                other ->
+                    !other.equals(own)
+                        && !life.isFaulty(other)
+                        && after.place(other) == after.place(own))) {
+      return Optional.of("no other node had its chains, so it could not safely go on");
     }
     // Operators also type on a liar's node, and name the node for which they have waited.
     List<String> words = Splitter.onPattern("[ ;:,]").splitToList(operation.node() + " " + failure);

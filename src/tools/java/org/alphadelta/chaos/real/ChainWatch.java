@@ -28,7 +28,8 @@ final class ChainWatch {
   private record Signer(ChainName chain, String node) {}
 
   private final RunContext run;
-  private final Map<ChainName, Header> heads = new EnumMap<>(ChainName.class);
+  private final Map<ChainName, CertifiedBlock> heads = new EnumMap<>(ChainName.class);
+  private final Map<ChainName, CertifiedBlock> firsts = new EnumMap<>(ChainName.class);
   private final Map<ChainName, Long> changed = new EnumMap<>(ChainName.class);
   private final Map<Signer, Long> signed = new HashMap<>();
   private final Set<PairName> upgraded = EnumSet.noneOf(PairName.class);
@@ -54,6 +55,8 @@ final class ChainWatch {
               key ->
                   signed.merge(new Signer(chain, roster.nameOf(key)), header.height(), Math::max));
       if (header.height() > height(chain)) {
+        heads.put(chain, stored);
+        firsts.putIfAbsent(chain, stored);
         advance(chain, stored.block(), roster);
       }
     }
@@ -61,7 +64,7 @@ final class ChainWatch {
 
   private void advance(ChainName chain, Block block, Roster roster) {
     Header header = block.header();
-    heads.put(chain, header);
+
     header.upgrade().ifPresent(any -> upgraded.add(chain.pair()));
     if (!header.committee().equals(header.nextCommittee())) {
       changed.put(chain, header.height());
@@ -77,7 +80,14 @@ final class ChainWatch {
   }
 
   synchronized long height(ChainName chain) {
-    return Optional.ofNullable(heads.get(chain)).map(Header::height).orElse(0L);
+    return Optional.ofNullable(heads.get(chain)).map(head -> head.block().height()).orElse(0L);
+  }
+
+  /** Returns the first and the newest block of a chain, or nothing if it has none. */
+  synchronized List<CertifiedBlock> ends(ChainName chain) {
+    return Stream.of(firsts, heads)
+        .flatMap(blocks -> Stream.ofNullable(blocks.get(chain)))
+        .toList();
   }
 
   /** Returns the last block of the committee before the present one, or 0. */

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.real;
 import com.google.common.collect.Maps;
 import com.google.common.collect.ObjectArrays;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
+import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
@@ -196,11 +199,11 @@ final class Crew {
     }
   }
 
-  /** Returns the honest running validators of some chains that respond now. */
+  /** Returns the honest running nodes of some chains that respond now, validators first. */
   Stream<NodeHome> witnesses(PairName pair) {
     return stage.running().stream()
-        .filter(
-            node -> place(node) == pair && isMember(node) && run.homes().roster().isHonest(node))
+        .filter(node -> place(node) == pair && run.homes().roster().isHonest(node))
+        .sorted(Comparator.comparing(node -> !isMember(node)))
         .map(this::holder)
         .filter(node -> node.member().status().isPresent());
   }
@@ -233,6 +236,14 @@ final class Crew {
 
   void stop(NodeHome machine) {
     end(machine, SupervisedNode::stop);
+  }
+
+  /** Restarts a machine, unless the life has stopped it. */
+  void restart(NodeHome machine) {
+    if (!stage.stopped().contains(machine.name())) {
+      stop(machine);
+      start(machine);
+    }
   }
 
   void kill(NodeHome machine) {
@@ -304,19 +315,14 @@ final class Crew {
    */
   boolean canDecide(PairName pair, String without) {
     Stage now = present();
-    List<String> members =
-        pair == now.pair()
-            ? now.committee().members()
-            : now.stayers().stream().filter(node -> place(node) == pair).toList();
     long running =
-        members.stream()
+        now.signing(pair).stream()
             .filter(
                 node ->
-                    now.running().contains(node)
-                        && !node.equals(without)
+                    !node.equals(without)
                         && (pair == now.pair() || run.homes().roster().isHonest(node)))
             .count();
-    return 3 * running > 2L * members.size();
+    return 3 * running > 2L * now.members(pair).size();
   }
 
   private boolean works(String node, ChainName chain, long height) {
@@ -334,8 +340,21 @@ final class Crew {
   }
 
   private boolean needsApproval(String node) {
-    return holder(node).member().status().stream()
+    return conditions(holder(node)).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals);
+  }
+
+  /** Returns whether an honest node has a critical condition although its chains can decide. */
+  boolean hasAlarm() {
+    return stage.running().stream()
+        .filter(node -> run.homes().roster().isHonest(node) && canDecide(place(node), ""))
+        .flatMap(node -> machines(node).stream())
+        .flatMap(Crew::conditions)
+        .anyMatch(code -> NoFalseAlarm.mustClear(code, run.scenario()));
+  }
+
+  private static Stream<String> conditions(NodeHome machine) {
+    return machine.member().status().stream()
         .flatMap(status -> status.conditions().stream())
-        .anyMatch(one -> one.code().equals(ConditionCode.APPROVAL_NEEDED.label()));
+        .map(ConditionJson::code);
   }
 }

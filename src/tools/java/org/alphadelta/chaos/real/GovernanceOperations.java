@@ -215,6 +215,7 @@ final class GovernanceOperations {
                   "the preflight of " + node, () -> crew.type(node, "upgrade preflight %s", id)));
     }
     List<String> voters = new ArrayList<>(voted.signing());
+    voters.removeAll(upgrade.arguments().list("absent"));
     Collections.shuffle(voters, new Random(run.scenario().seed()));
     for (String node : voters) {
       crew.send(
@@ -231,6 +232,7 @@ final class GovernanceOperations {
                     "the readiness of " + node,
                     () -> crew.chains().included(node, Payload.AttestReadiness.class).isPresent()));
     crew.enter(voted);
+    new Sentries(run).holdBack(crew);
   }
 
   /** Returns the options of {@code adn genesis create --from} for an upgrade. */

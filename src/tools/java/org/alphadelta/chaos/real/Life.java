@@ -1,11 +1,14 @@
 package org.alphadelta.chaos.real;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.ExitCode;
@@ -14,6 +17,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.ledger.Payload;
 
 /**
@@ -28,6 +33,8 @@ final class Life {
    */
   private static final long BLOCKS_PER_OPERATION = 15;
 
+  private static final Duration ALARM_DELAY = Duration.ofSeconds(8);
+  private static final Duration ALARM_POLL = Duration.ofSeconds(1);
   private static final long WAIT_BLOCKS = 10;
   private static final long TRANSFER_CREDITS = 500;
 
@@ -65,7 +72,19 @@ final class Life {
       }
     }
     run.loop().execute(calm);
-    return failure(() -> crew.awaitWorking(crew.stage().running())).isEmpty();
+    return failure(this::watchCalm).isEmpty();
+  }
+
+  /**
+   * Gives critical conditions the time to end. Where time is virtual, they also get some to begin.
+   */
+  private void watchCalm() {
+    crew.awaitWorking(crew.stage().running());
+    if (Simulation.isActive()) {
+      clients.pauseAlpha(true);
+      Waiting.until(ALARM_DELAY, ALARM_POLL, crew::hasAlarm);
+    }
+    Waiting.until(NoFalseAlarm.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !crew.hasAlarm());
   }
 
   private Optional<String> failure(Runnable work) {
@@ -90,6 +109,7 @@ final class Life {
     crew.record(new Event.OperationStarted(number));
     perform(operation, number);
     crew.enter(run.scenario().stageAfter(number));
+    new Sentries(run).handOver(crew);
     if (operation.kind() != Operation.Kind.PROPOSE
         && operation.kind() != Operation.Kind.BACKUP
         && !operation.kind().needsSettling()
@@ -160,6 +180,12 @@ final class Life {
       }
       case LOSE_DISK -> maintenance(node).loseDisk();
       case LOSE_SIGNER -> maintenance(node).loseSigner();
+      case FOLLOW -> maintenance(node).follow(crew.stage().after(operation));
+      case HIJACK -> {
+        new HostileNode(run, crew, run.homes().node(node))
+            .attack(new Draws(run.scenario().seed()).of(number));
+        maintenance(node).rebuild();
+      }
       case MOVE -> maintenance(node).move();
       case FAIL_OVER -> new FailOver(run, crew, node).perform(operation);
       case STOP ->

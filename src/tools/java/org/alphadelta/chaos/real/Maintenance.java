@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,9 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Terminal;
 
 /**
@@ -54,6 +57,10 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   void restore() {
     restore(node.beside("zip"));
+    if (Files.exists(newPins()) && node.build() != NetworkId.MAINNET) {
+      run.homes().pin(node, newPins());
+    }
+    new Sentries(run).configure(node.name(), crew.stage());
     if (ownsSigningState()) {
       recover();
     }
@@ -118,7 +125,47 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     rebuild();
   }
 
+  /** The pin file with which the validator has followed an upgrade late. Older backups lack it. */
+  private Path newPins() {
+    return node.beside("new-pins.json");
+  }
+
+  /** Follows docs/runbooks/left-behind.md. */
+  void follow(Stage next) {
+    boolean sameNetwork = next.network(crew.place(node.name())) == next.network();
+    run.terminal().shell("rm -f %s", newPins());
+    crew.insist(
+        "a pin file of the new chains",
+        () ->
+            run.terminal()
+                .type(
+                    "genesis pin %s --node %s --pins %s",
+                    newPins(),
+                    crew.witnesses(next.pair()).limit(1).map(NodeHome::rest).toList(),
+                    node.layout().pins()));
+    List<NodeHome> machines = crew.machines(node.name());
+    machines.forEach(crew::stop);
+    crew.enter(next);
+    new Sentries(run).replace(node.name(), crew);
+    if (sameNetwork) {
+      machines.forEach(machine -> run.homes().pin(machine, newPins()));
+    } else {
+      replaceHome(newPins());
+    }
+    machines.forEach(crew::start);
+  }
+
   void rebuild() {
+    replaceHome(pins());
+    resume();
+  }
+
+  private Path pins() {
+    return run.homes().pins(crew.stage().place(node.name()));
+  }
+
+  /** Gives the node a new home, and leaves it stopped. */
+  void replaceHome(Path pins) {
     crew.wipe(node);
     signer().filter(SignerHost::isLocal).ifPresent(this::recover);
     if (isClustered()) {
@@ -128,21 +175,22 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
           "a new home for " + node.name(),
           () -> crew.services().cluster(node.name()).add(node, other));
     } else {
-      init();
+      init(pins);
+    }
+    // Sentries and their validator know each other by their node keys.
+    if (new Sentries(run).configure(node.name(), crew.stage()) || ownsSigningState()) {
+      copyKeys();
     }
     if (ownsSigningState()) {
-      copyKeys();
       recover();
     }
     saveKeys();
     run.homes().rebuilt(node);
     signer().ifPresent(SignerHost::serve);
-    resume();
   }
 
-  private void init() {
-    List<String> options =
-        new ArrayList<>(List.of("--pins", run.homes().pins(crew.stage().pair()).toString()));
+  private void init(Path pins) {
+    List<String> options = new ArrayList<>(List.of("--pins", pins.toString()));
     signer()
         .ifPresent(
             host ->
@@ -156,7 +204,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
                         "adn.signer.host=127.0.0.1",
                         "--set",
                         host.port(node))));
-    run.homes().init(node.name(), crew.stage().network(), options);
+    run.homes().init(node.name(), crew.stage().network(crew.stage().place(node.name())), options);
   }
 
   void loseSigner() {
@@ -211,8 +259,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   private void recover(SignerHost host) {
     host.loseDisk();
     crew.insist(
-        "the recovery of the signer of " + node.name(),
-        () -> host.recover(run.homes().pins(crew.stage().pair()), evidence()));
+        "the recovery of the signer of " + node.name(), () -> host.recover(pins(), evidence()));
   }
 
   /**

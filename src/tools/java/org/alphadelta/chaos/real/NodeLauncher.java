@@ -15,6 +15,8 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.Simulation;
 
 /**
  * Starts the processes of nodes. An honest node is the unchanged jar. A Byzantine node, and a node
@@ -69,6 +71,16 @@ final class NodeLauncher implements AutoCloseable {
   Process start(NodeHome node) {
     List<String> words = List.of("start", "--home", node.path().toString());
     if (node.build() == NetworkId.MAINNET) {
+      // The real mainnet jar takes no tools, so only a simulated node can lie there.
+      Optional<NodeAgent> inside = agent(node.name()).filter(any -> Simulation.isActive());
+      if (inside.isPresent()) {
+        run.terminal().on(NetworkId.MAINNET).started(words, log(node));
+        return run.processes()
+            .start(
+                node.name(),
+                Terminal.words("env ADN_BUILD=mainnet %s", inside.get().command(launch)),
+                log(node));
+      }
       return run.terminal()
           .on(NetworkId.MAINNET)
           .start(run.processes(), node.name(), log(node), "%s", words);

@@ -3,12 +3,14 @@ package org.alphadelta.chaos.real;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -27,34 +29,119 @@ record Sentries(RunContext run) {
     if (scenario.network().clustered().stream().anyMatch(given.sentries()::containsKey)) {
       return Optional.of("A run cannot put a cluster behind sentries. Choose another validator.");
     }
-    return scenario.life().stream()
-        .filter(one -> breaksSetup(one, given))
-        .findFirst()
-        .map(
-            one ->
-                "A run does not set sentries up again after a handover or a lost disk. Remove the operation '"
-                    + one.describe()
-                    + "'.");
-  }
-
-  private static boolean breaksSetup(Operation operation, Deployment given) {
-    return operation.kind() == Operation.Kind.LOSE_DISK
-        ? given.sentries().containsKey(operation.node())
-            || given.allSentries().contains(operation.node())
-        : operation.target().equals(Optional.of(NetworkId.MAINNET));
+    return Optional.empty();
   }
 
   /** Gives each private validator and its sentries each other's node keys. */
   void configure() {
-    run.scenario().deployment().sentries().forEach(this::configure);
+    Stage first = run.scenario().stageAfter(0);
+    first.running().forEach(node -> configure(node, first));
   }
 
-  private void configure(String validator, List<String> sentries) {
+  /** Configures a home if it is a sentry's or a private validator's, and returns whether it is. */
+  boolean configure(String node, Stage stage) {
+    for (String validator : validators()) {
+      if (validator.equals(node)) {
+        set(
+            node,
+            "adn.p2p.sentries",
+            of(node).stream().map(one -> nodeKey(one) + "@" + address(one)).toList());
+        return true;
+      }
+      if (of(validator).contains(node)) {
+        set(node, "adn.p2p.guarded-peers", List.of(nodeKey(validator)));
+        if (stays(validator, stage)) {
+          NodeHome sentry = run.homes().node(node);
+          run.homes().pin(sentry, run.homes().pins(stage.place(validator)));
+          run.terminal().configure(sentry.path(), List.of("adn.genesis.follow=chain"));
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean stays(String validator, Stage stage) {
+    return (stage.proposed().isPresent() ? stage.activated() : stage).stayers().contains(validator);
+  }
+
+  /**
+   * Keeps the sentries on the old chains if their validator has not voted Yes on the proposed
+   * upgrade.
+   */
+  void holdBack(Crew crew) {
+    for (String validator : validators()) {
+      if (stays(validator, crew.stage())) {
+        for (String sentry : of(validator)) {
+          configure(sentry, crew.stage());
+          crew.restart(run.homes().node(sentry));
+        }
+      }
+    }
+  }
+
+  /**
+   * Gives a validator new sentries on its present chains, with the keys and addresses of the old
+   * ones.
+   */
+  void replace(String validator, Crew crew) {
+    for (String name : of(validator)) {
+      NodeHome sentry = run.homes().node(name);
+      new Maintenance(run, crew, sentry).replaceHome(run.homes().pins(crew.place(validator)));
+      crew.restart(sentry);
+    }
+  }
+
+  /**
+   * Replaces the sentries of the validators that hand over. If mainnet needs such a validator, it
+   * dials the others until its sentries work.
+   */
+  void handOver(Crew crew) {
+    Stage stage = crew.stage();
+    List<NodeHome> due =
+        validators().stream()
+            .filter(
+                validator ->
+                    of(validator).stream()
+                        .anyMatch(
+                            sentry ->
+                                stage.network(stage.place(sentry)) == NetworkId.MAINNET
+                                    && run.homes().node(sentry).build() != NetworkId.MAINNET))
+            .map(run.homes()::node)
+            .toList();
+    due.forEach(
+        node ->
+            crew.await("the handover of " + node.name(), () -> node.build() == NetworkId.MAINNET));
+    due.forEach(node -> replace(node.name(), crew));
+    List<String> open =
+        stage.signing().stream()
+            .filter(node -> !validators().contains(node) && run.homes().roster().isHonest(node))
+            .toList();
+    if (!stage.approves(open)
+        || !Quorum.agreement(open.size(), stage.committee().members().size())) {
+      due.forEach(node -> dial(node, stage.signing(), crew));
+      due.forEach(
+          node ->
+              crew.awaitWorking(
+                  of(node.name()).stream().filter(stage.running()::contains).toList()));
+      due.forEach(node -> dial(node, List.of(), crew));
+    }
+  }
+
+  private void dial(NodeHome node, List<String> peers, Crew crew) {
     set(
-        validator,
-        "adn.p2p.sentries",
-        sentries.stream().map(one -> nodeKey(one) + "@" + address(one)).toList());
-    sentries.forEach(one -> set(one, "adn.p2p.guarded-peers", List.of(nodeKey(validator))));
+        node.name(),
+        "adn.p2p.peers",
+        peers.stream().filter(peer -> !peer.equals(node.name())).map(this::address).toList());
+    crew.restart(node);
+  }
+
+  private Set<String> validators() {
+    return run.scenario().deployment().sentries().keySet();
+  }
+
+  private List<String> of(String validator) {
+    return run.scenario().deployment().sentries().getOrDefault(validator, List.of());
   }
 
   private void set(String node, String key, List<String> values) {

@@ -113,9 +113,12 @@ final class SignerHost {
 
   /** Returns the setting with which a machine listens for this signer. */
   String port(NodeHome machine) {
-    return "adn.signer.port="
-        + ports.computeIfAbsent(
-            machine.name(), first -> Ports.free(1, machine.member().p2pPort()).getFirst());
+    return "adn.signer.port=" + portNumber(machine);
+  }
+
+  int portNumber(NodeHome machine) {
+    return ports.computeIfAbsent(
+        machine.name(), first -> Ports.free(1, machine.member().p2pPort()).getFirst());
   }
 
   /** Returns whether the signer runs on the validator's first machine, and shares its fate. */

@@ -71,4 +71,17 @@ public record Deployment(
   public List<String> allSentries() {
     return sentries.values().stream().flatMap(List::stream).toList();
   }
+
+  public Deployment withoutSentries() {
+    return new Deployment(
+        startsAs,
+        relays,
+        tokens,
+        pruned,
+        machines,
+        archives,
+        settings,
+        parameters,
+        new TreeMap<>());
+  }
 }

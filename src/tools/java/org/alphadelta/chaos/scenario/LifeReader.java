@@ -60,7 +60,11 @@ final class LifeReader {
   /** On halted chains, nothing would show whether an operation has worked. */
   private Optional<String> quorumProblem(Operation operation) {
     boolean local =
-        Set.of(Operation.Kind.STOP, Operation.Kind.START, Operation.Kind.BACKUP)
+        Set.of(
+                Operation.Kind.STOP,
+                Operation.Kind.START,
+                Operation.Kind.FOLLOW,
+                Operation.Kind.BACKUP)
             .contains(operation.kind());
     return Optional.of(
             "Too few validators run at this point, so the chains stand still. Put a 'start' before this.")
@@ -84,7 +88,8 @@ final class LifeReader {
           "The payers' idempotency keys do not hold on another network with new accounts. Remove 'accounts'.");
     }
     Stage.Proposal proposal = stage.proposing(upgrade).proposed().orElseThrow();
-    if (!stage.proposing(upgrade).activated().hasQuorum()) {
+    if (!stage.proposing(upgrade).activated().hasQuorum()
+        && upgrade.arguments().list("kept").isEmpty()) {
       return Optional.of(
           "The Yes voters must be more than two thirds of the new committee. Shorten 'newcomers'.");
     }

@@ -49,13 +49,15 @@ public record Operation(Kind kind, Arguments arguments) {
             Type.NODES,
             "The peers that it is given. The default is all validators and outsiders."),
         Parameter.optional("stays", Type.FLAG, "Keeps it on the chains of its pin file.")),
+    FOLLOW(
+        "Takes a validator that an upgrade has listed under 'kept' to the newest chains.", node()),
     TRANSFER(
         "Sends credits from a validator's first account with 'adn tx transfer'.",
         node(),
         Parameter.optional(
             "to", Type.NODE, "The validator that receives them. The default is a new account.")),
     BACKUP(
-        "Makes and verifies a backup of a running node.",
+        "Makes and verifies a backup of a node.",
         node(),
         Parameter.optional(
             "copy",
@@ -73,6 +75,9 @@ public record Operation(Kind kind, Arguments arguments) {
         node()),
     LOSE_SIGNER(
         "Destroys the disk of a validator's signer, and recovers it from its saved keys.", node()),
+    HIJACK(
+        "Lets a hostile node ask a validator's remote signer for signatures, and then rebuilds the honest node.",
+        node()),
     MOVE("Moves a node that still works to a new machine.", node()),
     FAIL_OVER(
         "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.",
@@ -154,10 +159,15 @@ public record Operation(Kind kind, Arguments arguments) {
                 Type.WORD,
                 "The network of the new chains. The default is the same network.")
             .oneOf(Stream.of(NetworkId.values()).map(NetworkId::label).toList()),
+        Parameter.optional("no", Type.NODES, "The validators that vote No and stay."),
         Parameter.optional(
-            "no",
+            "absent",
             Type.NODES,
-            "The validators that vote No and stay. All others that run vote Yes."),
+            "The validators that miss the vote and stay, as stopped ones do. All others vote Yes."),
+        Parameter.optional(
+            "kept",
+            Type.NODES,
+            "The validators that the new committee lists even without their Yes. Each may 'follow' later."),
         Parameter.optional(
                 "accounts",
                 Type.WORD,

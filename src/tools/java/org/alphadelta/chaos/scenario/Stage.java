@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Quorum;
@@ -25,7 +26,7 @@ import org.alphadelta.governance.Progression;
  * @param places the chains of each node that has been started. A cluster is one node here.
  * @param observers the joiners and former validators that follow upgrades, as far as their build
  *     can
- * @param stayers the validators of older chains
+ * @param older the chains that upgrades have left
  * @param backups the nodes that have a backup
  * @param proposed the upgrade that awaits its activation height
  * @param rejected whether an upgrade has failed, which must be the last one
@@ -37,7 +38,7 @@ public record Stage(
     Deployment deployment,
     Map<String, PairName> places,
     Set<String> observers,
-    Set<String> stayers,
+    Map<PairName, OlderChains> older,
     Set<String> stopped,
     Set<String> backups,
     Optional<Proposal> proposed,
@@ -45,6 +46,9 @@ public record Stage(
 
   /** An upgrade with its Yes voters, and whether these are enough. */
   public record Proposal(Operation operation, List<String> yes, boolean passes) {}
+
+  /** The network of chains that an upgrade has left, and the validators that did not vote Yes. */
+  public record OlderChains(NetworkId network, List<String> members) {}
 
   public static Stage first(Scenario.Network founders, Deployment deployment) {
     return new Stage(
@@ -54,8 +58,8 @@ public record Stage(
         deployment,
         Maps.toMap(
             Iterables.concat(founders.members(), deployment.allSentries()), any -> PairName.SOURCE),
-        Set.copyOf(deployment.allSentries()),
         Set.of(),
+        Map.of(),
         Set.of(),
         Set.of(),
         Optional.empty(),
@@ -69,7 +73,37 @@ public record Stage(
 
   /** Returns the running validators of the newest chains, governors first. */
   public List<String> signing() {
-    return committee.members().stream().filter(running()::contains).toList();
+    return signing(pair);
+  }
+
+  /** Returns the running validators of some chains that belong there. */
+  public List<String> signing(PairName chains) {
+    return members(chains).stream()
+        .filter(node -> places.get(node) == chains && !stopped.contains(node))
+        .toList();
+  }
+
+  /** Returns the committee of the newest chains, or what is left of an older one. */
+  public List<String> members(PairName chains) {
+    return Optional.ofNullable(older.get(chains))
+        .map(OlderChains::members)
+        .orElseGet(committee::members);
+  }
+
+  public NetworkId network(PairName chains) {
+    return Optional.ofNullable(older.get(chains)).map(OlderChains::network).orElse(network);
+  }
+
+  /** Returns the chains of a node, or the newest ones if it has not been started. */
+  public PairName place(String node) {
+    return places.getOrDefault(node, pair);
+  }
+
+  /** Returns the validators that belong on older chains. */
+  public List<String> stayers() {
+    return places.keySet().stream()
+        .filter(node -> place(node) != pair && members(place(node)).contains(node))
+        .toList();
   }
 
   /** Returns whether enough validators of the newest chains run to decide blocks. */
@@ -95,11 +129,43 @@ public record Stage(
       case UPGRADE -> proposing(operation).activated();
       case ACTIVATE -> activated();
       case STOP -> with(Sets.union(stopped, Set.of(node)), backups, proposed);
-      case START -> with(Sets.difference(stopped, Set.of(node)), backups, proposed);
+      case START, RESTORE, LOSE_DISK, MOVE ->
+          with(Sets.difference(stopped, Set.of(node)), backups, proposed).withSentries(false);
+      case FOLLOW ->
+          withoutBackups(network(place(node)) == network ? List.of() : List.of(node))
+              .placing(List.of(node), pair, committee, List.of())
+              .withSentries(true);
       case BACKUP -> with(stopped, Sets.union(backups, Set.of(backup(operation))), proposed);
-      case TRANSFER, RESTORE, LOSE_DISK, LOSE_SIGNER, MOVE, FAIL_OVER, WAIT -> this;
+      case TRANSFER, LOSE_SIGNER, HIJACK, FAIL_OVER, WAIT -> this;
       case LAG, PAY, EXCHANGE, SETTLE -> this;
     };
+  }
+
+  /**
+   * Puts sentries on the chains of their validator. They get new homes if it follows late, or once
+   * it has handed over.
+   */
+  private Stage withSentries(boolean late) {
+    Stage next = this;
+    for (var guarded : deployment.sentries().entrySet()) {
+      PairName place = place(guarded.getKey());
+      boolean handover = network(place) == NetworkId.MAINNET;
+      List<String> behind =
+          guarded.getValue().stream().filter(sentry -> place(sentry) != place).toList();
+      if (!handover || !stopped.contains(guarded.getKey())) {
+        next =
+            next.withoutBackups(late || handover ? behind : List.of())
+                .placing(behind, place, committee, List.of());
+      }
+    }
+    return next;
+  }
+
+  private Stage withoutBackups(List<String> nodes) {
+    return with(
+        stopped,
+        Sets.filter(backups, backup -> !nodes.contains(backup.replace(".copy", ""))),
+        proposed);
   }
 
   private Stage with(Set<String> nowStopped, Set<String> saved, Optional<Proposal> pending) {
@@ -110,7 +176,7 @@ public record Stage(
         deployment,
         places,
         observers,
-        stayers,
+        older,
         Set.copyOf(nowStopped),
         Set.copyOf(saved),
         pending,
@@ -155,7 +221,7 @@ public record Stage(
         deployment,
         next,
         Set.copyOf(Sets.union(observers, observing)),
-        stayers,
+        older,
         stopped,
         backups,
         proposed,
@@ -165,11 +231,17 @@ public record Stage(
   /** Returns the stage after the votes on an upgrade. */
   public Stage proposing(Operation upgrade) {
     List<String> yes =
-        signing().stream().filter(node -> !upgrade.arguments().list("no").contains(node)).toList();
+        signing().stream()
+            .filter(node -> !upgrade.arguments().list("no").contains(node))
+            .filter(node -> !upgrade.arguments().list("absent").contains(node))
+            .toList();
     return with(stopped, backups, Optional.of(new Proposal(upgrade, yes, approves(yes))));
   }
 
-  private boolean approves(List<String> voters) {
+  /**
+   * Returns whether these nodes include enough governors to approve a proposal or attest a genesis.
+   */
+  public boolean approves(List<String> voters) {
     return voters.stream().filter(committee.governors()::contains).count()
         >= Quorum.governanceNeeded(committee.governors().size());
   }
@@ -187,10 +259,15 @@ public record Stage(
                 || asked.arguments().list("promoted").contains(node);
     boolean handover = asked.target().equals(Optional.of(NetworkId.MAINNET));
     List<String> yes = upgrade.yes();
-    var others = Stream.concat(yes.stream().filter(governs.negate()), asked.newcomers().stream());
+    List<String> listed =
+        committee.members().stream()
+            .filter(node -> yes.contains(node) || asked.arguments().list("kept").contains(node))
+            .toList();
+    var others =
+        Stream.concat(listed.stream().filter(governs.negate()), asked.newcomers().stream());
     var clusters = committee.clustered().stream().filter(node -> !handover || !yes.contains(node));
     return committee
-        .withCommittee(yes.stream().filter(governs).toList(), others.toList())
+        .withCommittee(listed.stream().filter(governs).toList(), others.toList())
         .with(clusters.toList(), committee.signers());
   }
 
@@ -205,7 +282,7 @@ public record Stage(
           deployment,
           places,
           observers,
-          stayers,
+          older,
           stopped,
           backups,
           Optional.empty(),
@@ -216,12 +293,14 @@ public record Stage(
     List<String> moving =
         Stream.concat(
                 upgrade.yes().stream(),
-                observers.stream().filter(any -> target != NetworkId.MAINNET))
+                observers.stream()
+                    .filter(node -> target != NetworkId.MAINNET && places.get(node) == pair))
             .toList();
-    Set<String> left =
-        Set.copyOf(
-            Sets.union(
-                stayers, Sets.difference(Set.copyOf(committee.members()), Set.copyOf(moving))));
+    Map<PairName, OlderChains> left = new TreeMap<>(older);
+    left.put(
+        pair,
+        new OlderChains(
+            network, committee.members().stream().filter(node -> !moving.contains(node)).toList()));
     return new Stage(
             next,
             target,
@@ -237,7 +316,8 @@ public record Stage(
                     node -> !isClustered(node) || successors().clustered().contains(node))),
             Optional.empty(),
             false)
-        .placing(moving, next, successors(), List.of());
+        .placing(moving, next, successors(), List.of())
+        .withSentries(false);
   }
 
   /** Returns a sentence that says why an operation cannot come next, or empty if it can. */
@@ -252,12 +332,8 @@ public record Stage(
                     + " has not joined, or is one machine of a cluster. Choose from "
                     + String.join(", ", running())
                     + ".");
-    Optional<String> stayed =
-        idle.or(
-            () ->
-                unless(
-                    places.get(node) == pair,
-                    node + " has stayed on older chains. Choose a node of the newest chains."));
+    Optional<String> homeless =
+        idle.filter(any -> !stopped.contains(node) || isClustered(node) || operation.isCopy());
     return switch (operation.kind()) {
       case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
           changeProblem(operation.change().orElseThrow())
@@ -295,23 +371,49 @@ public record Stage(
                       observers.contains(node) && deployment.relays(),
                       "Only an observer behind relays can lag. Name a joiner, and remove 'network.relays'."));
       case BACKUP ->
-          idle.or(
+          homeless.or(
               () ->
                   unless(
                       !operation.isCopy()
                           || (signing().contains(node) && !hasSigner(node) && !isClustered(node)),
                       node + " has no signing state in its home. Remove 'copy'."));
-      case LOSE_DISK, MOVE -> stayed;
-      case TRANSFER -> idle.or(() -> outside(node));
+      case LOSE_DISK, MOVE -> homeless;
+      case FOLLOW ->
+          idle.or(
+                  () ->
+                      unless(
+                          place(node) != pair && committee.members().contains(node),
+                          node
+                              + " has not been left behind. Name it under 'kept' in an upgrade that gets no Yes from it."))
+              .or(
+                  () ->
+                      unless(
+                          !isClustered(node) || network(place(node)) == network,
+                          "No runbook takes a cluster to another network late. Let "
+                              + node
+                              + " vote Yes."));
+      case HIJACK ->
+          idle.or(
+              () ->
+                  unless(
+                      committee.hasSigner(node),
+                      node + " has no remote signer. Add it to 'network.remote-signers'."));
+      case TRANSFER ->
+          idle.or(() -> outside(node))
+              .or(
+                  () ->
+                      unless(
+                          place(node) == pair,
+                          node + " has stayed on older chains. Put a 'follow' before this."));
       case RESTORE ->
-          stayed.or(
+          homeless.or(
               () ->
                   unless(
                       backups.contains(backup(operation)),
                       node
-                          + " has no backup, or only one of a cluster that has since handed over. Put a 'backup' before this."));
+                          + " has no backup, or only one of a home that was replaced or a cluster that has since handed over. Put a 'backup' before this."));
       case LOSE_SIGNER ->
-          stayed.or(
+          idle.or(
               () ->
                   unless(
                       hasSigner(node),
@@ -360,7 +462,7 @@ public record Stage(
         .or(
             () ->
                 unless(
-                    change.kind().isRequest() ? running().contains(node) : approves(signing()),
+                    change.kind().isRequest() ? signing().contains(node) : approves(signing()),
                     "The validators that must ask for this change do not run. Start them first."))
         .or(
             () ->
@@ -389,8 +491,11 @@ public record Stage(
           "No upgrade leads from %s to %s. Choose another 'target', or remove this upgrade."
               .formatted(network, target));
     }
-    boolean governed = !proposing(upgrade).successors().governors().isEmpty();
-    return Stream.of("no", "promoted")
+    Stage voted = proposing(upgrade);
+    boolean governed =
+        voted.proposed.orElseThrow().yes().stream()
+            .anyMatch(voted.successors().governors()::contains);
+    return Stream.of("no", "absent", "kept", "promoted")
         .flatMap(key -> upgrade.arguments().list(key).stream())
         .flatMap(node -> outside(node).stream())
         .findFirst()

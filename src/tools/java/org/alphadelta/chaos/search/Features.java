@@ -83,11 +83,16 @@ public final class Features implements Consumer<Entry> {
     Stage before = scenario.stageAfter(number - 1);
     Stage after = before.after(operation);
     List<Part> parts = new ArrayList<>();
-    for (String node : operation.node().isEmpty() ? before.signing() : List.of(operation.node())) {
+    for (String node :
+        operation.node().isEmpty()
+            ? before.places().keySet().stream()
+                .filter(one -> before.place(one) == before.pair())
+                .toList()
+            : List.of(operation.node())) {
       String name = after.rejected() != before.rejected() ? "rejection" : operation.kind().label();
       if (after.pair() != before.pair()) {
         String moving = after.network() == NetworkId.MAINNET ? "handover" : "upgrade";
-        name = after.stayers().contains(node) ? "staying" : moving;
+        name = after.place(node) != after.pair() ? "staying" : moving;
       }
       parts.add(new Part(name, of(node, before, scenario.life().subList(0, number))));
     }
@@ -105,9 +110,17 @@ public final class Features implements Consumer<Entry> {
     has.put("pruned", stage.deployment().pruned().contains(node));
     has.put(stage.network().label(), true);
     has.put("upgraded", stage.places().getOrDefault(node, stage.pair()) != PairName.SOURCE);
+    has.put("stayer", stage.stayers().contains(node));
+    has.put("observer", stage.observers().contains(node));
+    has.put("sentry", stage.deployment().allSentries().contains(node));
+    has.put("private", stage.deployment().sentries().containsKey(node));
+    has.put("stopped", stage.stopped().contains(node));
+    has.put("halted", !stage.hasQuorum());
+    has.put("no-margin", Tolerance.of(stage.committee().members().size()) == 0);
     has.put("proposed", stage.proposed().isPresent());
     has.put(soFar.getLast().pins() + "-pins", soFar.getLast().kind() == Operation.Kind.JOIN);
     List<Operation> past = soFar.subList(0, soFar.size() - 1);
+    has.put("followed", past.contains(Operation.of(Operation.Kind.FOLLOW, node)));
     has.put("rotated", past.contains(Operation.of(Operation.Kind.ROTATE, node)));
     return Maps.filterValues(has, present -> present).keySet();
   }

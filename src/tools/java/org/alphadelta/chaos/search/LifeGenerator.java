@@ -1,14 +1,17 @@
 package org.alphadelta.chaos.search;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.fault.HostFault;
@@ -19,11 +22,11 @@ import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Operation.Kind;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
@@ -35,171 +38,290 @@ import org.alphadelta.core.chain.NetworkId;
 
 /** Draws a life that correct nodes must get through: a deployment, operations, liars and faults. */
 public final class LifeGenerator {
-  /** With an outsider and the last joiner, this is what two cores can carry. */
-  private static final int MAX_PROCESSES = 6;
+  private static final int MAX_NODES = 9;
+  private static final int MAX_OPERATIONS = 14;
+
+  /** A life is drawn anew when so many operations in a row do not fit. */
+  private static final int MAX_DRAWS = 300;
 
   private static final String OUTSIDER = "x1";
-  private static final String JOINER = "j1";
   private static final Scenario BLANK =
       ScenarioReader.read(
-          "life", "life = [{ does = wait }], end.at-most = 10m", new Catalog(List.of()));
+          "life",
+          "life = [{ does = wait }], load.transfers-per-second = 3, end.at-most = 30m",
+          new Catalog(List.of()));
 
   /** These need a process or a schedule of their own, or would change an operation's outcome. */
   private static final Set<String> UNFIT =
-      Set.of("twin", "costly-proposal", "false-readiness", Rule.ROTATE_AGAIN, Rule.RETIRED_KEYS);
+      Set.of("twin", "costly-proposal", "false-readiness", Rule.ROTATE_AGAIN);
 
+  /** These operations are over before a rule could fire. */
   private static final Set<Kind> BRIEF = Set.of(Kind.BACKUP, Kind.STOP, Kind.TRANSFER);
+
+  /** The weight of an operation is 1 unless it makes others possible, or few of its draws fit. */
+  private static final Map<Kind, Integer> WEIGHTS =
+      Map.of(
+          Kind.UPGRADE,
+          8,
+          Kind.PROPOSE,
+          6,
+          Kind.ACTIVATE,
+          12,
+          Kind.STOP,
+          6,
+          Kind.START,
+          4,
+          Kind.FOLLOW,
+          12,
+          Kind.BACKUP,
+          3,
+          Kind.RESTORE,
+          4,
+          Kind.LOSE_DISK,
+          3,
+          Kind.JOIN,
+          3);
+
+  private static final List<Kind> KINDS =
+      Stream.of(Kind.values())
+          .filter(kind -> !kind.needsSettling() && kind != Kind.SETTLE)
+          .flatMap(kind -> Collections.nCopies(WEIGHTS.getOrDefault(kind, 1), kind).stream())
+          .toList();
   private static final List<UpgradeStep> STEPS =
       List.copyOf(EnumSet.range(UpgradeStep.ACTIVATED, UpgradeStep.DELTA_STARTED));
 
   private final Catalog catalog;
   private final Dice dice;
   private final List<String> founders;
-  private final String liar;
+  private final List<String> liars;
+  private final boolean hasFaults;
   private final List<Operation> life = new ArrayList<>();
 
-  /** The operations during which the liar has keys that have left. */
-  private final List<Integer> thefts = new ArrayList<>();
-
-  private LifeGenerator(Catalog catalog, long seed) {
+  private LifeGenerator(Catalog catalog, Dice dice) {
     this.catalog = catalog;
-    dice = new Dice(seed);
-    founders = List.of("v1", "v2", "v3", "v4", "v5").subList(0, dice.among(List.of(3, 4, 4, 4, 5)));
-    liar = founders.size() > 3 && dice.oneIn(2) ? dice.among(founders) : OUTSIDER;
+    this.dice = dice;
+    founders = Defaults.names(0, dice.among(List.of(1, 2, 3, 4, 4, 4, 4, 4, 5, 5, 6, 7)));
+    liars =
+        dice.oneIn(12)
+            ? List.of(OUTSIDER)
+            : dice.some(dice.between(0, Tolerance.of(founders.size())), founders);
+    hasFaults = dice.oneIn(2);
   }
 
-  /** Returns the life of a seed. It has five to eight operations, and ends with a joiner. */
+  /** Returns the same life for the same seed. */
   public static Scenario draw(Catalog catalog, long seed) {
-    return ScenarioDraft.of(BLANK.withSeed(seed), new LifeGenerator(catalog, seed)::fill);
+    Dice dice = new Dice(seed);
+    return Stream.generate(() -> new LifeGenerator(catalog, dice).draw(seed))
+        .flatMap(Optional::stream)
+        .findFirst()
+        .orElseThrow();
   }
 
-  private void fill(ScenarioDraft d) {
-    Stage stage;
-    do {
-      stage = deployment();
-    } while (processes(stage) > MAX_PROCESSES);
-    d.network = stage.committee();
-    d.deployment = stage.deployment();
+  private Optional<Scenario> draw(long seed) {
+    Stage first = deployment();
+    LifeTolerance now = LifeTolerance.of(first, Set.copyOf(liars));
     List<Rule> rules = new ArrayList<>();
-    for (int left = dice.between(5, 8); left > 0; left--) {
-      life.add(next(stage, left));
-      rules.addAll(
-          BRIEF.contains(life.getLast().kind()) ? List.of() : rules(stage, life.getLast()));
-      stage = stage.after(life.getLast());
-      if ((departures() > 0 || !stage.stayers().isEmpty())
-          && stage.network() != NetworkId.MAINNET) {
-        thefts.add(life.size());
+    int length = dice.between(4, 9);
+    while (life.size() < length || now.stage().proposed().isPresent() || !now.stage().hasQuorum()) {
+      Stage stage = now.stage();
+      Optional<Operation> next =
+          Stream.generate(() -> operation(dice.among(KINDS), stage))
+              .limit(MAX_DRAWS)
+              .filter(now::survives)
+              .filter(one -> fits(one, stage))
+              .findFirst();
+      if (next.isEmpty() || life.size() == MAX_OPERATIONS) {
+        return Optional.empty();
       }
+      life.add(next.get());
+      rules.addAll(BRIEF.contains(next.get().kind()) ? List.of() : rules(stage, next.get()));
+      now = now.after(next.get());
     }
-    d.life = life;
-    if (!thefts.isEmpty()) {
-      Span span = new Span(thefts.getFirst(), thefts.getLast());
-      rules.add(new RuleDraft(Rule.RETIRED_KEYS).by(liar).during(span).build());
-    }
-    d.rules = RuleDraft.join(List.of(), rules);
+    List<String> pruned =
+        first.deployment().pruned().stream().filter(now.stage().places()::containsKey).toList();
+    return Optional.of(
+        ScenarioDraft.of(
+            BLANK.withSeed(seed),
+            d -> {
+              d.network = first.committee();
+              d.deployment =
+                  first
+                      .deployment()
+                      .with(
+                          first.network(),
+                          first.deployment().relays(),
+                          first.deployment().tokens(),
+                          pruned);
+              d.life = life;
+              d.rules = RuleDraft.join(List.of(), rules);
+            }));
   }
 
-  private long departures() {
-    return life.stream()
-        .flatMap(one -> one.change().stream())
-        .filter(change -> !change.kind().setsRole())
-        .count();
-  }
-
+  /** Clusters and tokens are rare, because they need real processes. */
   private Stage deployment() {
-    List<String> special = dice.some(2, Reductions.except(founders, liar));
-    Supplier<List<String>> some = () -> special.stream().filter(any -> dice.oneIn(2)).toList();
-    int governors = founders.size() - dice.between(0, 1);
+    List<String> special = dice.some(2, honest(founders));
+    boolean real = dice.oneIn(10);
+    List<String> clustered = real ? each(2, special) : List.of();
+    int governors = dice.oneIn(2) ? founders.size() : dice.between(1, founders.size());
     Scenario.Network network =
         BLANK
             .network()
             .withCommittee(
                 founders.subList(0, governors), founders.stream().skip(governors).toList())
-            .with(some.get(), new Scenario.Signers(some.get(), Scenario.Signers.NONE.distance()));
-    List<String> pruned = dice.some(dice.between(0, 2), List.of(special.getFirst(), JOINER));
-    NetworkId first = dice.oneIn(2) ? NetworkId.DEVNET : NetworkId.TESTNET;
-    return Stage.first(network, Deployment.DEFAULT.with(first, dice.oneIn(2), some.get(), pruned));
-  }
-
-  private static int processes(Stage stage) {
-    return stage.places().keySet().stream()
-        .mapToInt(node -> (stage.isClustered(node) ? 2 : 1) + (stage.hasSigner(node) ? 1 : 0))
-        .sum();
-  }
-
-  /** Draws until an operation fits. {@code left} includes this operation. */
-  private Operation next(Stage stage, int left) {
-    List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
-    // Few draws of these kinds fit, so they get more of them.
-    kinds.addAll(List.of(Kind.UPGRADE, Kind.UPGRADE, Kind.ROTATE, Kind.BACKUP, Kind.FAIL_OVER));
-    kinds.addAll(Collections.nCopies(15, stage.stopped().isEmpty() ? Kind.RESTORE : Kind.START));
-    kinds.removeIf(
-        kind -> kind == Kind.WAIT || kind == Kind.ACTIVATE || (kind == Kind.PROPOSE && left < 4));
-    kinds.removeIf(kind -> kind.needsSettling() || kind == Kind.SETTLE);
-    boolean due = stage.proposed().isPresent() && life.getLast().kind() != Kind.PROPOSE;
-    while (true) {
-      Kind kind = left == 1 ? Kind.JOIN : due ? Kind.ACTIVATE : dice.among(kinds);
-      Operation next =
-          new Operation(kind, arguments(kind, stage, left == 1 ? JOINER : "n" + life.size()));
-      if (Tolerance.survives(stage, next, Set.of(liar))
-          && (left == 1 || processes(stage.after(next)) <= MAX_PROCESSES)) {
-        return next;
-      }
+            .with(
+                clustered,
+                new Scenario.Signers(each(3, special), Scenario.Signers.NONE.distance()));
+    SortedMap<String, List<String>> sentries = new TreeMap<>();
+    if (clustered.isEmpty() && dice.oneIn(4)) {
+      sentries.put(dice.among(special), List.of("s1", "s2").subList(0, dice.between(1, 2)));
     }
+    List<String> pruned =
+        dice.oneIn(4) ? each(2, List.of(special.getFirst(), "n1", "n2")) : List.of();
+    // One archive must have all blocks and a public address.
+    int archives = 1 + pruned.size() + sentries.size();
+    // A fault may lose a vote, which its operator then sends again.
+    long votingPeriod = (hasFaults ? 30 : 12) + 3L * founders.size();
+    return Stage.first(
+        network,
+        new Deployment(
+            dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
+            hasFaults && sentries.isEmpty() && dice.oneIn(3),
+            real ? each(2, special) : List.of(),
+            pruned,
+            Deployment.DEFAULT.machines(),
+            archives,
+            List.of(),
+            new TreeMap<>(Map.of("voting-period", votingPeriod)),
+            sentries));
   }
 
-  private Arguments arguments(Kind kind, Stage stage, String newcomer) {
+  /**
+   * With relays, the checker would blame an honest node for repeating what its hijacker had signed.
+   */
+  private static boolean fits(Operation operation, Stage stage) {
+    return stage.after(operation).places().size() <= MAX_NODES
+        && (operation.kind() != Kind.HIJACK || !stage.deployment().relays());
+  }
+
+  private Operation operation(Kind kind, Stage stage) {
+    Text newcomer =
+        new Text(
+            "n"
+                + (1
+                    + life.stream()
+                        .flatMap(
+                            one -> Stream.concat(Stream.of(one.node()), one.newcomers().stream()))
+                        .filter(name -> name.startsWith("n"))
+                        .distinct()
+                        .count()));
+    Arguments none = Arguments.NONE;
+    return new Operation(
+        kind,
+        switch (kind) {
+          case ADD -> none.with("node", newcomer).with("role", word("governor", "public"));
+          case ROLE -> node(stage.committee().members()).with("role", word("governor", "public"));
+          case REPLACE -> node(stage.committee().members()).with("with", newcomer);
+          case JOIN ->
+              sometimes(
+                  6,
+                  "stays",
+                  none.with(
+                          "node",
+                          stage.committee().members().stream()
+                              .filter(node -> !stage.places().containsKey(node))
+                              .findFirst()
+                              .map(Text::new)
+                              .orElse(newcomer))
+                      .with("pins", word("first", "first", "latest", "recent")));
+          case UPGRADE, PROPOSE -> terms(stage, newcomer.text());
+          case FAIL_OVER ->
+              subject(kind, stage)
+                  .with(
+                      "fault", word("kill", "database-cut", "database-restart", "move", "restart"));
+          case STOP -> sometimes(2, "kill", subject(kind, stage));
+          case WAIT ->
+              stage.proposed().isPresent()
+                  ? none
+                  : none.with("blocks", new Arguments.Amount(dice.between(10, 90)));
+          case ACTIVATE -> none;
+          default -> subject(kind, stage);
+        });
+  }
+
+  /** Prefers the nodes that have been through something, so that operations pile up on one node. */
+  private Arguments subject(Kind kind, Stage stage) {
+    List<String> nodes =
+        Stream.concat(
+                stage.places().keySet().stream(),
+                Stream.concat(stage.stayers().stream(), life.stream().map(Operation::node))
+                    .flatMap(node -> Stream.of(node, node)))
+            .filter(node -> stage.problem(Operation.of(kind, node)).isEmpty())
+            .toList();
+    return node(nodes.isEmpty() ? founders : nodes);
+  }
+
+  private Arguments node(List<String> choices) {
+    return Arguments.NONE.with("node", new Text(dice.among(choices)));
+  }
+
+  private Arguments terms(Stage stage, String newcomer) {
     List<String> members = stage.committee().members();
-    Arguments node =
-        Arguments.NONE.with(
-            "node",
-            new Text(kind == Kind.ADD || kind == Kind.JOIN ? newcomer : dice.among(members)));
-    return switch (kind) {
-      case ADD, ROLE -> node.with("role", word("governor", "public"));
-      case REPLACE -> node.with("with", new Text(newcomer));
-      case JOIN -> node.with("pins", pins(stage));
-      case UPGRADE, PROPOSE -> {
-        Arguments terms =
-            Arguments.NONE
-                .with("target", word(stage.network().label(), "testnet", "mainnet"))
-                .with("accounts", word("inherited", "inherited", "listed"));
-        yield dice.oneIn(2) ? terms : terms.with("no", new Arguments.Words(dice.some(1, members)));
-      }
-      case FAIL_OVER ->
-          node.with("fault", word("kill", "database-cut", "database-restart", "move", "restart"));
-      case ACTIVATE -> Arguments.NONE;
-      default -> node;
-    };
+    List<String> against =
+        stage.signing().stream().filter(node -> dice.oneIn(liars.contains(node) ? 2 : 4)).toList();
+    List<String> yes = stage.signing().stream().filter(node -> !against.contains(node)).toList();
+    // A rejected upgrade is a life's last one, so it is rare.
+    List<String> staying =
+        stage.approves(yes) || dice.oneIn(8)
+            ? against
+            : dice.some(stage.committee().governors().size() > 3 ? 1 : 0, against);
+    Map<String, List<String>> lists =
+        Map.of(
+            dice.oneIn(2) ? "no" : "absent",
+            staying,
+            "kept",
+            members.stream()
+                .filter(
+                    node ->
+                        (staying.contains(node) || !stage.signing().contains(node))
+                            && !dice.oneIn(3))
+                .toList(),
+            "promoted",
+            each(4, honest(stage.committee().validators())),
+            "newcomers",
+            each(8, List.of(newcomer)));
+    Arguments named =
+        new Arguments(
+            new TreeMap<>(
+                Maps.transformValues(
+                    Maps.filterValues(lists, nodes -> !nodes.isEmpty()), Arguments.Words::new)));
+    return named
+        .with(
+            "target", word(stage.network().label(), stage.network().label(), "testnet", "mainnet"))
+        .with("accounts", word("inherited", "inherited", "listed"));
   }
 
-  /** Two changes may retire a quorum of the newest chains, and an upgrade retires the old one. */
-  private Text pins(Stage stage) {
-    String oldest = thefts.isEmpty() || stage.pair() == PairName.SOURCE ? "first" : "latest";
-    return departures() > 1 ? word("recent") : word(oldest, oldest, "latest", "recent");
+  private Arguments sometimes(int oneIn, String flag, Arguments arguments) {
+    return dice.oneIn(oneIn) ? arguments.with(flag, new Arguments.Flag(true)) : arguments;
+  }
+
+  private List<String> each(int oneIn, List<String> nodes) {
+    return nodes.stream().filter(any -> dice.oneIn(oneIn)).toList();
+  }
+
+  private List<String> honest(List<String> nodes) {
+    return nodes.stream().filter(node -> !liars.contains(node)).toList();
   }
 
   private Text word(String... choices) {
     return new Text(dice.among(List.of(choices)));
   }
 
-  /** Draws up to two behaviours and a fault. The mainnet build has no means to lie. */
   private List<Rule> rules(Stage stage, Operation operation) {
     List<RuleDraft> rules = new ArrayList<>();
-    boolean mustSend = operation.kind().proposes() || operation.node().equals(liar);
-    List<CatalogEntry> lies =
-        catalog.of(Category.BEHAVIOUR).stream()
-            .filter(lie -> lie.runsOn().contains(Mode.REAL) && stage.network() != NetworkId.MAINNET)
-            .filter(lie -> !(mustSend && lie.name().equals("mute")))
-            .filter(lie -> !UNFIT.contains(lie.name()) && !lie.name().startsWith(Rule.FLOOD_PREFIX))
-            .filter(lie -> lie.needs().stream().allMatch(need -> has(need, stage, operation)))
-            .toList();
-    List<CatalogEntry> aimed =
-        lies.stream()
-            .filter(lie -> !Set.of(Need.MEMBER, Need.GOVERNOR).containsAll(lie.needs()))
-            .toList();
-    dice.some(dice.between(0, 2), aimed.isEmpty() || dice.oneIn(2) ? lies : aimed)
-        .forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
-    if (dice.oneIn(2)) {
+    for (String liar : liars) {
+      lies(liar, stage, operation).forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
+    }
+    if (hasFaults && dice.oneIn(2)) {
       fault(stage, operation).ifPresent(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
     }
     return rules.stream()
@@ -207,12 +329,45 @@ public final class LifeGenerator {
         .toList();
   }
 
-  private boolean has(Need need, Stage stage, Operation operation) {
+  private List<CatalogEntry> lies(String liar, Stage stage, Operation operation) {
+    boolean mustSend = operation.kind().proposes() || operation.node().equals(liar);
+    // A retired quorum may deceive an observer that has no recent pin.
+    boolean steals =
+        life.stream().anyMatch(one -> one.change().isPresent() || one.kind().proposes())
+            && stage.deployment().sentries().isEmpty()
+            && life.stream()
+                .noneMatch(
+                    one ->
+                        one.kind() == Kind.JOIN
+                            && !(one.equals(operation) && one.pins().equals("recent")));
+    List<CatalogEntry> lies =
+        catalog.of(Category.BEHAVIOUR).stream()
+            .filter(lie -> lie.runsOn().containsAll(CatalogEntry.ON_NODES))
+            .filter(
+                lie ->
+                    !(mustSend && lie.name().equals("mute"))
+                        && (steals || !lie.name().equals(Rule.RETIRED_KEYS)))
+            .filter(lie -> !UNFIT.contains(lie.name()) && !lie.name().startsWith(Rule.FLOOD_PREFIX))
+            .filter(lie -> lie.needs().stream().allMatch(need -> has(liar, need, stage, operation)))
+            .toList();
+    List<CatalogEntry> aimed =
+        lies.stream()
+            .filter(lie -> !Set.of(Need.MEMBER, Need.GOVERNOR).containsAll(lie.needs()))
+            .toList();
+    return Stream.concat(
+            dice.some(dice.between(0, 1), aimed).stream(),
+            dice.some(dice.between(0, 3), lies).stream())
+        .distinct()
+        .toList();
+  }
+
+  private boolean has(String liar, Need need, Stage stage, Operation operation) {
     return switch (need) {
-      case MEMBER -> stage.signing().contains(liar);
+      case MEMBER -> stage.signing(stage.place(liar)).contains(liar);
       case GOVERNOR -> stage.committee().governors().contains(liar);
       case UPGRADE -> operation.kind().proposes() || operation.kind() == Kind.ACTIVATE;
-      case YES_VOTE -> operation.kind() != Kind.PROPOSE;
+      case YES_VOTE ->
+          operation.kind() != Kind.PROPOSE && stage.after(operation).signing().contains(liar);
       case JOINER -> operation.kind() == Kind.JOIN;
       case DELTA, LIFE -> true;
       case SENTRIES -> !stage.deployment().sentries().isEmpty();
@@ -220,11 +375,15 @@ public final class LifeGenerator {
     };
   }
 
-  /** A host fault spares a machine on which the operators work, and a vote with a deadline. */
   private Optional<RuleDraft> fault(Stage stage, Operation operation) {
-    String spared = operation.kind() == Kind.ROTATE ? "" : operation.node();
-    String node = dice.among(Reductions.except(Reductions.except(stage.signing(), liar), spared));
-    if (stage.deployment().relays() && dice.oneIn(2)) {
+    List<String> nodes =
+        Reductions.except(
+            honest(stage.running()), operation.kind() == Kind.ROTATE ? "" : operation.node());
+    if (nodes.isEmpty()) {
+      return Optional.empty();
+    }
+    String node = dice.among(nodes);
+    if (stage.deployment().relays() && !dice.oneIn(3)) {
       NetworkFault kind = dice.among(List.of(NetworkFault.values()));
       RuleDraft fault = new RuleDraft(kind);
       return Optional.of(
@@ -233,20 +392,23 @@ public final class LifeGenerator {
               : fault.percent(30));
     }
     Stage after = stage.after(operation);
-    boolean mainnet = after.network() == NetworkId.MAINNET;
-    HostFault last = mainnet ? HostFault.RESTART_STORM : HostFault.TORN_WRITE;
     List<HostFault> kinds =
         Stream.of(HostFault.values())
-            .filter(kind -> kind.entry().runsOn().contains(Mode.REAL))
+            .filter(kind -> kind.entry().runsOn().contains(Mode.SIM))
+            .filter(kind -> kind != HostFault.FLIPPED_BIT && kind != HostFault.RESTORED_DISK)
             .filter(
                 kind ->
-                    kind.compareTo(last) <= 0
-                        || (kind == HostFault.SIGNER_KILL && after.committee().hasSigner(node))
-                        || (kind == HostFault.DATABASE_RESTART && after.isClustered(node)))
+                    (!kind.needsSigner() || after.committee().hasSigner(node))
+                        && (!kind.needsCluster() || after.isClustered(node)))
             .toList();
-    RuleDraft fault = new RuleDraft(dice.among(kinds)).on(node);
-    if (after.pair() != stage.pair()) {
-      Optional<UpgradeStep> step = Optional.of(mainnet ? STEPS.getFirst() : dice.among(STEPS));
+    HostFault drawn = dice.among(kinds);
+    RuleDraft fault = new RuleDraft(drawn).on(node);
+    if (drawn.countsSyncs()) {
+      fault.with("sync", new Arguments.Amount(dice.between(1, 30)));
+    }
+    if (after.pair() != stage.pair() && after.signing().contains(node)) {
+      Optional<UpgradeStep> step =
+          Optional.of(after.network() == NetworkId.MAINNET ? STEPS.getFirst() : dice.among(STEPS));
       fault.at(
           new Trigger(
               OptionalLong.empty(), OptionalInt.empty(), Optional.empty(), step, Optional.empty()));

@@ -2,12 +2,14 @@ package org.alphadelta.chaos.search;
 
 import static org.alphadelta.chaos.search.Reductions.except;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -30,7 +32,8 @@ final class LifeReductions {
   /** Removes one operation, the last first, because it may need the earlier ones. */
   static List<Scenario> withoutOperation(Failure failure) {
     return IntStream.iterate(failure.scenario().life().size(), n -> n > 0, n -> n - 1)
-        .mapToObj(n -> without(failure.scenario(), n))
+        .boxed()
+        .flatMap(n -> withoutEither(failure.scenario(), n))
         .filter(Scenario::isLife)
         .toList();
   }
@@ -42,7 +45,7 @@ final class LifeReductions {
           d.life = new ArrayList<>(d.life);
           Operation gone = d.life.remove(number - 1);
           d.rules = d.rules.stream().flatMap(rule -> renumbered(rule, number, d).stream()).toList();
-          if (gone.kind() == Operation.Kind.JOIN) {
+          if (gone.kind() == Operation.Kind.JOIN || gone.kind() == Operation.Kind.ADD) {
             deploy(d, d.deployment.tokens(), except(d.deployment.pruned(), gone.node()));
           }
         });
@@ -66,7 +69,15 @@ final class LifeReductions {
             d -> d.network = d.network.with(List.of(), d.network.signers()),
             d -> deploy(d, List.of(), d.deployment.pruned()),
             d -> d.network = d.network.with(d.network.clustered(), Scenario.Signers.NONE),
-            d -> deploy(d, d.deployment.tokens(), List.of()))
+            d -> deploy(d, d.deployment.tokens(), List.of()),
+            d -> d.deployment = d.deployment.withoutSentries(),
+            d ->
+                d.deployment =
+                    d.deployment.with(
+                        d.deployment.startsAs(),
+                        false,
+                        d.deployment.tokens(),
+                        d.deployment.pruned()))
         .map(change -> ScenarioDraft.of(failure.scenario(), change))
         .toList();
   }
@@ -74,5 +85,75 @@ final class LifeReductions {
   private static void deploy(ScenarioDraft d, List<String> tokens, List<String> pruned) {
     d.deployment =
         d.deployment.with(d.deployment.startsAs(), d.deployment.relays(), tokens, pruned);
+  }
+
+  /** Removes an operation alone, and then together with the later one that completes it. */
+  private static Stream<Scenario> withoutEither(Scenario scenario, int number) {
+    Operation first = scenario.life().get(number - 1);
+    return Stream.concat(
+            Stream.of(scenario),
+            IntStream.range(number, scenario.life().size())
+                .filter(i -> completes(scenario.life().get(i), first))
+                .limit(1)
+                .mapToObj(i -> without(scenario, i + 1)))
+        .map(rest -> without(rest, number));
+  }
+
+  private static boolean completes(Operation later, Operation first) {
+    return first.kind() == Operation.Kind.PROPOSE
+        ? later.kind() == Operation.Kind.ACTIVATE
+        : first.kind() == Operation.Kind.STOP
+            && later.equals(Operation.of(Operation.Kind.START, first.node()));
+  }
+
+  /** Leaves one optional argument of one operation out. */
+  static List<Scenario> withoutArgument(Failure failure) {
+    List<Operation> life = failure.scenario().life();
+    return IntStream.range(0, life.size())
+        .boxed()
+        .flatMap(
+            i ->
+                withoutArgument(life.get(i))
+                    .map(
+                        plain ->
+                            ScenarioDraft.of(
+                                failure.scenario(),
+                                d -> {
+                                  d.life = new ArrayList<>(life);
+                                  d.life.set(i, plain);
+                                })))
+        .toList();
+  }
+
+  private static Stream<Operation> withoutArgument(Operation operation) {
+    var given = operation.arguments().values();
+    return operation.kind().entry().parameters().stream()
+        .filter(one -> !one.required() && given.containsKey(one.name()))
+        .map(
+            one ->
+                new Operation(
+                    operation.kind(),
+                    new Arguments(Maps.filterKeys(given, key -> !key.equals(one.name())))));
+  }
+
+  /** Removes one founder. The runner refuses the result if something still names that node. */
+  static List<Scenario> withoutFounder(Failure failure) {
+    Scenario.Network network = failure.scenario().network();
+    return network.members().reversed().stream()
+        .map(
+            node ->
+                network.withCommittee(
+                    except(network.governors(), node), except(network.validators(), node)))
+        .filter(
+            fewer ->
+                !fewer.governors().isEmpty()
+                    && fewer
+                        .members()
+                        .containsAll(
+                            failure.scenario().byzantine().stream()
+                                .filter(network.members()::contains)
+                                .toList()))
+        .map(fewer -> ScenarioDraft.of(failure.scenario(), d -> d.network = fewer))
+        .toList();
   }
 }

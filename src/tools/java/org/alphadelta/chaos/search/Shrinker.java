@@ -112,7 +112,9 @@ public final class Shrinker {
             Reductions::withoutRuleGroups,
             LifeReductions::withoutOperation,
             Reductions::withoutOneRule,
-            LifeReductions::plainer));
+            LifeReductions::plainer,
+            LifeReductions::withoutArgument,
+            LifeReductions::withoutFounder));
   }
 
   private void shrinkSimulation() {

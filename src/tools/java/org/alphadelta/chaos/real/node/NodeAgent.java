@@ -166,7 +166,9 @@ public final class NodeAgent implements AutoCloseable {
   private synchronized void followBlock(Event.BlockStored stored) {
     Block block = stored.block().block();
     String subject = stored.chain() + " " + block.height();
-    if ((block.header().endsEpoch() || !NodeHost.changesIn(block).isEmpty())
+    if ((block.header().endsEpoch()
+            || !NodeHost.changesIn(block).isEmpty()
+            || !NodeHost.yesVotersIn(block).isEmpty())
         && !briefing.containsKey(subject)) {
       tell(subject, Signal.Happened.of(stored));
     }

@@ -1,12 +1,13 @@
 package org.alphadelta.chaos.real.node;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.ChainSettings;
@@ -29,9 +30,12 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -49,6 +53,7 @@ final class NodeHost implements ProcessHost {
   private final Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
   private final Map<ChainName, CommitteeHistory> committees = new EnumMap<>(ChainName.class);
   private final List<ValidatorChange> proposed = new ArrayList<>();
+  private final SetMultimap<PairName, PublicKey> yes = LinkedHashMultimap.create();
   private final ValidatorKeys keys;
   private Consumer<Transmission> watcher = sent -> {};
   private Roster roster = new Roster(List.of());
@@ -69,6 +74,7 @@ final class NodeHost implements ProcessHost {
       KeyFiles.find(home(), key).ifPresent(keys::add);
     } else if (event instanceof Event.BlockStored stored) {
       proposed.addAll(changesIn(stored.block().block()));
+      yes.putAll(stored.chain().pair(), yesVotersIn(stored.block().block()));
       follow(stored.chain(), stored.block().block().header());
     }
   }
@@ -78,8 +84,7 @@ final class NodeHost implements ProcessHost {
     CommitteeHistory known = committees(chain).orElseThrow();
     Committee now = known.current();
     Stream.concat(
-            chain.pair().next().flatMap(this::genesis).stream()
-                .map(next -> now.without(Set.copyOf(next.committee().keys()))),
+            Stream.of(now.without(yes.get(chain.pair()))),
             proposed.stream()
                 .filter(change -> change.member().stream().allMatch(now::contains))
                 .filter(
@@ -236,5 +241,14 @@ final class NodeHost implements ProcessHost {
   @Override
   public void execute(Runnable action) {
     scheduler.after(0, action);
+  }
+
+  static List<PublicKey> yesVotersIn(Block block) {
+    return block.transactions().stream()
+        .map(SignedTransaction::transaction)
+        .filter(
+            sent -> sent.payload() instanceof Payload.CastVote vote && vote.ballot() == Ballot.YES)
+        .map(Transaction::sender)
+        .toList();
   }
 }
