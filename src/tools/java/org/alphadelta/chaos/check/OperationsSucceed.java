@@ -76,6 +76,9 @@ final class OperationsSucceed extends NamedProperty {
         || needsFaultyVotes(operation, before, life)) {
       return Optional.of("too many validators were faulty or stopped");
     }
+    if (operation.recoversReplacedKey(run.scenario().life().subList(0, number))) {
+      return Optional.of("a replaced key must not be recovered");
+    }
     String own = operation.node();
     if (Set.of(Operation.Kind.LOSE_DISK, Operation.Kind.HIJACK).contains(operation.kind())
         && !after.isClustered(own)

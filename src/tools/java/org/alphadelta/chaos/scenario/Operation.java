@@ -246,4 +246,13 @@ public record Operation(Kind kind, Arguments arguments) {
     return (kind.label() + " " + target().map(network -> "to " + network).orElse(node())).strip()
         + arguments.text("fault").map(fault -> " with " + fault).orElse("");
   }
+
+  /**
+   * Returns whether this would recover a key whose place an earlier operation has given to another
+   * key.
+   */
+  public boolean recoversReplacedKey(List<Operation> earlier) {
+    return Set.of(Kind.RESTORE, Kind.LOSE_DISK, Kind.LOSE_SIGNER).contains(kind)
+        && earlier.stream().anyMatch(one -> one.kind == Kind.REPLACE && one.node().equals(node()));
+  }
 }

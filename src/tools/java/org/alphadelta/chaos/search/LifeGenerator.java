@@ -198,8 +198,9 @@ public final class LifeGenerator {
   /**
    * With relays, the checker would blame an honest node for repeating what its hijacker had signed.
    */
-  private static boolean fits(Operation operation, Stage stage) {
+  private boolean fits(Operation operation, Stage stage) {
     return stage.after(operation).places().size() <= MAX_NODES
+        && !operation.recoversReplacedKey(life)
         && (operation.kind() != Kind.HIJACK || !stage.deployment().relays());
   }
 

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Scenario;
 
 /**
@@ -45,7 +46,8 @@ public final class LifeGuide implements Explorer.Guide {
     Map<Scenario, Set<String>> pairs = Maps.toMap(lives, Features::planned);
     pairs.values().forEach(drawn::addAll);
     return pairs.entrySet().stream()
-        .sorted(Comparator.comparingDouble(life -> -novelty(life.getValue())))
+        .sorted(
+            Comparator.comparingDouble(life -> -novelty(life.getValue()) / nodes(life.getKey())))
         .map(Map.Entry::getKey)
         .filter(canRun)
         .limit(1)
@@ -94,5 +96,10 @@ public final class LifeGuide implements Explorer.Guide {
         .forEach(pair -> rows.merge(pair.getLast(), pair.getFirst(), (a, b) -> a + ", " + b));
     lines.add(title);
     rows.forEach((operation, features) -> lines.add("  " + operation + ": " + features));
+  }
+
+  /** The cost of a life grows with its nodes. */
+  private static int nodes(Scenario life) {
+    return Math.max(Defaults.GOVERNORS, life.stageAfter(life.life().size()).places().size());
   }
 }
