@@ -1,20 +1,17 @@
 package org.alphadelta.chaos;
 
+import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.chaos.upgrade.FaultPoint;
-import org.alphadelta.chaos.upgrade.FaultyNode;
-import org.alphadelta.chaos.upgrade.InjectedFault;
-import org.alphadelta.chaos.upgrade.UpgradeGoal;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
@@ -22,6 +19,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,11 +27,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills one of four real validators after its Yes vote, and restarts it once the others have
- * switched to the target chains.
+ * Kills one of four validators after its Yes vote, and restarts it once the others have switched to
+ * the target chains.
  */
 @NotInMainnetBuild
-@Tag("full")
 @Simulated
 class LaggardIT {
   /**
@@ -46,24 +43,35 @@ class LaggardIT {
 
   @Test
   void aYesVoterThatLagsGetsHAndDFromPeersThatHaveSwappedAndFollowsThem() throws IOException {
-    lags(ChainTiming.ON_DEMAND, ProposedUpgrade::holdBeforeActivation);
+    LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND);
+    LiveMember laggard = network.proposer(0);
+    LiveMember peer = network.proposer(1);
+    network.members().forEach(network::start);
+    ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
+    upgrade.approve(network.members());
+    upgrade.holdBeforeActivation(laggard);
+
+    network.kill(laggard);
+    upgrade.activate();
+    await("upgrade of the others", peer::hasUpgraded);
+    network.kill(network.proposer(2)); // now there is no quorum without the laggard
+    long stalled = peer.newestHeight();
+    network.start(laggard);
+
+    await("upgrade of the laggard", laggard::hasUpgraded);
+    await("its signatures", () -> peer.newestHeight() > stalled + 3);
+    assertThat(peer.status().orElseThrow().evidence()).isZero();
   }
 
   /**
    * This chain must run by itself, because the others would wait a day for the laggard to propose.
    */
   @Test
+  @Tag("full")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void aYesVoter500BlocksBehindGetsHAndDFromPeersThatHaveSwappedAndFollowsThem()
       throws IOException {
-    lags(
-        new ChainTiming(500, 520),
-        (upgrade, laggard) ->
-            assertThat(upgrade.activation() - laggard.height(ChainKind.ALPHA)).isGreaterThan(500));
-  }
-
-  private void lags(ChainTiming timing, BiConsumer<ProposedUpgrade, LiveMember> beforeTheKill)
-      throws IOException {
+    ChainTiming timing = new ChainTiming(500, 520);
     try (LiveNetwork network = LiveNetwork.found(directory, 4, timing)) {
       LiveMember laggard = network.proposer(0);
       List<LiveMember> others =
@@ -73,31 +81,29 @@ class LaggardIT {
       upgrade.approve(network.members());
       LiveMember second = network.members().get(1);
       ProposedUpgrade.propose(network, second, 2 * upgrade.activation());
-      ProposedUpgrade.await(
+      await(
           "second proposal",
           () -> second.node().get("/v1/proposals").path("proposals").size() == 2);
-      ProposedUpgrade.await("preflight", () -> laggard.upgradeStep().equals("preflighted"));
-      beforeTheKill.accept(upgrade, laggard);
+      await("preflight", () -> laggard.upgradeStep().equals("preflighted"));
+      assertThat(upgrade.activation() - laggard.height(ChainKind.ALPHA)).isGreaterThan(500);
       network.kill(laggard);
       upgrade.activate();
       awaitProgress(others.getFirst(), upgrade.activation());
-      others.forEach(other -> ProposedUpgrade.await("upgrade", other::hasUpgraded));
+      others.forEach(other -> await("upgrade", other::hasUpgraded));
       others.forEach(other -> everyOtherProposalHasLapsed(other, upgrade));
 
-      UpgradeGoal goal =
-          new UpgradeGoal(laggard, network.pair(), upgrade.target(), directory.resolve("scratch"));
+      List<Bytes> blocks = UpgradePart.sourceBlocks(network, laggard);
 
       aValidatorBlockedAfterTheClosingBlockDialsForItsMissingFiles(network, laggard, others);
 
-      ProposedUpgrade.await("upgrade of the laggard", goal::isReached);
-      assertThat(goal.wrong()).isEmpty();
+      await("upgrade of the laggard", laggard::hasUpgraded);
+      UpgradePart.assertRuns(laggard, upgrade.target());
       // The two others have no quorum unless the laggard signs.
-      ProposedUpgrade.await("answer", () -> others.getFirst().newestHeight() > 0);
+      await("answer", () -> others.getFirst().newestHeight() > 0);
       long later = others.getFirst().newestHeight() + 3;
-      ProposedUpgrade.await("signature of the laggard", () -> laggard.newestHeight() >= later);
+      await("signature of the laggard", () -> laggard.newestHeight() >= later);
       assertThat(others.getFirst().status().orElseThrow().evidence()).isZero();
-      network.members().forEach(network::kill);
-      assertThat(goal.wrongOnDisk()).isEmpty();
+      UpgradePart.assertSoundDisk(network, laggard, blocks);
     }
   }
 
@@ -105,7 +111,7 @@ class LaggardIT {
   private static void awaitProgress(LiveMember member, long activation) {
     for (long height = 50; height < activation; height += 50) {
       long stage = height;
-      ProposedUpgrade.await(
+      await(
           "height " + stage, () -> member.hasUpgraded() || member.height(ChainKind.ALPHA) >= stage);
     }
   }
@@ -129,21 +135,25 @@ class LaggardIT {
    * the target chains.
    */
   private void aValidatorBlockedAfterTheClosingBlockDialsForItsMissingFiles(
-      LiveNetwork network, LiveMember laggard, List<LiveMember> others) throws IOException {
-    Path fullDisk = directory.resolve("full");
-    FaultPoint pointer = new FaultPoint("ChainSwap", "create", "chains/current.new", 1);
-    network.start(
-        laggard, FaultyNode.class, FaultyNode.options(InjectedFault.DISK_FULL, pointer, fullDisk));
-    ProposedUpgrade.await(
+      LiveNetwork network, LiveMember laggard, List<LiveMember> others) {
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    FaultyNode.start(
+        network,
+        laggard,
+        (operation, path) -> {
+          if (isFull.get() && operation.equals("create") && path.endsWith("chains/current.new")) {
+            throw new DiskFailure(operation, path, "No space left on device");
+          }
+        });
+    await(
         "blocked upgrade after D",
         () ->
             laggard.upgradeStep().equals("blocked") && laggard.has("succession", "source-closed"));
     others.forEach(network::kill);
     Directories.delete(new HomeLayout(laggard.home()).parameters());
     ProposedUpgrade.adn("upgrade", "retry", "--home", laggard.home());
-    ProposedUpgrade.await(
-        "lack of parameters", () -> laggard.status().toString().contains("parameters-missing"));
-    Files.delete(fullDisk);
+    await("lack of parameters", () -> laggard.status().toString().contains("parameters-missing"));
+    isFull.set(false);
     others.subList(0, 2).forEach(network::start);
   }
 }

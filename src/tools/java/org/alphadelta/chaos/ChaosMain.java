@@ -10,9 +10,7 @@ import org.alphadelta.chaos.cli.ShowCommand;
 import org.alphadelta.chaos.cli.ShrinkCommand;
 import org.alphadelta.chaos.cluster.ClusterFaultsCommand;
 import org.alphadelta.chaos.flood.FloodCommand;
-import org.alphadelta.chaos.kill.KillCommand;
 import org.alphadelta.chaos.twins.TwinsCommand;
-import org.alphadelta.chaos.upgrade.UpgradeMatrixCommand;
 import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,10 +38,8 @@ import picocli.CommandLine.Command;
       ExploreCommand.class,
       ChaosJoinCommand.class,
       TwinsCommand.class,
-      KillCommand.class,
       ClusterFaultsCommand.class,
-      FloodCommand.class,
-      UpgradeMatrixCommand.class
+      FloodCommand.class
     })
 public final class ChaosMain extends CommandGroup {
 

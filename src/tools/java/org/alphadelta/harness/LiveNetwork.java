@@ -28,6 +28,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.simulator.SimulatedProcess;
 import org.alphadelta.log.LogCode;
 
 /**
@@ -462,6 +463,11 @@ public final class LiveNetwork implements AutoCloseable {
 
   public synchronized long pid(LiveMember member) {
     return process(member).map(Process::pid).orElse(-1L);
+  }
+
+  /** Returns the newest process of a node, which must run in the simulator. */
+  public SimulatedProcess simulated(LiveMember member) {
+    return (SimulatedProcess) process(member).orElseThrow();
   }
 
   private Optional<Process> process(LiveMember member) {

@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.upgrade;
+package org.alphadelta.chaos;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
