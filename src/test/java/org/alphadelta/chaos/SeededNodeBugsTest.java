@@ -1,0 +1,172 @@
+package org.alphadelta.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.RunDirectory;
+import org.alphadelta.chaos.run.ScenarioRunner;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.SourceEdit;
+import org.alphadelta.consensus.engine.EditedProduct;
+import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.simulator.Sandbox;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Seeds bugs in the actors, the swap and the recovery, and expects whole simulated nodes to show
+ * each. {@code -Dnode-bugs.only=REGEX} selects bugs by name.
+ */
+@NotInMainnetBuild
+class SeededNodeBugsTest {
+  private static final String ALONE = "network.governors = 1\n";
+
+  @TempDir private Path directory;
+
+  /** Runs with these classes before the others, and returns what went wrong. */
+  private interface Trial {
+    List<String> problems(List<Path> classes, Path directory) throws IOException;
+  }
+
+  @SuppressWarnings("ImmutableEnumChecker") // A trial has no state.
+  enum Bug {
+    VOTE_NOT_RESENT(
+        "actor.governance.GovernorDuties",
+        "vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
+        "vote -> {}",
+        crashes("VOTE", "kill at sync journal")),
+    DECIDED_TWICE(
+        "actor.governance.Ratifier",
+        "journal .state() .decide(",
+        "RatifierState.EMPTY.decide(",
+        crashes("SWAP", "kill at sync chains/current.new")),
+    COPY_NOT_RETRIED(
+        "actor.node.StateMigrator",
+        "pausedTicks = Math.max(0, pausedTicks - 1);",
+        "",
+        crashes("SWAP", "no-permission at rename chains/alpha.staging")),
+    NEW_GENESIS_NOT_ATTESTED(
+        "swap.SigningFiles",
+        "!governor || upgrade.isHandover()",
+        "!governor || !upgrade.isHandover()",
+        life(ALONE + "life = [{ does = upgrade }, { does = upgrade }]")),
+    POINTER_MOVED_FIRST(
+        "swap.SwapFiles",
+        "AtomicFile info =",
+        "pointAt(upgrade.target()); AtomicFile info =",
+        crashes("HANDOVER", "kill at sync upgrade-info")),
+    ONE_STATE_TAKEN_FOR_BOTH(
+        "swap.SigningFiles",
+        "if (new ChainDirectory(environment.disk(), environment.home(), upgrade.target()).exists()) {",
+        "if (environment.disk().exists(environment.home().signState(upgrade.target().chain(ChainKind.ALPHA), validator))) {",
+        crashes("HANDOVER", "kill at sync signing/.*state.new")),
+    LEFTOVER_KEPT(
+        "store.disk.AtomicFile",
+        "disk.delete(beside);",
+        "",
+        crashes("HANDOVER", "kill at sync upgrade-info")),
+    MAINNET_WITHOUT_ACCOUNTS(
+        "home.Takeover",
+        "cached().filter(pair::equals).isEmpty()",
+        "cached().isEmpty()",
+        life(ALONE + "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }]")),
+    SIGNATURE_NOT_STORED(
+        "store.signing.FileSignState",
+        "open.replace(content);",
+        "",
+        life(ScenarioSource.shipped("kills-under-load").text())),
+    RECOVERY_BARS_ALL_CHAINS(
+        "store.signing.SigningOrigin",
+        "all.putIfAbsent(chain, FOR_EVER)",
+        "all.put(chain, FOR_EVER)",
+        life("life = [{ does = backup, node = v2 }, { does = restore, node = v2 }]"));
+
+    private final SourceEdit edit;
+    private final Trial trial;
+
+    Bug(String type, String found, String instead, Trial trial) {
+      this.edit =
+          new SourceEdit(
+              Class.forName(Bug.class.getModule(), "org.alphadelta." + type), found, instead);
+      this.trial = trial;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyBugFitsItsSource(Bug bug) {
+    bug.edit.applied(SourceEdit.source(bug.edit.in()));
+  }
+
+  static Stream<Bug> chosen() {
+    return Stream.of(Bug.values())
+        .filter(bug -> bug.name().matches(System.getProperty("node-bugs.only", ".*")));
+  }
+
+  @Tag("full")
+  @ResourceLock(Simulated.SANDBOX)
+  @ParameterizedTest
+  @MethodSource("chosen")
+  void itsTrialPassesWithoutTheBugAndFailsWithIt(Bug bug) throws IOException {
+    Path classes = EditedProduct.of(List.of(bug.edit)).writeTo(directory.resolve("classes"));
+
+    assertThat(bug.trial.problems(List.of(), directory.resolve("sound"))).isEmpty();
+    List<String> problems = bug.trial.problems(List.of(classes), directory.resolve("seeded"));
+
+    assertThat(problems).isNotEmpty();
+    System.out.println(bug + ": " + problems);
+  }
+
+  private static Trial life(String text) {
+    return (classes, directory) -> {
+      ChaosCatalog catalog =
+          new ChaosCatalog(ChaosCatalog.builtIn().behaviors(), List.of(), classes);
+      Scenario scenario = catalog.read(new ScenarioSource("seeded", text), Set.of(Mode.SIM));
+      Result result =
+          ScenarioRunner.of(catalog)
+              .run(scenario, Mode.SIM, RunDirectory.create(directory))
+              .result();
+      assertThat(result.verdict()).as(result.summary()).isIn(Verdict.VALID, Verdict.INVALID);
+      return result.verdict() == Verdict.VALID ? List.of() : List.of(result.summary());
+    };
+  }
+
+  private static Trial crashes(String part, String cases) {
+    return (classes, directory) ->
+        Sandbox.with(classes).run(1, Crashes.class, List.of(part, directory.toString(), cases));
+  }
+
+  /** Returns the first failed case of a {@link CrashLoop}. The run without a fault must pass. */
+  static final class Crashes implements Function<List<String>, List<String>> {
+    @Override
+    public List<String> apply(List<String> arguments) {
+      try {
+        CrashLoop loop =
+            new CrashLoop(UpgradePart.Kind.valueOf(arguments.get(0)), Path.of(arguments.get(1)));
+        List<CrashLoop.Case> cases = loop.cases(arguments.get(2));
+        return Stream.ofNullable(catchThrowable(() -> cases.forEach(loop::run)))
+            .map(Throwable::getMessage)
+            .toList();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}
