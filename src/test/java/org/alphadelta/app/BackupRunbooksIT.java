@@ -28,6 +28,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Recorder;
 import org.alphadelta.harness.SignatureRegistry;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.TransferLoad;
 import org.alphadelta.harness.Waiting;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * passive peer records all signatures, to see from outside that nothing is signed twice.
  */
 @NotInMainnetBuild
+@Simulated
 class BackupRunbooksIT {
   private static final Duration PATIENCE = Duration.ofSeconds(150);
 

@@ -7,15 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Makes the disk fail to sync a real validator's signing state or write-ahead log. The node must
- * exit with code 10 and a one-line reason, and must continue once the disk works again.
+ * Makes the disk fail to sync a validator's signing state or write-ahead log. The node must exit
+ * with code 10 and a one-line reason, and must continue once the disk works again.
  */
 @NotInMainnetBuild
+@Simulated
 class FailingSyncIT {
   private static final int SAFETY_STOP = 10;
   private static final String LATEST = "/network/alpha/height/latest";

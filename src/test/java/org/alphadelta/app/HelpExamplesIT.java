@@ -18,6 +18,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.toolbox.CommandTree;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +89,7 @@ class HelpExamplesIT {
 
   /** Runs an example on the stopped node only if it has not worked yet, and leaves out JSON. */
   @Test
+  @Simulated
   void theFirstExampleOfEachCommandWorks() throws IOException {
     check(false);
   }

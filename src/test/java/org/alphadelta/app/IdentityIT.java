@@ -8,13 +8,13 @@ import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.harness.ChainTiming;
-import org.junit.jupiter.api.Tag;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A validator rotates its key and upgrades its network, and stays the same validator. */
-@Tag("full")
 @NotInMainnetBuild
+@Simulated
 class IdentityIT {
   @TempDir private Path directory;
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.inspect.read.KeyFault;
 import org.alphadelta.journal.JournalRecord;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * must not count as damage.
  */
 @NotInMainnetBuild
+@Simulated
 class JournalStartIT {
   private static final int SAFETY_STOP = 10;
 

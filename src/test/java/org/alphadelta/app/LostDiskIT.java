@@ -22,6 +22,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it also types the runbook for a stall.
  */
 @NotInMainnetBuild
+@Simulated
 class LostDiskIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int INIT = 0;

@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An RPC node accepts transfers while the only validator is down. */
+@Simulated
 class LostTransactionIT {
   private static final KeyPair A = KeyPair.ofSeed(Sha256.plain(Bytes.utf8("a")).bytes());
 

@@ -9,6 +9,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.HomeLayout;
@@ -19,11 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator goes back to this version after a newer one has written to the home. */
 @NotInMainnetBuild
+@Simulated
 class NewerHomeIT {
   private HomeLayout home;
 
+  @TempDir private Path directory;
+
   @BeforeEach
-  void copyAHome(@TempDir Path directory) {
+  void copyAHome() {
     home = new HomeLayout(SoleValidator.used(directory).home());
   }
 

@@ -34,6 +34,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.JoinerProcess;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
@@ -52,10 +53,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real observer meets a real validator, and a peer that holds the key with which that validator
+ * A real observer meets a validator, and a peer that holds the key with which that validator
  * founded the network.
  */
 @NotInMainnetBuild
+@Simulated
 class OldKeysIT {
   @TempDir private Path directory;
 
@@ -109,7 +111,7 @@ class OldKeysIT {
     }
   }
 
-  /** The twin is a real node with a copy of the home, and never hears of the rotation. */
+  /** The twin is a node with a copy of the home, and never hears of the rotation. */
   @Test
   void anObserverThatWasAwayDoesNotFollowTheOldKey() throws IOException, KeyFileException {
     try (SoleValidator sole = SoleValidator.found(directory);

@@ -10,6 +10,7 @@ import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * LostDiskIT} has a stalled chain.
  */
 @NotInMainnetBuild
+@Simulated
 class RunbooksIT {
   private static final List<String> DIAGNOSES =
       List.of("not-signing", "node-behind", "peers", "firewall", "time", "resources", "new-binary");

@@ -26,6 +26,7 @@ import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
@@ -144,6 +145,7 @@ class SignStateIT {
   }
 
   @Test
+  @Simulated
   void noRestoredDiskIsEverSignedWithAndTheNewestGoesOn() throws IOException {
     List<Path> homes =
         LiveNetwork.found(directory, 2, 100).members().stream().map(LiveMember::home).toList();

@@ -24,6 +24,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One of two validators has a remote signer. The chains need its every vote. */
 @NotInMainnetBuild
 @Tag("full")
+@Simulated
 class SignerRunbooksIT {
   @TempDir private Path directory;
   private final Cli cli = new Cli();

@@ -57,8 +57,8 @@ import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * A devnet whose only validator is a real process. Its home is a copy of a prepared one, so all
- * tests share the keys and the genesis.
+ * A devnet whose only validator is a process, real or simulated. Its home is a copy of a prepared
+ * one, so all tests share the keys and the genesis.
  */
 final class SoleValidator implements AutoCloseable {
   static final NetworkId NETWORK = NetworkId.DEVNET;

@@ -18,6 +18,7 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CertificateStore;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the validator's address.
  */
 @NotInMainnetBuild
+@Simulated
 class SuccessionIT {
   private static final String GENESIS = "/network/genesis/hash?chain=alpha";
   private static final String HEIGHT = "/network/alpha/height/latest";

@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * page's sample output comes.
  */
 @NotInMainnetBuild
+@Simulated
 class UpgradeRunbookIT {
   private static final Runbook PAGE = new Runbook(Path.of("docs/tasks/upgrade-a-network.md"));
   private static final String RICH = new Address(SoleValidator.NETWORK, Actors.v(1)).toString();

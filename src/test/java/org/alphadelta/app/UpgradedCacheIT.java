@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts a validator after it has upgraded its network to the next generation. */
 @NotInMainnetBuild
+@Simulated
 class UpgradedCacheIT {
   private static final String GENESIS = "/network/genesis/hash?chain=alpha";
 

@@ -18,12 +18,12 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Types the commands of {@code adn validator} at a real node, the only validator of its network.
- */
+/** Types the commands of {@code adn validator} at a node, the only validator of its network. */
+@Simulated
 class ValidatorCommandsIT {
   @TempDir private Path directory;
 

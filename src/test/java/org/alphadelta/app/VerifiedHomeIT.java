@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalRecord;
@@ -50,6 +51,7 @@ class VerifiedHomeIT {
   private record Said(int exitCode, String out, String err) {}
 
   @Test
+  @Simulated
   void whatAJournalLeavesOutIsElsewhereInItsHome() throws IOException {
     try (SoleValidator sole = SoleValidator.used(directory)) {
       Path home = sole.home();

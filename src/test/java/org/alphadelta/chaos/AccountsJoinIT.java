@@ -27,6 +27,7 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateChunk;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests joining, over real sockets, a network whose accounts are stored outside its genesis. */
+@Simulated
 class AccountsJoinIT {
   private static final int ACCOUNTS = 30_000;
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -18,16 +18,18 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two real validators approve an upgrade whose target committee contains only one of them. The
- * other must keep following the chains.
+ * Two validators approve an upgrade whose target committee contains only one of them. The other
+ * must keep following the chains.
  */
 @NotInMainnetBuild
+@Simulated
 class AfterAnUpgradeIT {
   private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
   private static final List<String> RUNNING = ChainTiming.running(50).options(NetworkId.DEVNET);

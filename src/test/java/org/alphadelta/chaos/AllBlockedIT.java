@@ -13,16 +13,18 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the runbook "If all are blocked" with two real validators, both of which are needed for a
+ * Tests the runbook "If all are blocked" with two validators, both of which are needed for a
  * quorum.
  */
 @NotInMainnetBuild
+@Simulated
 class AllBlockedIT {
   @TempDir private Path directory;
 

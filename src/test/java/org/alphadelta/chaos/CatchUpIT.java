@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -20,10 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that one of two real validators catches up after losing its data. The chain is stalled
- * without it, so it cannot learn the current height from a new block.
+ * Checks that one of two validators catches up after losing its data. The chain is stalled without
+ * it, so it cannot learn the current height from a new block.
  */
 @NotInMainnetBuild
+@Simulated
 class CatchUpIT {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
 

@@ -43,6 +43,7 @@ import org.alphadelta.harness.JoinerProcess;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.Mappings;
@@ -62,6 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
  * left them. The remaining validator must record them as evidence.
  */
 @NotInMainnetBuild
+@Simulated
 class DepartedKeyIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final Optional<Hash> VALUE = Optional.of(Sha256.plain(Bytes.utf8("value")));

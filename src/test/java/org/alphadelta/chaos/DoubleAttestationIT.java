@@ -21,6 +21,7 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.GenesisMessage;
@@ -28,10 +29,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A governor attests two different genesis pairs for one generation to three real validators. The
- * true attestation must still count, and every validator must show both, even after a kill.
+ * A governor attests two different genesis pairs for one generation to three validators. The true
+ * attestation must still count, and every validator must show both, even after a kill.
  */
 @NotInMainnetBuild
+@Simulated
 class DoubleAttestationIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final String EVENTS = "/v1/journal/streams/genesis/events?from=1&limit=1000";

@@ -27,6 +27,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.PeerMessage;
@@ -34,10 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs three real validators and one that double-signs. The evidence must be verified, stored once,
+ * Runs three validators and one that double-signs. The evidence must be verified, stored once,
  * served on request, and still present after a kill.
  */
 @NotInMainnetBuild
+@Simulated
 class EvidenceIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final Hash ONE = Sha256.plain(Bytes.utf8("one"));

@@ -27,6 +27,7 @@ import org.alphadelta.harness.JoinerProcess;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.GenesisMessage;
@@ -78,6 +79,7 @@ class FalseAttestationIT {
   }
 
   @Test
+  @Simulated
   void theOldKeyOfASoleFounderLocksOutNeitherAJoinerNorAWallet() throws Exception {
     try (LiveNetwork network = LiveNetwork.found(directory, 1, 100)) {
       LiveMember founder = network.members().getFirst();

@@ -20,36 +20,29 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Takes one proposal from submission to withdrawal on a real validator, using operator commands.
- */
+/** Takes one proposal from submission to withdrawal on a validator, using operator commands. */
 @NotInMainnetBuild
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("mission")
+@Simulated
 class GovernanceIT {
   private static final ChainTiming TIMING = ChainTiming.running(100);
   private static final long VOTING_PERIOD = TIMING.votingPeriod();
   private static final String MAPPINGS = "/network/program/credits.alpha/mapping/";
 
-  @TempDir private static Path directory;
-  private static LiveNetwork network;
-  private static LiveMember node;
-  private static String id;
+  @TempDir private Path directory;
+  private LiveNetwork network;
+  private LiveMember node;
+  private String id;
 
-  @BeforeAll
-  static void propose() throws IOException {
+  @BeforeEach
+  void propose() throws IOException {
     network = LiveNetwork.found(directory, 1, TIMING);
     node = network.members().getFirst();
     Files.writeString(
@@ -62,14 +55,20 @@ class GovernanceIT {
     id = upgrade.id();
   }
 
-  @AfterAll
-  static void end() {
-    network.close();
+  @Test
+  void aProposalGoesFromSubmissionToWithdrawal() throws IOException {
+    aProposalIsReadableByKeyWithAProofAgainstACertifiedBlock();
+    proposalVerifyRebuildsBothGenesisBlocksBeforeAnyoneVotes();
+    preflightFindsMissingParametersAndAWrongHashLongBeforeTheHeight();
+    theNodeItselfWarnsOfAnObstacleBeforeItsVoteAndStaysReady();
+    theTallySaysWhatIsMissingWhoStaysAndWhatBothChainsWillTolerate();
+    abstainMayBecomeYesAndYesIsFinal();
+    submittingAndVotingAreFree();
+    anEarlierStateIsReadableWithAProofAgainstItsBlock();
+    aProposalCanBeWithdrawnByItsProposerAndNothingStaysPreparedForIt();
   }
 
-  @Test
-  @Order(1)
-  void aProposalIsReadableByKeyWithAProofAgainstACertifiedBlock() throws IOException {
+  private void aProposalIsReadableByKeyWithAProofAgainstACertifiedBlock() throws IOException {
     JsonNode stored = get(MAPPINGS + "network_upgrade_proposals/" + id + "?proof=true");
     JsonNode block = get("/network/alpha/block/" + stored.path("height").asText());
     Path answers = Files.writeString(directory.resolve("answers"), stored + "\n" + block);
@@ -79,16 +78,13 @@ class GovernanceIT {
     adn(3, "proof", "verify", answers, "--genesis", directory.resolve("successor/genesis.pair"));
   }
 
-  @Test
-  @Order(2)
-  void proposalVerifyRebuildsBothGenesisBlocksBeforeAnyoneVotes() {
+  private void proposalVerifyRebuildsBothGenesisBlocksBeforeAnyoneVotes() {
     assertThat(adn(0, "proposal", "verify", id, "--home", node.home()))
         .contains(proposal("alpha_expected_hash"), proposal("delta_expected_hash"));
   }
 
-  @Test
-  @Order(3)
-  void preflightFindsMissingParametersAndAWrongHashLongBeforeTheHeight() throws IOException {
+  private void preflightFindsMissingParametersAndAWrongHashLongBeforeTheHeight()
+      throws IOException {
     Path file = node.home().resolve("params").resolve(proposal("delta_params_hash"));
     byte[] right = Files.readAllBytes(file);
 
@@ -122,9 +118,7 @@ class GovernanceIT {
     new AtomicFile(new FileDisk(), file).replace(Bytes.of(content));
   }
 
-  @Test
-  @Order(4)
-  void theNodeItselfWarnsOfAnObstacleBeforeItsVoteAndStaysReady() throws IOException {
+  private void theNodeItselfWarnsOfAnObstacleBeforeItsVoteAndStaysReady() throws IOException {
     Path file = node.home().resolve("params").resolve(proposal("alpha_params_hash"));
     byte[] right = Files.readAllBytes(file);
 
@@ -140,9 +134,7 @@ class GovernanceIT {
         "end of the warning", () -> !warnings().contains("blocked on this machine"));
   }
 
-  @Test
-  @Order(5)
-  void theTallySaysWhatIsMissingWhoStaysAndWhatBothChainsWillTolerate() {
+  private void theTallySaysWhatIsMissingWhoStaysAndWhatBothChainsWillTolerate() {
 
     assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
         .contains("needed 1, missing 1, can still pass", "tolerates none")
@@ -154,9 +146,7 @@ class GovernanceIT {
                 + ", this node) governor, last signed height");
   }
 
-  @Test
-  @Order(6)
-  void abstainMayBecomeYesAndYesIsFinal() {
+  private void abstainMayBecomeYesAndYesIsFinal() {
     vote("abstain");
     vote("yes");
 
@@ -165,9 +155,7 @@ class GovernanceIT {
         .contains("yes 1, no 0, abstain 0, not voted 0 of 1");
   }
 
-  @Test
-  @Order(7)
-  void submittingAndVotingAreFree() throws IOException {
+  private void submittingAndVotingAreFree() throws IOException {
     long given =
         network.genesis().alpha().parameters().accounts().stream()
             .filter(account -> account.owner().equals(node.key()))
@@ -179,9 +167,7 @@ class GovernanceIT {
         .isEqualTo(given);
   }
 
-  @Test
-  @Order(8)
-  void anEarlierStateIsReadableWithAProofAgainstItsBlock() throws IOException {
+  private void anEarlierStateIsReadableWithAProofAgainstItsBlock() throws IOException {
     long created = Long.parseLong(proposal("created_at_height"));
     String key = MAPPINGS + "network_upgrade_proposals/" + id + "?proof=true&height=";
     JsonNode then = get(key + created);
@@ -196,9 +182,7 @@ class GovernanceIT {
     adn(0, "proof", "verify", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
   }
 
-  @Test
-  @Order(9)
-  void aProposalCanBeWithdrawnByItsProposerAndNothingStaysPreparedForIt() {
+  private void aProposalCanBeWithdrawnByItsProposerAndNothingStaysPreparedForIt() {
     adn(0, "proposal", "withdraw", id, "--home", node.home(), "--yes");
 
     ProposedUpgrade.await("withdrawal", () -> proposal("status").equals("withdrawn"));
@@ -206,26 +190,26 @@ class GovernanceIT {
     assertThat(preflight(30)).containsPattern("fails +split");
   }
 
-  private static void vote(String ballot) {
+  private void vote(String ballot) {
     adn(0, "proposal", "vote", id, ballot, "--home", node.home(), "--yes");
     ProposedUpgrade.await(
         ballot + " in the tally",
         () -> get("/v1/proposals/" + id + "/tally").path("governors").path(ballot).asInt() == 1);
   }
 
-  private static String warnings() {
+  private String warnings() {
     return get("/v1/node/status").path("conditions").toString();
   }
 
-  private static String preflight(int exitCode) {
+  private String preflight(int exitCode) {
     return adn(exitCode, "upgrade", "preflight", id, "--home", node.home());
   }
 
-  private static String proposal(String field) {
+  private String proposal(String field) {
     return get("/v1/proposals/" + id).path(field).asText();
   }
 
-  private static JsonNode get(String path) {
+  private JsonNode get(String path) {
     return node.node().get(path);
   }
 

@@ -22,6 +22,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.store.chain.InheritanceFiles;
 import org.alphadelta.store.chain.SnapshotFiles;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * validators prune.
  */
 @NotInMainnetBuild
+@Simulated
 class InheritingJoinersIT {
   private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
   private static final int KEPT = 10;

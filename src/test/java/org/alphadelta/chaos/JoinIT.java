@@ -33,6 +33,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.JoinerProcess;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -173,6 +174,7 @@ class JoinIT {
   }
 
   @Test
+  @Simulated
   void aDiskThatFailsIsNamedAndCostsTheHonestPeerNothing() throws Exception {
     GenesisPair pair = pair(10);
     GenesisPeer peer = peer(pair, GenesisPeer.honest(pair, attestations(pair)));

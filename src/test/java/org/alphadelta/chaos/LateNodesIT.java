@@ -14,14 +14,14 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.store.disk.HomeLayout;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts real nodes after their seed node is gone, or after their peers have pruned blocks. */
+/** Starts nodes after their seed node is gone, or after their peers have pruned blocks. */
 @NotInMainnetBuild
-@Tag("full")
+@Simulated
 class LateNodesIT {
   private static final List<String> OBSERVER = List.of("--observer");
   private static final int KEPT = 100;

@@ -11,13 +11,15 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Keeps a transfer waiting at a real validator. The interval of empty blocks is a day, so every
- * block comes from a transfer. A busy machine only makes the measured time longer.
+ * Keeps a transfer waiting at a validator. The interval of empty blocks is a day, so every block
+ * comes from a transfer. A busy machine only makes the measured time longer.
  */
+@Simulated
 class MinBlockIntervalIT {
   private static final Duration MINIMUM = Duration.ofMillis(900);
   private static final int BLOCKS = 4;

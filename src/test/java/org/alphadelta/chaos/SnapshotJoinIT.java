@@ -24,6 +24,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests joining from a snapshot that peers offer, over real sockets. */
+@Simulated
 class SnapshotJoinIT {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000);
   private static final Duration PATIENCE = Duration.ofSeconds(90);

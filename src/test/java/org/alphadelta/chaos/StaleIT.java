@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.PeerMessage;
@@ -19,10 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a real validator that receives no blocks while two of the three other members announce an
+ * Tests a validator that receives no blocks while two of the three other members announce an
  * upgrade.
  */
 @NotInMainnetBuild
+@Simulated
 class StaleIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

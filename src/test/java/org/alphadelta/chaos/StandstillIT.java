@@ -31,17 +31,19 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Stops two of four real validators. Until they return, the others must report the stall and name
- * them in the readiness check, status, metrics, log and journal. The same network shows the other
+ * Stops two of four validators. Until they return, the others must report the stall and name them
+ * in the readiness check, status, metrics, log and journal. The same network shows the other
  * conditions that need real peers or files: a low disk, an open proposal and a wrong pin file.
  */
 @NotInMainnetBuild
+@Simulated
 class StandstillIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
 
@@ -75,13 +77,13 @@ class StandstillIT {
       linesBefore = Files.readAllLines(network.log(all.getFirst())).size();
 
       for (LiveMember member : gone) {
-        signal("STOP", network.pid(member));
+        network.simulated(member).pause(true);
       }
       all.subList(0, 2).forEach(member -> await("not ready", () -> !isReady(member)));
       reports(network, all.getFirst(), gone);
 
       for (LiveMember member : gone) {
-        signal("CONT", network.pid(member));
+        network.simulated(member).pause(false);
       }
       all.forEach(member -> await("ready again", () -> isReady(member)));
       await("the end of the stall", () -> stallOfAlpha(all.getFirst()).isEmpty());
@@ -209,11 +211,6 @@ class StandstillIT {
       Thread.currentThread().interrupt();
       throw new IOException(e);
     }
-  }
-
-  private static void signal(String name, long pid) throws IOException, InterruptedException {
-    Process kill = new ProcessBuilder("kill", "-" + name, String.valueOf(pid)).start();
-    assertThat(kill.waitFor()).isZero();
   }
 
   private static void await(String what, BooleanSupplier condition) {

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import org.alphadelta.harness.simulator.Simulation;
 
 /**
  * Directories that take time to create, such as the home of a node that has run. Each is prepared
@@ -23,6 +24,11 @@ public final class PreparedHomes {
    * prepare}, while other callers wait.
    */
   public static void copy(String name, Consumer<Path> prepare, Path target) {
+    if (Simulation.isActive()) {
+      // A seed must give the same run, whichever tests came before.
+      prepare.accept(target);
+      return;
+    }
     FutureTask<Path> task =
         PREPARED.computeIfAbsent(name, key -> new FutureTask<>(() -> create(prepare)));
     task.run();

@@ -1,6 +1,5 @@
 package org.alphadelta.harness;
 
-import org.junit.jupiter.api.Tag;
 import java.lang.annotation.Annotation;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -15,6 +14,7 @@ import java.util.function.Function;
 import org.alphadelta.harness.simulator.Sandbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -26,16 +26,16 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Runs each test of a class on a simulated machine of its own. The nodes that a test starts, its
- * commands, its sockets and its waits are then all in virtual time. {@code -Dadn.seed=N} chooses
- * another order of events.
+ * Runs a test, or each test of a class, on a simulated machine of its own. The nodes that a test
+ * starts, its commands, its sockets and its waits are then all in virtual time. {@code
+ * -Dadn.seed=N} chooses another order of events.
  *
  * <p>The test runs in a second instance of its class, with the methods before and after each test.
  * That instance gets the temporary directories of the first. A test's arguments must be enums, or
  * of classes of the JDK.
  */
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 @Tag("simulated")
 @ExtendWith(Simulated.Runner.class)
 @ResourceLock(Simulated.SANDBOX)

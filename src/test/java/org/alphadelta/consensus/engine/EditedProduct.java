@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +75,22 @@ public final class EditedProduct extends ClassLoader {
     synchronized (getClassLoadingLock(name)) {
       Class<?> known = findLoadedClass(name);
       return known == null ? loadedAgain(name) : known;
+    }
+  }
+
+  /** The simulator reads classes as resources, and must see the edits too. */
+  @Override
+  public URL getResource(String name) {
+    byte[] code = edited.get(name.replace(".class", "").replace('/', '.'));
+    if (code == null) {
+      return super.getResource(name);
+    }
+    try {
+      Path file = Files.write(Files.createTempFile("edited", ".class"), code);
+      file.toFile().deleteOnExit();
+      return file.toUri().toURL();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -95,10 +95,18 @@ public final class HttpCalls {
   @Replaces(HttpClient.class)
   public static void shutdownNow(@Nullable HttpClient self) {}
 
+  @Replaces(HttpClient.class)
+  public static @Nullable HttpClient newHttpClient() {
+    return null;
+  }
+
+  @Replaces(HttpClient.class)
+  public static void close(@Nullable HttpClient self) {}
+
   /** Supports only the body handler for an input stream. */
   @Replaces(HttpClient.class)
-  public static HttpResponse<InputStream> send(
-      @Nullable HttpClient self, HttpRequest request, HttpResponse.BodyHandler<InputStream> handler)
+  public static <T> HttpResponse<T> send(
+      @Nullable HttpClient self, HttpRequest request, HttpResponse.BodyHandler<T> handler)
       throws IOException, InterruptedException {
     Loopback.Port port =
         Simulation.current()
@@ -119,7 +127,20 @@ public final class HttpCalls {
     if (!head.isDone()) {
       throw new IOException("Connection reset");
     }
-    return new Response(request, head.join(), body.peer().input());
+    HttpResponse.BodySubscriber<T> reader = handler.apply(new Response<>(request, head.join(), ""));
+    return new Response<>(request, head.join(), read(body.peer().input(), reader));
+  }
+
+  /** Returns a stream as it is, because it may never end. Any other kind of body is read whole. */
+  @SuppressWarnings("unchecked")
+  private static <T> T read(InputStream body, HttpResponse.BodySubscriber<T> reader)
+      throws IOException {
+    if (reader instanceof InputStream) {
+      return (T) body;
+    }
+    reader.onNext(List.of(ByteBuffer.wrap(body.readAllBytes())));
+    reader.onComplete();
+    return reader.getBody().toCompletableFuture().join();
   }
 
   private static void serve(
@@ -197,8 +218,8 @@ public final class HttpCalls {
     return Bytes.of(all.array());
   }
 
-  private record Response(HttpRequest request, Answer answer, InputStream body)
-      implements HttpResponse<InputStream> {
+  private record Response<T>(HttpRequest request, Answer answer, T body)
+      implements HttpResponse<T>, HttpResponse.ResponseInfo {
     @Override
     public int statusCode() {
       return answer.status().code();
@@ -211,7 +232,7 @@ public final class HttpCalls {
     }
 
     @Override
-    public Optional<HttpResponse<InputStream>> previousResponse() {
+    public Optional<HttpResponse<T>> previousResponse() {
       return Optional.empty();
     }
 

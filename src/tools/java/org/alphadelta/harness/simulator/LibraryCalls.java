@@ -6,6 +6,7 @@ import akka.dispatch.ExecutorServiceFactory;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import org.alphadelta.log.LogAppender;
@@ -42,6 +43,8 @@ public final class LibraryCalls {
     LoggerContext loggers = loggers();
     loggers.setMDCAdapter(new LogbackMDCAdapter());
     loggers.getLogger("akka").setLevel(Level.WARN);
+    List.of("adn.node.listening", "adn.node.stopped")
+        .forEach(name -> loggers.getLogger(name).setLevel(Level.INFO));
     LogAppender appender = new LogAppender();
     appender.setName("stderr");
     appender.setContext(loggers);

@@ -31,6 +31,11 @@ public final class ThreadCalls {
     return SimulatedProcess.current().newThread(name, task);
   }
 
+  @Replaces(value = Thread.class, name = Replaces.CONSTRUCTOR)
+  public static Thread newThread(ThreadGroup group, Runnable task, String name) {
+    return newThread(task, name);
+  }
+
   /**
    * Returns the thread itself, or for a subclass of {@link Thread} a simulated thread that runs its
    * code.

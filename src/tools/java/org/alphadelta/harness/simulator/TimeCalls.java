@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -136,6 +137,12 @@ public final class TimeCalls {
     return self.isEmpty()
         ? SimulatedThread.current().within(unit.toNanos(timeout), self::take).orElse(null)
         : self.take();
+  }
+
+  @Replaces(BlockingDeque.class)
+  public static @Nullable Object pollFirst(BlockingDeque<Object> self, long timeout, TimeUnit unit)
+      throws InterruptedException {
+    return poll(self, timeout, unit);
   }
 
   @Replaces(Future.class)
