@@ -59,7 +59,7 @@ class AttacksIT {
   @Tag("full")
   @Test
   void aLiarMisleadsNeitherAJoinerNorAnUpgrade() throws IOException {
-    Result result = assertWithstood(read("liar"));
+    Result result = assertWithstood(read("liar"), Mode.SIM);
     assertThat(result.properties())
         .filteredOn(
             property -> Set.of("right-genesis", "governance-rules").contains(property.name()))
@@ -71,7 +71,14 @@ class AttacksIT {
   @ParameterizedTest(name = "{index}")
   @MethodSource("others")
   void everyOtherAttackFiresAndIsWithstood(String scenario) {
-    assertWithstood(scenario);
+    assertWithstood(scenario, Mode.SIM);
+  }
+
+  @Tag("full")
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("allFloods")
+  void realProcessesWithstandEveryFlood(String scenario) {
+    assertWithstood(scenario, Mode.REAL);
   }
 
   @ParameterizedTest
@@ -80,8 +87,8 @@ class AttacksIT {
     ChaosRun.text(read(name)).assertValid();
   }
 
-  private Result assertWithstood(String scenario) {
-    Mode mode = scenario.contains(Rule.FLOOD_PREFIX) ? Mode.REAL : Mode.SIM;
+  private Result assertWithstood(String scenario, Mode mode) {
+
     Outcome outcome = ChaosRun.text(scenario).on(mode).run(directory);
     assertThat(outcome.verdict())
         .as("%s", String.join("\n", ResultText.lines(outcome.json())))
@@ -135,7 +142,7 @@ class AttacksIT {
     assertThat(
             Stream.concat(
                     Stream.of(read("liar"), read("turncoats"), read("key-thief")),
-                    others().stream())
+                    Stream.concat(others().stream(), allFloods().stream()))
                 .flatMap(
                     text ->
                         ScenarioReader.read("test", text, ChaosCatalog.builtIn().names())
@@ -154,9 +161,11 @@ class AttacksIT {
         read("bad-relay"),
         read("censor"),
         Resources.toString(
-            Resources.getResource("chaos/scenarios/retired-quorum.conf"), StandardCharsets.UTF_8),
-        floods("v4", true),
-        floods("x", false));
+            Resources.getResource("chaos/scenarios/retired-quorum.conf"), StandardCharsets.UTF_8));
+  }
+
+  static List<String> allFloods() {
+    return List.of(floods("v4", true), floods("x", false));
   }
 
   private static String read(String name) throws IOException {

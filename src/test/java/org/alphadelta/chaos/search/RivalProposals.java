@@ -38,8 +38,8 @@ final class RivalProposals implements Narrator, Function<Path, String> {
       ]
       byzantine.v4 = [{ does = departed-key, during = 3 }]
       faults = [
-        # Delta misses the rotation, j1 gets its first blocks from v4, and v5 cannot confirm.
-        { does = drop, chain = delta, at { change = 2, offset = -5 }, for = 4s }
+        # Delta misses a change, j1 gets its first blocks from v4, and v5 cannot confirm.
+        { does = drop, chain = delta, during = 4, for = 10s }
         { does = drop, from = [v1, v2, v3], to = j1, kind = blocks, during = 3, for = 15s }
         { does = partition, sides = [[v5]], during = "4-5" }
       ]

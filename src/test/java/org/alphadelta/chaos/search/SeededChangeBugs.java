@@ -15,7 +15,7 @@ enum SeededChangeBugs {
           "effectiveHeight().orElseThrow() == context.height() + 1",
           "effectiveHeight().orElseThrow() == context.height()")),
   REMOVED_KEY_COUNTS(
-      "valid-blocks",
+      "no-crash",
       new SourceEdit(SyncRule.class, "if (head.departed(key)) {", "if (false) {"),
       new SourceEdit(
           SyncRule.class,
