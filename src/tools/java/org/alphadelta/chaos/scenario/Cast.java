@@ -81,9 +81,7 @@ record Cast(
       case SENTRIES ->
           Optional.of("needs tunnels. Add 'network.sentries.v1 = [s1, s2]'.")
               .filter(text -> deployment.sentries().isEmpty());
-      case DELTA ->
-          Optional.of("needs Delta. Set 'network.delta-starts-at'.")
-              .filter(text -> network.deltaGate().isEmpty());
+
       case OLD_KEY, ROTATION ->
           node.filter(name -> !Change.meet(need, changes(), name))
               .map(

@@ -56,8 +56,7 @@ public record CatalogEntry(
     LIFE,
     /** A validator stands behind sentries, so the run has tunnels. */
     SENTRIES,
-    /** Delta starts. Until then, the chain accepts no change of its committee. */
-    DELTA,
+
     /** A change takes a key of the acting node out of the committee. */
     OLD_KEY,
     /** A change rotates the key of the acting node. */

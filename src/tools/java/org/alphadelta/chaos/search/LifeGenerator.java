@@ -370,7 +370,7 @@ public final class LifeGenerator {
       case YES_VOTE ->
           operation.kind() != Kind.PROPOSE && stage.after(operation).signing().contains(liar);
       case JOINER -> operation.kind() == Kind.JOIN;
-      case DELTA, LIFE -> true;
+      case LIFE -> true;
       case SENTRIES -> !stage.deployment().sentries().isEmpty();
       case OLD_KEY, ROTATION -> life.contains(Operation.of(Kind.ROTATE, liar));
     };
