@@ -245,6 +245,8 @@ public final class LifeGenerator {
                   ? none
                   : none.with("blocks", new Arguments.Amount(dice.between(10, 90)));
           case ACTIVATE -> none;
+case TRANSFER -> node(founders); // Only they have credits.
+
           default -> subject(kind, stage);
         });
   }

@@ -125,7 +125,9 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
     Stage voted = stage.proposing(upgrade);
     Stage next = voted.activated();
     List<String> yes = voted.proposed().orElseThrow().yes();
-    return (next.rejected() || stage.approves(honest(yes)))
+    // Sentries join mainnet through a validator that they can dial.
+boolean isOpen = next.network() != NetworkId.MAINNET || !stage.deployment().sentries().keySet().containsAll(honest(yes));
+return isOpen && (next.rejected() || stage.approves(honest(yes)))
         && honest(yes).stream().anyMatch(stage.committee().governors()::contains)
         && (next.hasQuorum() || !upgrade.arguments().list("kept").isEmpty())
         && (upgrade.kind() == Kind.UPGRADE
