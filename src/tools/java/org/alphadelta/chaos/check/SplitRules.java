@@ -21,6 +21,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
@@ -186,7 +187,10 @@ final class SplitRules extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (run.isFinished() && stayers.isPresent()) {
+    // After a handover, a home also holds its archive, which goes on following the old chains.
+    boolean hasArchives =
+        run.chains().stream().anyMatch(chain -> chain.id().network() == NetworkId.MAINNET);
+    if (run.isFinished() && stayers.isPresent() && !hasArchives) {
       checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activation(pair), run, findings);
       closing.ifPresent(last -> checkLeavers(delta, last, run, findings));
     }

@@ -88,10 +88,9 @@ final class LifeReader {
           "The payers' idempotency keys do not hold on another network with new accounts. Remove 'accounts'.");
     }
     Stage.Proposal proposal = stage.proposing(upgrade).proposed().orElseThrow();
-    if (!stage.proposing(upgrade).activated().hasQuorum()
-        && upgrade.arguments().list("kept").isEmpty()) {
+    if (!stage.proposing(upgrade).activated().hasQuorum()) {
       return Optional.of(
-          "The Yes voters must be more than two thirds of the new committee. Shorten 'newcomers'.");
+          "The Yes voters must be more than two thirds of the new committee. Shorten 'newcomers' or 'kept'.");
     }
     long governors =
         proposal.yes().stream().filter(stage.committee().governors()::contains).count();

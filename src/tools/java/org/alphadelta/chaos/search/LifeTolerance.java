@@ -7,6 +7,7 @@ import org.alphadelta.chaos.scenario.Operation.Kind;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -126,10 +127,13 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
     Stage next = voted.activated();
     List<String> yes = voted.proposed().orElseThrow().yes();
     // Sentries join mainnet through a validator that they can dial.
-boolean isOpen = next.network() != NetworkId.MAINNET || !stage.deployment().sentries().keySet().containsAll(honest(yes));
-return isOpen && (next.rejected() || stage.approves(honest(yes)))
+    boolean isOpen =
+        next.network() != NetworkId.MAINNET
+            || !stage.deployment().sentries().keySet().containsAll(honest(yes));
+    return isOpen
+        && (next.rejected() || stage.approves(honest(yes)))
         && honest(yes).stream().anyMatch(stage.committee().governors()::contains)
-        && (next.hasQuorum() || !upgrade.arguments().list("kept").isEmpty())
+        && Quorum.agreement(yes.size(), voted.successors().members().size())
         && (upgrade.kind() == Kind.UPGRADE
             || next.committee().clustered().equals(stage.committee().clustered()));
   }
