@@ -110,6 +110,7 @@ final class Entries {
     String before =
         switch (entry.name()) {
           case "activate" -> "{ does = propose }, ";
+          case "follow" -> "{ does = upgrade, no = [v3], kept = [v3] }, ";
           case "restore" -> "{ does = backup, node = v3 }, ";
           case "lag" -> "{ does = join, node = v3 }, ";
           case "settle" -> "{ does = pay, node = v3 }, ";
@@ -119,7 +120,7 @@ final class Entries {
     boolean settles = Labeled.of(Operation.Kind.class, entry.name()).orElseThrow().needsSettling();
     String life = "life = [" + before + operation + (settles ? ", { does = settle }]" : "]");
     return switch (entry.name()) {
-      case "lose-signer" -> List.of("network.remote-signers = [v3]", life);
+      case "lose-signer", "hijack" -> List.of("network.remote-signers = [v3]", life);
       case "lag" -> List.of("network.governors = 2", life);
       case "fail-over" -> List.of("network.clustered = [v3]", life);
       case "role" -> List.of("network { governors = 2, validators = 2 }", life);
