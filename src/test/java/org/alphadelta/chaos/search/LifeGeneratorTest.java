@@ -2,11 +2,17 @@ package org.alphadelta.chaos.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
-import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +40,7 @@ class LifeGeneratorTest {
       Scenario life = LifeGenerator.draw(names, seed);
       String text = ScenarioWriter.write(life);
       assertThat(read(text)).as(text).isEqualTo(life).isEqualTo(LifeGenerator.draw(names, seed));
+      assertThat(RealRun.refusals(life.withRules(List.of()))).as(text).isEmpty();
       assertThat(Tolerance.holds(life)).as(text).isTrue();
       assertThat(life.stageAfter(life.life().size()).hasQuorum()).isTrue();
       assertThat(life.faults()).allMatch(fault -> fault.duration().isPresent());
@@ -64,6 +71,47 @@ class LifeGeneratorTest {
   }
 
   private static Scenario read(String text) {
-    return CATALOG.read(new ScenarioSource("life", text), Set.of(Mode.REAL));
+    return CATALOG.read(new ScenarioSource("life", text), Set.of());
+  }
+
+  @Test
+  void drawsEveryOperationAndCommitteeSize() {
+    Catalog names = CATALOG.names();
+    List<Scenario> lives =
+        LongStream.range(0, 300).mapToObj(seed -> LifeGenerator.draw(names, seed)).toList();
+    assertThat(lives)
+        .map(life -> life.network().members().size())
+        .containsOnly(1, 2, 3, 4, 5, 6, 7);
+    assertThat(lives)
+        .flatMap(Scenario::life)
+        .map(Operation::kind)
+        .containsAll(
+            Stream.of(Operation.Kind.values())
+                .filter(kind -> !kind.needsSettling() && kind != Operation.Kind.SETTLE)
+                .toList());
+  }
+
+  @Test
+  void shrinkingRemovesPairedOperationsArgumentsFoundersAndSentries() {
+    Scenario life =
+        read(
+            "network {relays=false, sentries.v1=[s1]}, life=[{does=stop, node=v2}, {does=upgrade, kept=v2}, {does=start, node=v2}]");
+    Failure failure =
+        new Failure(
+            life,
+            new Result(Verdict.INVALID, "", List.of(), List.of(), List.of()),
+            "no-crash",
+            false,
+            3);
+    assertThat(LifeReductions.withoutOperation(failure))
+        .map(Scenario::life)
+        .contains(life.life().subList(1, 2));
+    assertThat(LifeReductions.withoutArgument(failure))
+        .singleElement()
+        .matches(one -> one.life().get(1).arguments().values().isEmpty());
+    assertThat(LifeReductions.withoutFounder(failure))
+        .anyMatch(one -> one.network().members().equals(List.of("v1", "v2", "v3")));
+    assertThat(LifeReductions.plainer(failure))
+        .anyMatch(one -> one.deployment().sentries().isEmpty());
   }
 }
