@@ -245,7 +245,7 @@ public final class LifeGenerator {
                   ? none
                   : none.with("blocks", new Arguments.Amount(dice.between(10, 90)));
           case ACTIVATE -> none;
-case TRANSFER -> node(founders); // Only they have credits.
+          case TRANSFER -> node(founders); // Only they have credits.
 
           default -> subject(kind, stage);
         });
@@ -369,8 +369,7 @@ case TRANSFER -> node(founders); // Only they have credits.
       case MEMBER -> stage.signing(stage.place(liar)).contains(liar);
       case GOVERNOR -> stage.committee().governors().contains(liar);
       case UPGRADE -> operation.kind().proposes() || operation.kind() == Kind.ACTIVATE;
-      case YES_VOTE ->
-          operation.kind() != Kind.PROPOSE && stage.after(operation).signing().contains(liar);
+      case YES_VOTE -> stage.after(operation).place(liar) != stage.place(liar);
       case JOINER -> operation.kind() == Kind.JOIN;
       case LIFE -> true;
       case SENTRIES -> !stage.deployment().sentries().isEmpty();
