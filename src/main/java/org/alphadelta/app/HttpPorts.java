@@ -15,6 +15,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.crypto.PemTls;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 
@@ -36,8 +37,7 @@ record HttpPorts(
       ActorSystem<Node.Command> system,
       LiveNode node,
       ValidatorPort validator,
-      RestSettings settings)
-      throws IOException {
+      RestSettings settings) {
     HttpPort rest =
         new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(binder, config.rest().host(), config.rest().port());
@@ -45,12 +45,16 @@ record HttpPorts(
     String token = token();
     HttpPort admin = new AdminServer(node, validator, token).bind(binder, config.adminPort());
     shutdown.closeFirst(system, admin);
-    AdminFile.write(
-        home.admin(),
-        admin.port(),
-        token,
-        config.rest().local(rest.port()),
-        settings.tls().map(PemTls::fingerprint));
+    try {
+      AdminFile.write(
+          home.admin(),
+          admin.port(),
+          token,
+          config.rest().local(rest.port()),
+          settings.tls().map(PemTls::fingerprint));
+    } catch (IOException e) {
+      throw new DiskFailure("write", home.admin(), e);
+    }
     rest.serve(); // last, so that the command line works as soon as the public port responds
     return new ListenAddress(config.rest().host(), rest.port());
   }

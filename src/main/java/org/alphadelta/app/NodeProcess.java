@@ -83,7 +83,7 @@ final class NodeProcess {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** The operating system's message for a full disk (ENOSPC). */
-  private static final String NO_SPACE = "No space left on device";
+  static final String NO_SPACE = "No space left on device";
 
   private final CliContext context;
   private final NodeConfig config;

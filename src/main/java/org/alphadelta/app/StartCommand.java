@@ -3,13 +3,16 @@ package org.alphadelta.app;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import com.google.common.base.Throwables;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
@@ -37,6 +40,7 @@ import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -102,7 +106,28 @@ final class StartCommand extends AdnCommand {
     } catch (StoreDamage damage) {
       Optional<OperatorError> unmounted = LateFiles.explain(damage, layout);
       throw unmounted.isPresent() ? unmounted.get() : damage;
+    } catch (DiskFailure failure) {
+      throw asWhileRunning(failure);
     }
+  }
+
+  /**
+   * Gives a failing disk the exit code that it has in a running node. A wrong path and a cluster's
+   * database keep theirs.
+   */
+  private static RuntimeException asWhileRunning(DiskFailure failure) {
+    if (Failures.told(failure).exitCode() != ExitCode.FAILURE
+        || Throwables.getCausalChain(failure).stream().anyMatch(SQLException.class::isInstance)) {
+      return failure;
+    }
+    return failure.reason().contains(NodeProcess.NO_SPACE)
+        ? new OperatorError(
+            ExitCode.NO_ROOM, FreeSpaceMonitor.withNextStep("cannot " + failure.getMessage()))
+        : new OperatorError(
+            ExitCode.SAFETY_STOP,
+            "safety stop: cannot "
+                + failure.getMessage()
+                + ". Check the disk, and start the node again.");
   }
 
   private int start() throws IOException, ConfigException, KeyFileException {

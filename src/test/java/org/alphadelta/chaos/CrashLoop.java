@@ -93,7 +93,6 @@ final class CrashLoop {
   private final Map<Path, byte[]> lostFiles = new TreeMap<>();
   private boolean hasStruck;
   private boolean isFaulty;
-  private boolean struckStartCommand;
 
   CrashLoop(UpgradePart.Kind kind, Path directory) throws IOException {
     this.kind = kind;
@@ -172,7 +171,6 @@ final class CrashLoop {
 
   private void strike(Case one, Path path) {
     hasStruck = true;
-    struckStartCommand = Thread.currentThread().getName().equals("main");
     String operation = one.point().split(" ", 2)[0];
     switch (one.fault()) {
       case KILL -> Runtime.getRuntime().halt(KILLED);
@@ -206,10 +204,7 @@ final class CrashLoop {
     Waiting.until(FAULT_TIME, POLL, () -> !network.isAlive(node) || isBlocked());
     Optional<Integer> exit = network.exitCode(node).filter(code -> code != ExitCode.OTHER_BUILD);
 
-    if (struckStartCommand && exit.equals(Optional.of(ExitCode.FAILURE))) {
-      // Outside the actors, 'adn start' has no special exit codes for a failing disk.
-      network.start(node);
-    } else if (exit.isPresent()) {
+    if (exit.isPresent()) {
       assertThat(exit)
           .as("exit code")
           .isEqualTo(

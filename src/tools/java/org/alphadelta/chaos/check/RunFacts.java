@@ -86,8 +86,8 @@ public final class RunFacts {
   }
 
   /**
-   * Returns whether the run is simulated. Only then does the history have every signature, and
-   * every event at its true time. Real nodes report their blocks and steps late.
+   * Returns whether only consensus engines run. Only then does the history have every signature,
+   * and every event at its true time. Whole nodes report their blocks and steps late.
    */
   public boolean isEngineOnly() {
     return mode == Mode.ENGINE;

@@ -103,7 +103,6 @@ public final class HttpCalls {
   @Replaces(HttpClient.class)
   public static void close(@Nullable HttpClient self) {}
 
-  /** Supports only the body handler for an input stream. */
   @Replaces(HttpClient.class)
   public static <T> HttpResponse<T> send(
       @Nullable HttpClient self, HttpRequest request, HttpResponse.BodyHandler<T> handler)
