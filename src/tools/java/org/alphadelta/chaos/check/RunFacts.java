@@ -93,6 +93,10 @@ public final class RunFacts {
     return mode == Mode.ENGINE;
   }
 
+  boolean isSimulated() {
+    return mode != Mode.REAL;
+  }
+
   /** Returns whether the history has the messages between the nodes, which only relays see. */
   public boolean hasMessages() {
     return scenario.deployment().relays();

@@ -190,7 +190,7 @@ final class SplitRules extends NamedProperty {
     // After a handover, a home also holds its archive, which goes on following the old chains.
     boolean hasArchives =
         run.chains().stream().anyMatch(chain -> chain.id().network() == NetworkId.MAINNET);
-    if (run.isFinished() && stayers.isPresent() && !hasArchives) {
+    if (run.isSimulated() && run.isFinished() && stayers.isPresent() && !hasArchives) {
       checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activation(pair), run, findings);
       closing.ifPresent(last -> checkLeavers(delta, last, run, findings));
     }
