@@ -43,7 +43,7 @@ import org.alphadelta.core.chain.Committee;
  * </ul>
  *
  * <p>Order is not checked at the height where a process restarts, because messages that it signed
- * but did not send before the crash appear late. Nor is order checked on real processes, where a
+ * but did not send before the crash appear late. Nor is order checked on whole nodes, where a
  * signature may never leave its node.
  */
 final class ConductRules {

@@ -29,7 +29,7 @@ final class HonestConduct extends NamedProperty {
   HonestConduct() {
     super(
         "honest-conduct",
-        "Every signature of an honest validator is justified by earlier messages, such as a precommit by a polka. Only the simulator also checks the order of a validator's own signatures, blocks and restarts. It is not checked if a validator floods.");
+        "Every signature of an honest validator is justified by earlier messages, such as a precommit by a polka. Only the engine simulator also checks the order of a validator's own signatures, blocks and restarts. It is not checked if a validator floods.");
   }
 
   private ConductRules of(ChainName chain, RunFacts run) {

@@ -8,7 +8,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
   NoFalseAccusation() {
     super(
         "no-false-accusation",
-        "No honest node records evidence against an honest validator, or evidence that proves nothing. In the simulator, no honest node disconnects an honest peer either, unless messages are corrupted.");
+        "No honest node records evidence against an honest validator, or evidence that proves nothing. In the engine simulator, no honest node disconnects an honest peer either, unless messages are corrupted.");
   }
 
   @Override

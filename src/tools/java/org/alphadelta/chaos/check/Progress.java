@@ -16,9 +16,7 @@ import org.alphadelta.core.chain.Committee;
 
 /** Tells a network that has stalled from a run that merely had too little time. */
 final class Progress extends NamedProperty {
-  /**
-   * A quiet network has stalled after this long without a block. Real processes get twice as long.
-   */
+  /** A quiet network has stalled after this long without a block. Whole nodes get twice as long. */
   private static final long PATIENCE_MILLIS = 20_000;
 
   /** The patience grows by this much for each round that the faults caused, as the timeouts do. */

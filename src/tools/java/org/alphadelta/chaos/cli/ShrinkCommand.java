@@ -64,6 +64,7 @@ public final class ShrinkCommand extends SearchCommand {
             : Optional.empty();
     ScenarioSource source =
         ScenarioSource.find(stored.map(run -> run.directory().scenario().toString()).orElse(name));
+    stored.ifPresent(run -> run.scenario(catalog, Set.of())); // names the jars that are missing
     boolean ranOnEngines = stored.isPresent() && stored.get().mode() == Mode.ENGINE;
     Mode mode = catalog.choose(source, on().orElse(ranOnEngines ? Mode.ENGINE : Mode.SIM));
     Scenario scenario =

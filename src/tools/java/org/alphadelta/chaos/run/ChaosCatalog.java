@@ -115,14 +115,8 @@ public record ChaosCatalog(
    * simulate the scenario.
    */
   public Mode choose(ScenarioSource source, Mode wanted) {
-    try {
-      Set<Mode> possible = modes(read(source, Set.of()));
-      return wanted == Mode.SIM && !possible.contains(Mode.SIM) && possible.contains(Mode.ENGINE)
-          ? Mode.ENGINE
-          : wanted;
-    } catch (OperatorError reportedWhenItIsRead) {
-      return wanted;
-    }
+    Set<Mode> possible = wanted == Mode.SIM ? modes(read(source, Set.of())) : Set.of();
+    return !possible.contains(Mode.SIM) && possible.contains(Mode.ENGINE) ? Mode.ENGINE : wanted;
   }
 
   private static List<String> refusals(Scenario scenario, Mode mode) {

@@ -60,7 +60,11 @@ record Cast(
                       : "needs simulated nodes")
                   + ". Use --on sim."
               : entry.runsOn().contains(Mode.ENGINE)
-                  ? name + "runs only in the engine simulator, which has no life. Use --on engine."
+                  ? name
+                      + "runs only in the engine simulator. "
+                      + (modes.equals(Set.of(Mode.SIM)) || !life.isEmpty()
+                          ? "The rest of this scenario needs whole nodes, so remove it."
+                          : "Use --on engine.")
                   : name + "runs only on real processes. Use --on real.");
     }
   }

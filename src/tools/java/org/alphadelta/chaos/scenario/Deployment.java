@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * The settings under {@code network} that only real processes have.
+ * The settings under {@code network} that only whole nodes have.
  *
  * @param relays whether relays stand between the nodes. Without them, the history has no messages,
  *     and there are no network faults.

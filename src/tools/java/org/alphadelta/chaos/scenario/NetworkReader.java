@@ -82,7 +82,7 @@ final class NetworkReader {
                 .orElse(Scenario.Signers.NONE.distance())));
   }
 
-  /** Reads the settings for real processes, and introduces the machines of the clusters. */
+  /** Reads the settings for whole nodes, and introduces the machines of the clusters. */
   Deployment deployment(ScenarioKey field, Scenario.Network network) {
     Deployment standard = Deployment.DEFAULT;
     ScenarioKey numbers = field.get("parameters").block(Deployment.PARAMETERS);
