@@ -1178,6 +1178,10 @@
                 <dependency>org.junit.jupiter:junit-jupiter-engine</dependency>
                 <dependency>com.tngtech.archunit:archunit-junit5-engine</dependency>
               </ignoredUnusedDeclaredDependencies>
+              <ignoredNonTestScopedDependencies>
+                <!-- Only the tools use it, and the analysis sees those among the tests. -->
+                <dependency>org.ow2.asm:asm</dependency>
+              </ignoredNonTestScopedDependencies>
             </configuration>
           </execution>
         </executions>
