@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Decoded;
@@ -29,6 +30,19 @@ public final class ChainDirectory {
 
   public boolean exists() {
     return disk.exists(home.genesis(pair));
+  }
+
+  /**
+   * Returns whether the operator has dropped the pair's blocks and state. Nothing may open its
+   * block stores then, because a crash may have left them partly deleted. The genesis is kept.
+   */
+  public boolean isDropped() {
+    return disk.exists(home.dropped(pair));
+  }
+
+  /** Makes {@link #isDropped} true, durably and for good. It deletes nothing. */
+  public void markDropped() {
+    new CheckedFile(disk, home.dropped(pair), LIMIT).replace(Bytes.EMPTY);
   }
 
   /** Creates both chain directories and writes the genesis, durably. Existing files are kept. */

@@ -109,6 +109,11 @@ public record HomeLayout(Path home, Path records) {
     return chains().resolve(pair.directory());
   }
 
+  /** Returns the file that says that the operator has dropped a chain pair's blocks and state. */
+  public Path dropped(GenesisPairId pair) {
+    return pair(pair).resolve("dropped");
+  }
+
   /** Returns the directory of one chain. */
   public Path chain(GenesisPairId pair, ChainKind kind) {
     return pair(pair).resolve(kind.label());
