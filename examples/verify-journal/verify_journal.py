@@ -83,7 +83,7 @@ class Report:
 
     def as_json(self) -> str:
         names = ("kind", "stream", "event", "file", "byte")
-        findings = [{name: getattr(finding, name) for name in names} for finding in self.findings]
+        findings = [{**{name: getattr(one, name) for name in names}, "message": one.sentence} for one in self.findings]
         whole = {"verdict": self.verdict(), "events": self.events, "streams": len(self.streams), "findings": findings}
         return json.dumps(whole, separators=(",", ":"))
 

@@ -13,6 +13,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.HomeFindings;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.store.disk.Disk;
@@ -42,7 +43,7 @@ public record HomeCheck(JournalVerifier verifier) {
 
   /** Returns whether a finding says only that something could not be checked. */
   static boolean isDoubt(Finding finding) {
-    return finding.kind() == Finding.Kind.UNKNOWN || finding.kind() == Finding.Kind.TORN;
+    return finding.kind().verdict() != VerificationReport.Verdict.WRONG;
   }
 
   /** Describes a finding, with the path of its file relative to the home. */

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.ChainTiming;
@@ -171,7 +170,8 @@ class InheritedAccountsIT {
                 .isPresent());
     network.stop(List.of(late));
     Adn.Outcome verified = Adn.run("journal", "verify", "--home", late.home().toString());
-    assertThat(verified.exitCode()).as(verified.out()).isEqualTo(ExitCode.CANNOT_TELL);
+    assertThat(verified.exitCode()).as(verified.out()).isZero();
+    assertThat(verified.out()).contains("unchecked succession");
   }
 
   private static List<LiveMember> others(LiveNetwork network, LiveMember late) {

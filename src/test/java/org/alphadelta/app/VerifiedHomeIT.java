@@ -63,7 +63,7 @@ class VerifiedHomeIT {
       says(home, WRONG, "no event records the creation", without("node.sign-state-created"));
       says(
           home,
-          UNKNOWN,
+          OK,
           "before recording the vote of",
           without("governor.vote-recorded", "governor.tally"));
       says(home, WRONG, "must be the first event", without("node.journal-began"));

@@ -121,7 +121,8 @@ public final class SuccessionCheck implements SemanticCheck {
     switch (event) {
       case Activated e ->
           blocks.add(
-              new BlockClaim(at, e.source().alpha(), ChainKind.ALPHA, e.height(), e.block()));
+              new BlockClaim(at, e.source().alpha(), ChainKind.ALPHA, e.height(), e.block())
+                  .fromProof());
       case AlphaStable e ->
           target.ifPresent(
               pair -> blocks.add(new BlockClaim(at, pair, ChainKind.ALPHA, e.height(), e.head())));

@@ -37,7 +37,8 @@ import picocli.CommandLine.Option;
     name = "verify",
     description =
         "Verify the journal's sequence numbers, hash links, signatures, encoding and "
-            + "consistency. Exits with 3 if it is damaged, or 4 if part of it cannot be checked.",
+            + "consistency. Exits with 3 if it is damaged, or 4 if a check cannot run. Events about blocks that the node "
+            + "never had or has dropped are listed as unchecked, and are no error.",
     footer = {
       "  adn journal verify --home node1",
       "  adn journal verify --node http://127.0.0.1:4180 -o json"
@@ -63,18 +64,24 @@ final class JournalVerify extends ContextCommand {
   private Optional<String> nodeKey = Optional.empty();
 
   /**
-   * The kind and location of a problem that {@code adn journal verify} has found, for JSON output.
-   * Parts of the location that are unknown are empty strings.
+   * The kind, location and description of a problem that {@code adn journal verify} has found, for
+   * JSON output. Parts of the location that are unknown are empty strings.
    */
   record Location(
-      String kind, String stream, String event, String file, @JsonProperty("byte") String offset) {
+      String kind,
+      String stream,
+      String event,
+      String file,
+      @JsonProperty("byte") String offset,
+      String message) {
     static Location of(Finding finding) {
       return new Location(
           finding.kind().label(),
           finding.event().map(EventId::stream).orElse(""),
           finding.event().map(e -> String.valueOf(e.sequence())).orElse(""),
           finding.file().map(Path::toString).orElse(""),
-          finding.file().map(f -> String.valueOf(finding.offset())).orElse(""));
+          finding.file().map(f -> String.valueOf(finding.offset())).orElse(""),
+          finding.what());
     }
   }
 
@@ -99,10 +106,18 @@ final class JournalVerify extends ContextCommand {
     List<String> lines = new ArrayList<>(Json.list(report.findings(), Finding::sentence));
     lines.addAll(journal.deletions(context.codecs()));
     if (format() == OutputFormat.JSON) {
-      lines.forEach(shell()::say); // the JSON has only the locations, so print the descriptions to
-      // stderr
+      lines.forEach(shell()::say);
     }
-    lines.add(verdict + ": " + report.events() + " events in " + report.streams() + " streams");
+    boolean isPartial =
+        report.findings().stream().anyMatch(one -> one.kind() == Finding.Kind.UNCHECKED);
+    lines.add(
+        verdict
+            + ": "
+            + report.events()
+            + " events in "
+            + report.streams()
+            + " streams"
+            + (isPartial ? "; this home cannot confirm those marked 'unchecked'" : ""));
     print(lines, json);
     return report.verdict().exitCode();
   }

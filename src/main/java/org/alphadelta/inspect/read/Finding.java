@@ -39,9 +39,11 @@ public record Finding(
     TORN("torn", VerificationReport.Verdict.OK),
 
     /**
-     * The record hashes are valid, but this build cannot read the event or lacks the data to check
-     * it.
+     * A sound home cannot confirm the event, because the node never had the data or has deleted it
+     * on purpose.
      */
+    UNCHECKED("unchecked", VerificationReport.Verdict.OK),
+    /** The record hashes are valid, but this build cannot read the event or a check cannot run. */
     UNKNOWN("unknown", VerificationReport.Verdict.UNKNOWN);
 
     private final String label;
@@ -56,7 +58,7 @@ public record Finding(
       return label;
     }
 
-    VerificationReport.Verdict verdict() {
+    public VerificationReport.Verdict verdict() {
       return verdict;
     }
   }

@@ -12,6 +12,15 @@ import org.alphadelta.journal.JournalRecord;
  */
 final class ApprovalCheck implements SemanticCheck {
   private final RecordedGovernance governance = new RecordedGovernance();
+  private final boolean hasHome;
+
+  /**
+   * A node can stop between its writes to the two streams. {@code hasHome} says whether the blocks
+   * of a home then confirm the approval instead.
+   */
+  ApprovalCheck(boolean hasHome) {
+    this.hasHome = hasHome;
+  }
 
   @Override
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
@@ -23,6 +32,9 @@ final class ApprovalCheck implements SemanticCheck {
     for (RecordedGovernance.Told<ProposalApproved> approval : governance.approvals()) {
       if (governance.isComplete(approval.event().proposal())) {
         governance.against(approval).forEach(o -> objections.wrong(o.event(), o.what()));
+      } else if (hasHome) {
+        objections.unchecked(
+            approval.at(), "stream governor ends before the votes that justify this approval");
       } else {
         objections.unknown(
             approval.at(),

@@ -96,16 +96,16 @@ final class ChainFacts {
     observed = Math.max(observed, fact.height());
   }
 
-  /**
-   * Compares the journal with {@code state}, the chain's state after its newest block at {@code
-   * height}.
-   */
-  void compare(GovernanceState state, long height, SemanticCheck.Objections objections) {
+  /** Compares the journal with {@code state}, the chain's state after its newest block. */
+  void compare(GovernanceState state, HeldChain alpha, SemanticCheck.Objections objections) {
+    if (observed > alpha.height()) {
+      alpha.lacks(last, observed, true, objections);
+    }
     Map<String, Fact> facts = facts(state);
     facts.forEach((name, fact) -> compare(name, fact, objections));
     recordedFacts.forEach(
         (name, entry) -> {
-          if (!facts.containsKey(name) && entry.fact().height() <= height) {
+          if (!facts.containsKey(name) && entry.fact().height() <= alpha.height()) {
             objections.wrong(entry.at(), "the chain does not contain the recorded " + name);
           }
         });
@@ -144,7 +144,8 @@ final class ChainFacts {
     if (entry == null && recorded) {
       objections.wrong(last, "the journal lacks the " + name + " at height " + fact.height());
     } else if (entry == null) {
-      objections.unknown(
+      // The node records a block after it has stored it, and may have stopped in between.
+      objections.unchecked(
           last, "the journal ends before recording the " + name + " at height " + fact.height());
     } else if (recorded && !entry.fact().equals(fact)) {
       objections.wrong(entry.at(), "the " + name + " differs between the journal and the chain");

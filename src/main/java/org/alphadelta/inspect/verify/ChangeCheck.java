@@ -72,16 +72,13 @@ final class ChangeCheck implements SemanticCheck {
   }
 
   /**
-   * Compares the events of one chain with its stored state. The journal may be behind that state,
-   * and it may be ahead if blocks were lost.
-   *
-   * @param height the height of Alpha's stored state
+   * Compares the events of one chain with its stored state. The journal may be behind that state.
    */
   void compare(
       Hash chain,
       ValidatorChanges changes,
       CommitteeHistory committees,
-      long height,
+      HeldChain alpha,
       Objections objections) {
     for (List<Told> told : steps.values()) {
       Step first = told.getFirst().step();
@@ -96,10 +93,8 @@ final class ChangeCheck implements SemanticCheck {
       for (int i = 0; i < told.size(); i++) {
         Step step = told.get(i).step();
         long block = step instanceof ChangeEffective ? step.height() - 1 : step.height();
-        if (i >= real.size() && block > height) {
-          objections.unknown(
-              told.get(i).at(),
-              "the event cannot be checked, because this home has no alpha block " + block);
+        if (i >= real.size() && block > alpha.height()) {
+          alpha.lacks(told.get(i).at(), block, true, objections);
         } else if (i >= real.size() || !real.get(i).equals(step)) {
           objections.wrong(
               told.get(i).at(), "the chain's state does not have this step of change " + step.id());
@@ -112,7 +107,11 @@ final class ChangeCheck implements SemanticCheck {
    * Compares the closing blocks of one chain with {@code delta}, the committees that Delta stores.
    */
   void compareDelta(
-      Hash chain, ValidatorChanges changes, CommitteeHistory delta, Objections objections) {
+      Hash chain,
+      ValidatorChanges changes,
+      CommitteeHistory delta,
+      HeldChain held,
+      Objections objections) {
     for (Closing closing : closings.values()) {
       DeltaFollowed event = closing.event();
       if (event.chain().equals(chain)) {
@@ -130,11 +129,13 @@ final class ChangeCheck implements SemanticCheck {
                             + event.closingHeight());
                   }
                 },
-                () ->
-                    objections.unknown(
-                        closing.at(),
-                        "the event cannot be checked, because this home has no delta block "
-                            + event.closingHeight()));
+                () -> {
+                  if (event.closingHeight() > held.height()) {
+                    held.lacks(closing.at(), event.closingHeight(), true, objections);
+                  } else if (changes.get(event.id()).isPresent()) {
+                    objections.wrong(closing.at(), "Delta has not followed this change");
+                  }
+                });
       }
     }
   }

@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -20,6 +22,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -38,10 +41,15 @@ import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent.ProposalApproved;
 import org.alphadelta.inspect.read.RecordedGovernance;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -52,6 +60,7 @@ import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.genesis.TrustStore;
+import org.alphadelta.store.leveldb.LevelCopy;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
@@ -63,6 +72,7 @@ import org.alphadelta.store.signing.SigningFolder;
  */
 final class HomeComparison implements SemanticCheck {
   private final HomeLayout home;
+  private final Optional<GenesisPairId> current;
   private final Optional<Pins> pins;
   private final SignatureVerifier verifier;
   private final SigningEvents signing;
@@ -73,7 +83,17 @@ final class HomeComparison implements SemanticCheck {
   private final SortedSet<Cid> parameters = new TreeSet<>();
 
   /** The parameter files of the open and approved proposals. A node deletes those of the others. */
-  private final Map<Hash, List<Cid>> needed = new LinkedHashMap<>();
+  private final Map<Hash, GovernorEvent.ProposalRecorded> needed = new LinkedHashMap<>();
+
+  private final Set<Hash> approved = new TreeSet<>();
+
+  /** The last event that records the governance of each Alpha chain, by genesis hash. */
+  private final Map<Hash, EventId> observed = new TreeMap<>();
+
+  private final Set<ChainId> inherited = new HashSet<>();
+
+  /** Whether several machines have written this journal. */
+  private boolean isShared;
 
   /** The chain pairs in this home, each with the journal's events about its Alpha chain. */
   private final Map<GenesisSummary, ChainFacts> pairs = new LinkedHashMap<>();
@@ -83,9 +103,9 @@ final class HomeComparison implements SemanticCheck {
     this.pins = pins;
     this.verifier = verifier;
     this.signing = new SigningEvents(home);
-    GenesisFiles.read(new ReadOnlyDisk(), home)
-        .pairs()
-        .forEach(pair -> pairs.put(pair, new ChainFacts(pair.pair().alpha())));
+    GenesisFiles files = GenesisFiles.read(new ReadOnlyDisk(), home);
+    this.current = files.current();
+    files.pairs().forEach(pair -> pairs.put(pair, new ChainFacts(pair.pair().alpha())));
   }
 
   @Override
@@ -99,12 +119,20 @@ final class HomeComparison implements SemanticCheck {
       parameters.add(pinned.cid());
     }
     if (event instanceof GovernorEvent.ProposalRecorded recorded) {
-      needed.put(recorded.proposal().id(), recorded.proposal().terms().parameterFiles());
+      needed.put(recorded.proposal().id(), recorded);
+      observed.put(recorded.chain(), record.id());
     }
-    if (event instanceof GovernorEvent.StatusRecorded end
-        && end.status() != ProposalStatus.APPROVED) {
-      release(end.proposal());
+    if (event instanceof GovernorEvent.StatusRecorded end) {
+      if (end.status() == ProposalStatus.APPROVED) {
+        approved.add(end.proposal());
+      } else {
+        release(end.proposal());
+      }
     }
+    if (event instanceof NodeEvent.AccountsInherited accounts) {
+      inherited.add(accounts.chain());
+    }
+    isShared |= event instanceof NodeEvent.SeatTaken;
     if (event instanceof GenesisEvent.GenesisImported imported) {
       requireAdmitted(imported.pair(), wrong);
     }
@@ -122,11 +150,36 @@ final class HomeComparison implements SemanticCheck {
   }
 
   private void release(Hash proposal) {
-    for (Cid cid : Objects.requireNonNullElse(needed.remove(proposal), List.<Cid>of())) {
-      if (needed.values().stream().noneMatch(files -> files.contains(cid))) {
-        parameters.remove(cid);
-      }
-    }
+    Stream.ofNullable(needed.remove(proposal))
+        .flatMap(HomeComparison::files)
+        .filter(
+            cid -> needed.values().stream().flatMap(HomeComparison::files).noneMatch(cid::equals))
+        .forEach(parameters::remove);
+  }
+
+  private static Stream<Cid> files(GovernorEvent.ProposalRecorded recorded) {
+    return recorded.proposal().terms().parameterFiles().stream();
+  }
+
+  /**
+   * Returns whether the node keeps a proposal's parameter files. Of the proposals of chains that it
+   * has left, it needs only the one whose chains it has run.
+   */
+  private boolean keepsFiles(GovernorEvent.ProposalRecorded recorded) {
+    return !isLeft(recorded.chain())
+        || (approved.contains(recorded.proposal().id())
+            && holds(recorded.proposal().terms().alphaExpectedHash()));
+  }
+
+  private boolean holds(Hash alpha) {
+    return pairs.keySet().stream().anyMatch(pair -> pair.pair().alpha().equals(alpha));
+  }
+
+  private boolean isLeft(Hash alpha) {
+    return pairs.keySet().stream()
+        .map(GenesisSummary::pair)
+        .filter(pair -> pair.alpha().equals(alpha))
+        .anyMatch(pair -> current.filter(now -> now.isLaterThan(pair)).isPresent());
   }
 
   private static void accepted(
@@ -166,8 +219,10 @@ final class HomeComparison implements SemanticCheck {
     guarded(objections, () -> certificates(objections));
     CertificateStore store = new CertificateStore(new ReadOnlyDisk(), home);
     Stream.concat(
-            parameters.stream()
-                .filter(cid -> needed.values().stream().anyMatch(files -> files.contains(cid)))
+            needed.values().stream()
+                .filter(this::keepsFiles)
+                .flatMap(HomeComparison::files)
+                .filter(parameters::contains)
                 .map(home::parameters),
             others.stream().flatMap(c -> c.certificates().stream()).map(store::path))
         .filter(file -> !Files.exists(file))
@@ -178,7 +233,47 @@ final class HomeComparison implements SemanticCheck {
                         file, 0, "the file is missing, although the journal refers to it")));
     for (GenesisSummary pair : pairs.keySet()) {
       guarded(objections, () -> pins(pair, objections));
-      guarded(objections, () -> blocks(pair, claims, objections));
+      if (new ChainDirectory(new ReadOnlyDisk(), home, pair.pair()).isDropped()) {
+        objections.unchecked(
+            observed.getOrDefault(pair.pair().alpha(), new EventId(Streams.GENESIS, 1)),
+            "the blocks of " + pair.pair() + " were dropped, so no event was compared with them");
+      } else {
+        guarded(objections, () -> stores(pair.pair(), objections));
+        guarded(objections, () -> blocks(pair, claims, objections));
+      }
+    }
+    claims.stream()
+        .filter(claim -> !holds(claim.alpha()))
+        .forEach(claim -> withoutPair(claim.at(), claim.alpha(), claim.wasStored(), objections));
+    observed.forEach(
+        (chain, at) -> {
+          if (!holds(chain)) {
+            withoutPair(at, chain, true, objections);
+          }
+        });
+  }
+
+  private void withoutPair(EventId at, Hash alpha, boolean wasStored, Objections objections) {
+    if (wasStored && !isShared) {
+      objections.damaged(
+          HeldChain.lost(home.chains(), "the journal records blocks of chain " + alpha.brief()));
+    } else {
+      objections.unchecked(at, "this node has not run chain " + alpha.brief());
+    }
+  }
+
+  /** Reports the block stores that are gone, although another file shows that their chain ran. */
+  private void stores(GenesisPairId pair, Objections objections) {
+    boolean hasSnapshot = new SnapshotFiles(new ReadOnlyDisk(), home).offered(pair).isPresent();
+    for (ChainKind kind : ChainKind.values()) {
+      boolean hasRun =
+          hasSnapshot
+              || Files.exists(home.consensusLog(pair, kind))
+              || (inherited.contains(pair.chain(kind)) && !isShared)
+              || StoredBlocks.height(home.blocks(pair, ChainKind.DELTA)) > 0;
+      if (hasRun && !LevelCopy.isDatabase(home.blocks(pair, kind))) {
+        objections.damaged(HeldChain.lost(home.blocks(pair, kind), "this node has run that chain"));
+      }
     }
   }
 
@@ -231,34 +326,36 @@ final class HomeComparison implements SemanticCheck {
     StoredBlocks alphaBlocks = StoredBlocks.read(alpha, ofAlpha);
     GovernanceState state = StoredBlocks.governance(alpha, pair.pair().network());
     CommitteeHistory committees = state.changes().committees(pair.committee());
-    long height = StoredBlocks.height(alpha);
+    HeldChain heldAlpha = HeldChain.read(alpha, ChainKind.ALPHA, isShared);
+    HeldChain heldDelta =
+        HeldChain.read(home.blocks(pair.pair(), ChainKind.DELTA), ChainKind.DELTA, isShared);
     for (RecordedGovernance.Told<VoteRecorded> vote : votes) {
       // The committees above the stored blocks are unknown, and so is the vote's block.
-      if (vote.event().cast().height() <= height + 1) {
+      if (vote.event().cast().height() <= heldAlpha.height() + 1) {
         voter(vote, committees, objections);
       }
-      vote(vote, alphaBlocks, objections);
+      vote(vote, alphaBlocks, heldAlpha, objections);
     }
-    changes.compare(chain, state.changes(), committees, height, objections);
+    changes.compare(chain, state.changes(), committees, heldAlpha, objections);
     changes.compareDelta(
         chain,
         state.changes(),
-        StoredBlocks.committees(home.blocks(pair.pair(), ChainKind.DELTA), pair.committee()),
+        StoredBlocks.committees(heldDelta.store(), pair.committee()),
+        heldDelta,
         objections);
     approvals.forEach(approval -> approval(approval, alphaBlocks, objections));
-    for (ChainKind kind : ChainKind.values()) {
+    for (HeldChain held : List.of(heldAlpha, heldDelta)) {
       List<BlockClaim> own =
           claims.stream()
-              .filter(claim -> claim.alpha().equals(chain) && claim.kind() == kind)
+              .filter(claim -> claim.alpha().equals(chain) && claim.kind() == held.kind())
               .toList();
       Map<Long, Hash> hashes =
           StoredBlocks.hashes(
-              home.blocks(pair.pair(), kind),
-              own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
-      own.forEach(claim -> claim(claim, hashes, objections));
+              held.store(), own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
+      own.forEach(claim -> claim(claim, hashes, held, objections));
     }
     ChainFacts facts = Objects.requireNonNull(pairs.get(pair));
-    facts.compare(state, height, objections);
+    facts.compare(state, heldAlpha, objections);
     Set<PublicKey> own = Set.copyOf(new ValidatorKeyFiles(home.validatorKey()).publicKeys());
     home.validatorId()
         .filter(id -> signing.isFirst() && !signing.isAtSigner(pair.pair().chain(ChainKind.ALPHA)))
@@ -279,14 +376,21 @@ final class HomeComparison implements SemanticCheck {
   }
 
   private void vote(
-      RecordedGovernance.Told<VoteRecorded> vote, StoredBlocks blocks, Objections objections) {
+      RecordedGovernance.Told<VoteRecorded> vote,
+      StoredBlocks blocks,
+      HeldChain alpha,
+      Objections objections) {
     VoteRecorded cast = vote.event();
-    Optional<CertifiedBlock> block = Optional.ofNullable(blocks.blocks().get(cast.cast().height()));
-    if (block.isEmpty()) {
-      objections.unknown(
-          vote.at(),
-          "the vote cannot be checked, because this home has no block " + cast.cast().height());
-    } else if (block.get().block().transactions().stream().noneMatch(t -> casts(t, cast))) {
+    long height = cast.cast().height();
+    Optional<CertifiedBlock> block = Optional.ofNullable(blocks.blocks().get(height));
+    // Pruning keeps all headers, and every block that holds a vote.
+    if (block.isEmpty()
+        && (height > alpha.pruned()
+            || StoredBlocks.hashes(alpha.store(), Set.of(height)).isEmpty())) {
+      alpha.lacks(vote.at(), height, true, objections);
+    } else if (block.stream()
+        .flatMap(one -> one.block().transactions().stream())
+        .noneMatch(t -> casts(t, cast))) {
       objections.wrong(
           vote.at(),
           "block " + cast.cast().height() + " of this chain does not contain the recorded vote");
@@ -321,12 +425,12 @@ final class HomeComparison implements SemanticCheck {
                     "block " + approved.height() + " does not contain the recorded approval"));
   }
 
-  private static void claim(BlockClaim claim, Map<Long, Hash> hashes, Objections objections) {
+  private static void claim(
+      BlockClaim claim, Map<Long, Hash> hashes, HeldChain held, Objections objections) {
     Optional<Hash> block = Optional.ofNullable(hashes.get(claim.height()));
     String name = claim.kind() + " block " + claim.height();
     if (block.isEmpty()) {
-      objections.unknown(
-          claim.at(), "the event cannot be checked, because this home has no " + name);
+      held.lacks(claim.at(), claim.height(), claim.wasStored(), objections);
     } else if (!block.get().equals(claim.block())) {
       objections.wrong(
           claim.at(),

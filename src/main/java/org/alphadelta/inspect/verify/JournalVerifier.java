@@ -52,7 +52,7 @@ public final class JournalVerifier {
     List<Supplier<SemanticCheck>> all = new ArrayList<>();
     all.add(GovernorCheck::new);
     all.add(RatifierCheck::new);
-    all.add(ApprovalCheck::new);
+
     all.add(ChangeCheck::new);
     all.add(NodeCheck::new);
     all.add(() -> new GenesisCheck(verifier));
@@ -74,7 +74,7 @@ public final class JournalVerifier {
    * caller has already found.
    */
   public VerificationReport verify(RecordSource source, List<Finding> before) {
-    Verification records = new Verification(before, List.of());
+    Verification records = new Verification(before, List.of(new ApprovalCheck(false)));
     records.walk(source);
     return records.report(source);
   }
@@ -83,7 +83,9 @@ public final class JournalVerifier {
   public VerificationReport verify(
       RecordSource source, List<Finding> before, HomeLayout home, Optional<Pins> pins) {
     HomeComparison comparison = new HomeComparison(home, pins, verifier);
-    Verification all = new Verification(before, List.of(comparison, new SnapshotCheck(home)));
+    Verification all =
+        new Verification(
+            before, List.of(new ApprovalCheck(true), comparison, new SnapshotCheck(home)));
     all.walk(source);
     comparison.end(all.fresh, all);
     all.pointer(home);
@@ -170,6 +172,11 @@ public final class JournalVerifier {
     @Override
     public void unknown(EventId event, String what) {
       findings.add(Finding.of(Finding.Kind.UNKNOWN, event, what));
+    }
+
+    @Override
+    public void unchecked(EventId event, String what) {
+      findings.add(Finding.of(Finding.Kind.UNCHECKED, event, what));
     }
 
     /** Verifies one stream from its first entry to its last. */

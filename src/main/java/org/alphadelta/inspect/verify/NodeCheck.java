@@ -47,7 +47,8 @@ final class NodeCheck implements SemanticCheck {
     }
     if (event instanceof NodeEvent.AccountsInherited next) {
       blocks.add(
-          new BlockClaim(record.id(), next.provenOn(), next.kind(), next.height(), next.block()));
+          new BlockClaim(record.id(), next.provenOn(), next.kind(), next.height(), next.block())
+              .fromProof());
       if (!inherited.computeIfAbsent(next.chain(), first -> next.root()).equals(next.root())) {
         wrong.accept(next.chain() + " has inherited two different accounts trees");
       }

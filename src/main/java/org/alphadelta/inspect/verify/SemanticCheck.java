@@ -55,7 +55,11 @@ public interface SemanticCheck {
   interface Objections {
     void wrong(EventId event, String what);
 
+    /** Reports an event that cannot be checked, although a sound journal would allow that. */
     void unknown(EventId event, String what);
+
+    /** Reports an event that even a sound home need not be able to confirm. */
+    void unchecked(EventId event, String what);
 
     /** Reports a file of the home that is too damaged to be compared with the journal. */
     void damaged(StoreDamage damage);

@@ -45,6 +45,11 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
     return newest(directory, BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
   }
 
+  /** Returns the height above which the store has every block. */
+  public static long pruned(Path directory) {
+    return newest(directory, BlockKeys.PRUNED).map(BlockKeys::number).orElse(0L);
+  }
+
   /**
    * Reads the blocks at these heights. Missing blocks and those with unreadable transactions are
    * omitted.

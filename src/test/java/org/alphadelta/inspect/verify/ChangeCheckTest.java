@@ -3,12 +3,14 @@ package org.alphadelta.inspect.verify;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ChangeEvent;
@@ -109,12 +111,31 @@ class ChangeCheckTest {
           }
 
           @Override
+          public void unchecked(EventId event, String what) {
+            found.add("unchecked " + event.sequence());
+          }
+
+          @Override
           public void damaged(StoreDamage damage) {
             throw damage;
           }
         };
-    check.compare(chain, changes(), chains.alpha.committees(), chains.alpha.height(), objections);
-    check.compareDelta(chain, changes(), chains.delta.committees(), objections);
+    check.compare(
+        chain,
+        changes(),
+        chains.alpha.committees(),
+        held(ChainKind.ALPHA, chains.alpha.height()),
+        objections);
+    check.compareDelta(
+        chain,
+        changes(),
+        chains.delta.committees(),
+        held(ChainKind.DELTA, chains.delta.height()),
+        objections);
     return found;
+  }
+
+  private static HeldChain held(ChainKind kind, long height) {
+    return new HeldChain(Path.of("blocks"), kind, height, 0, false);
   }
 }

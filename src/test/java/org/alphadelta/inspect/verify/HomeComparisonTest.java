@@ -39,6 +39,7 @@ import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.CertificateStore;
@@ -143,6 +144,11 @@ class HomeComparisonTest {
           }
 
           @Override
+          public void unchecked(EventId event, String what) {
+            found.add("unchecked");
+          }
+
+          @Override
           public void damaged(StoreDamage damage) {
             found.add(damage.what());
           }
@@ -171,6 +177,53 @@ class HomeComparisonTest {
   @Test
   void acceptsAGenuineJournal() {
     assertThat(found(accepted(3), governor(), approved())).isEmpty();
+  }
+
+  @Test
+  void reportsALostStoreOrPair() {
+    new FileTree(new FileDisk(), home.chain(SOURCE.id(), ChainKind.ALPHA)).delete();
+    assertThat(found(accepted(3), governor(), approved()))
+        .isNotEmpty()
+        .allMatch(what -> what.contains("blocks are missing"));
+
+    new FileTree(new FileDisk(), home.pair(SOURCE.id())).delete();
+    assertThat(found(accepted(3), governor(), approved()))
+        .anyMatch(what -> what.contains("blocks are missing"));
+  }
+
+  @Test
+  void reportsTheLostStoreOfAChainThatNoEventMentions() {
+    new FileDisk().create(home.consensusLog(SOURCE.id(), ChainKind.DELTA)).close();
+    new FileTree(new FileDisk(), home.blocks(SOURCE.id(), ChainKind.DELTA)).delete();
+
+    assertThat(found(accepted(3), governor(), approved()))
+        .singleElement()
+        .asString()
+        .contains("blocks are missing");
+  }
+
+  @Test
+  void saysThatItCannotCheckDroppedBlocks() {
+    new ChainDirectory(new FileDisk(), home, SOURCE.id()).markDropped();
+    new FileTree(new FileDisk(), home.chain(SOURCE.id(), ChainKind.ALPHA)).delete();
+
+    assertThat(found(accepted(3), governor(), approved())).containsExactly("unchecked");
+  }
+
+  @Test
+  void needsTheFilesOfAnOpenProposalOnlyUntilItsChainIsLeft() {
+    List<GovernorEvent> asleep = new ArrayList<>(governor());
+    asleep.removeLast();
+    ProposalTerms terms = ((ProposalRecorded) asleep.getFirst()).proposal().terms();
+    asleep.add(new GovernorEvent.ParametersPinned(CHAIN, terms.alphaParams(), 1));
+    assertThat(found(accepted(3), asleep, approved()))
+        .anyMatch(what -> what.contains("the file is missing"));
+
+    new CertificateStore(new FileDisk(), home)
+        .keep(Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES));
+    new ChainDirectory(new FileDisk(), home, TARGET.id()).ensure(TARGET);
+    new ChainPointer(new FileDisk(), home).pointAt(TARGET.id());
+    assertThat(found(accepted(3), asleep, approved())).containsOnly("unchecked");
   }
 
   @Test

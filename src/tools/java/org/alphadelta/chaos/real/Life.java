@@ -1,9 +1,11 @@
 package org.alphadelta.chaos.real;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -16,10 +18,10 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.MissionFailed;
-import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Carries out the operations of a scenario's life, one after the other, on a thread of its own. An
@@ -279,20 +281,36 @@ final class Life {
                 TRANSFER_CREDITS));
   }
 
-  /** Verifies the journals of the honest nodes, on the loop's thread and after the life. */
+  /** Verifies the honest nodes' homes and archives, on the loop's thread and after the life. */
   void verifyJournals() {
     for (String node :
         crew.stage().places().keySet().stream().filter(run.homes().roster()::isHonest).toList()) {
       for (NodeHome machine : crew.machines(node)) {
-        Terminal.Outcome outcome = run.terminal().type("journal verify --home %s", machine.path());
-        boolean ok = outcome.exitCode() == ExitCode.DONE;
-        run.record(
-            new Event.Inspected(
-                machine.name(),
-                "journals.verified",
-                ok,
-                ok ? "the journal is verified" : outcome.complaint()));
+        HomeLayout archive = machine.layout().archive();
+        Stream.concat(
+                Stream.of(machine.path()),
+                Stream.of(archive.home()).filter(any -> Files.exists(archive.current())))
+            .map(home -> run.terminal().type("journal verify --home %s", home))
+            .filter(outcome -> outcome.exitCode() != ExitCode.DONE)
+            .findFirst()
+            .map(
+                outcome ->
+                    outcome.complaint()
+                        + "; "
+                        + outcome
+                            .out()
+                            .lines()
+                            .filter(line -> !line.startsWith("unchecked"))
+                            .findFirst()
+                            .orElse(""))
+            .ifPresentOrElse(
+                complaint -> verified(machine, false, complaint),
+                () -> verified(machine, true, "the journal is verified"));
       }
     }
+  }
+
+  private void verified(NodeHome machine, boolean ok, String detail) {
+    run.record(new Event.Inspected(machine.name(), "journals.verified", ok, detail));
   }
 }
