@@ -26,6 +26,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
@@ -207,7 +208,17 @@ final class HomeComparison implements SemanticCheck {
    */
   void end(List<SemanticCheck> others, Objections objections) {
     List<BlockClaim> claims = others.stream().flatMap(c -> c.blocks().stream()).toList();
-    guarded(objections, () -> signing.compare(objections));
+    guarded(
+        objections,
+        () -> {
+          if (isArchive()) {
+            objections.unchecked(
+                new EventId(Streams.NODE, 1),
+                "an archive has no signing state; that stays in the node's home");
+          } else {
+            signing.compare(objections);
+          }
+        });
     genesis.compare(
         pairs.keySet().stream().map(GenesisSummary::pair).toList(),
         new SigningFolder(home)
@@ -251,6 +262,15 @@ final class HomeComparison implements SemanticCheck {
             withoutPair(at, chain, true, objections);
           }
         });
+  }
+
+  /** A handover to mainnet moves the journal to a home without keys and signing state. */
+  private boolean isArchive() {
+    return !Files.exists(home.nodeKey())
+        && new SigningFolder(home).entries().isEmpty()
+        && new CertificateStore(new ReadOnlyDisk(), home)
+            .all().stream()
+                .anyMatch(upgrade -> upgrade.terms().targetNetwork() == NetworkId.MAINNET);
   }
 
   private void withoutPair(EventId at, Hash alpha, boolean wasStored, Objections objections) {
