@@ -208,9 +208,12 @@ final class ProofDefences {
                   "known.rulesOut(certificate.history())",
                   "Optional.empty()")),
           row(
-              "RETIRED_CHAIN_CANNOT_STOP",
-              "actor.node.StopTest#aFaultOfChainsBeforeThePinnedOnesDoesNotStopTheNode",
-              edit("actor.node.Node", "!pins.retires(unsafe.pair())", "true")),
+              "LEFT_CHAIN_CANNOT_STOP",
+              "actor.chain.PinnedLedgerTest#aFaultOfALeftChainDoesNotStopTheNode",
+              edit(
+                  "actor.chain.ChainPair",
+                  "fault(contradicted.reason(), isLeft())",
+                  "fault(contradicted.reason(), false)")),
           row(
               "RETIRED_EVIDENCE_SHARE",
               "actor.chain.EvidenceKeeperTest#evidenceOfARetiredChainLeavesRoomForTheCurrentOne",

@@ -4,8 +4,11 @@ import java.util.Optional;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Standings;
 import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.Disk;
@@ -65,6 +68,11 @@ public record NodeEnvironment(
   /** Returns the validator's key that is a member of this committee, whether current or not. */
   public Optional<Signer> validatorIn(Committee committee) {
     return keys.flatMap(held -> held.in(committee));
+  }
+
+  /** Returns which chains are this node's own once it has moved to {@code current}. */
+  public Standings standings(FollowRule rule, Optional<GenesisPairId> current) {
+    return new Standings(rule, keys.map(held -> held::holds), pins(), current);
   }
 
   public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {

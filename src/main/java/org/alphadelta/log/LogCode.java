@@ -62,7 +62,7 @@ public enum LogCode {
   CHAIN_BLOCK_FAILED(WARN, FEW, "The ledger cannot build or apply a block."),
   CHAIN_BLOCK_MISSING(WARN, ONCE, "A peer no longer has a block that this node needs."),
   CHAIN_SIGNING_REFUSED(WARN, FEW, "The signer has refused a message that could conflict."),
-  CHAIN_OLD_FAULT(WARN, ONCE, "A chain before the pinned one has a fault, which is ignored."),
+  CHAIN_OLD_FAULT(WARN, ONCE, "A chain that this node has left has a fault, which is ignored."),
   EVIDENCE_FOUND(WARN, MANY, "A validator has misbehaved. See `adn journal events`."),
 
   // Peers

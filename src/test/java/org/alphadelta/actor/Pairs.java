@@ -28,6 +28,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -35,6 +36,7 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.Standings;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Actors;
@@ -274,5 +276,14 @@ public final class Pairs {
   public static SignedAttestation withManifest(GenesisPair pair, KeyPair governor, Manifest alpha) {
     Attestation lie = Records.with(Attestation.of(pair, governor.publicKey()), "alpha", alpha);
     return new SignedAttestation(lie, governor.sign(lie.signingBytes()));
+  }
+
+  /** Returns the standings of a node that runs {@code pair} and follows no upgrade by itself. */
+  public static Standings staying(GenesisPair pair) {
+    return new Standings(
+        new FollowRule(false, Optional.empty(), any -> true),
+        Optional.empty(),
+        pins(pair),
+        Optional.of(pair.id()));
   }
 }

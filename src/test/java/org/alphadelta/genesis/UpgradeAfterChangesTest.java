@@ -177,11 +177,14 @@ class UpgradeAfterChangesTest {
   @Test
   void aVoterThatHasRotatedCarriesOutTheUpgradeItself() {
     Succession line = new Succession(Pairs.pins(SOURCE), List.of(CERTIFICATE));
-    FollowRule rotated = new FollowRule(true, Optional.of(new ValidatorId(v(2))), any -> true);
-    FollowRule founder = new FollowRule(true, Optional.of(new ValidatorId(v(1))), any -> true);
+    FollowRule rule = new FollowRule(true, Optional.of(new ValidatorId(v(2))), any -> true);
+    Standings rotated =
+        new Standings(rule, Optional.of(v(6)::equals), line.pinned(), Optional.empty());
+    Standings founder =
+        new Standings(rule, Optional.of(v(1)::equals), line.pinned(), Optional.empty());
 
-    assertThat(rotated.joined(line, v(6)::equals, SOURCE.id()::equals)).isEqualTo(line.first(0));
-    assertThat(founder.joined(line, v(1)::equals, SOURCE.id()::equals)).isEqualTo(line);
+    assertThat(rotated.joined(line, SOURCE.id()::equals)).isEqualTo(line.first(0));
+    assertThat(founder.joined(line, SOURCE.id()::equals)).isEqualTo(line);
   }
 
   @Test

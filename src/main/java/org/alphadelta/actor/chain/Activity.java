@@ -27,11 +27,11 @@ public enum Activity implements Labeled {
    * block of the pre-upgrade committee is final.
    */
   CLOSING,
-  /** The validator has left this chain through an upgrade, or the chain produces no more blocks. */
+  /** The node has left this chain through an upgrade, or the chain produces no more blocks. */
   STOPPED,
   /**
-   * The validator has left both Alpha and Delta through an upgrade. The node only serves their
-   * stored blocks to peers.
+   * The node has left both Alpha and Delta through an upgrade. It only serves their stored blocks
+   * to peers.
    */
   ARCHIVED;
 

@@ -63,6 +63,11 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    */
   record AlphaAdvanced() implements Command {}
 
+  /**
+   * Says whether this node ends the chain at its split. Until it is told, the fetcher waits there.
+   */
+  record EndAtSplit(boolean ends) implements Command {}
+
   private record Taken(ChainLedger.Taken result) implements Command {}
 
   private record Due() implements Command {}
@@ -133,6 +138,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
             peer -> peer.peerClass() == PeerClass.UNTRUSTED,
             BlockFetcher::owner,
             clock.millis());
+    sync.endAtSplit(true);
     this.announcer = new HeightAnnouncer(clock, sync, this::status, this::reportClock);
     this.trust = environment.node().trust();
     this.trail = new HeaderTrail<>(head.chain());
@@ -154,6 +160,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         applyNext();
       }
       case AlphaAdvanced alpha -> applyNext();
+      case EndAtSplit(boolean ends) -> sync.endAtSplit(ends);
       case Taken(ChainLedger.Taken result) -> taken(result.head());
       case Due due -> {
         announcer.announceIfDue(head);

@@ -23,6 +23,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
+import org.alphadelta.wire.PeerMessage.ChainStatus;
 
 /**
  * Serves one chain's final blocks to peers, round-robin. This actor shares nothing with consensus
@@ -40,6 +41,12 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
 
   /** A response has been written to the socket. */
   private record Sent(PeerConnection to) implements Command {}
+
+  /**
+   * The chain has ended and has no {@link BlockFetcher} any more, so this actor tells new peers its
+   * height.
+   */
+  record Announce(ChainStatus last) implements Command {}
 
   private record ServeDue() implements Command {}
 
@@ -63,6 +70,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private final Map<PeerConnection, Deque<PeerConnection.Received>> requests = new HashMap<>();
 
   private final FairQueue<PeerConnection.Received> queue;
+  private Optional<ChainStatus> last = Optional.empty();
   private boolean working;
 
   static Behavior<Command> create(ChainKind kind, BlockStore store, MonotonicClock clock) {
@@ -90,6 +98,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     switch (command) {
       case Event event -> onEvent(event.event());
       case Sent sent -> sent(sent.to());
+      case Announce announce -> last = Optional.of(announce.last());
       case ServeDue due -> {
         working = false;
         queue.next(clock.nanos()).ifPresent(this::serve);
@@ -102,7 +111,10 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private void onEvent(PeerConnection.Event event) {
     PeerConnection connection = event.connection();
     switch (event) {
-      case PeerConnection.Opened opened -> requests.put(connection, new ArrayDeque<>());
+      case PeerConnection.Opened opened -> {
+        requests.put(connection, new ArrayDeque<>());
+        last.ifPresent(connection::send);
+      }
       case PeerConnection.Closed closed -> {
         Deque<PeerConnection.Received> dropped = requests.remove(connection);
         if (dropped != null) {

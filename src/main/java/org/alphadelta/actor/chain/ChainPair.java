@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -25,9 +26,12 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.Standings;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -40,8 +44,11 @@ import org.alphadelta.log.LogCode;
  *
  * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
  * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
- * height. After that, the node only serves the stored blocks to peers. {@link PairLifecycle} lists
- * these transitions.
+ * height. {@link PairLifecycle} lists these transitions. Any other node that follows the upgrade
+ * ends the chains at the same two splits ({@link Standings#endsAtSplit}).
+ *
+ * <p>Once the node runs later chains, a pair that has ended comes to rest. Only its block servers
+ * remain, and its stores are open only while somebody reads them.
  */
 public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command> {
 
@@ -56,6 +63,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    * height yet. {@link AlphaMarked} confirms the write.
    */
   public record LeaveAlpha(long height) implements Command {}
+
+  /** The node has moved to other chains. */
+  public record Moved(Standings standings) implements Command {}
 
   /** Signs and submits a transaction. */
   public record Submit(ChainKind kind, Draft draft, Optional<ActorRef<CommandResult>> replyTo)
@@ -102,6 +112,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private record PollDue() implements Command {}
 
+  private record ReleaseDue() implements Command {}
+
+  private record ConsensusStopped(ChainKind kind) implements Command {}
+
   private record Polled(ChainKind kind, Optional<Consensus.Progress> standing) implements Command {}
 
   /** Notifications from the {@link ChainPair} actor to the node's root actor. */
@@ -136,9 +150,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record AlphaMarked(GenesisPairId pair) implements Notification {}
 
   /**
-   * This validator has left both Alpha and Delta through an upgrade. The last Delta block that it
-   * had to vote on is final, and the files that guard its signing forbid any later signature on
-   * either chain.
+   * This node has ended both chains at their splits. If it is a validator, the files that guard its
+   * signing forbid any later signature on either chain.
    */
   public record Closed(GenesisPairId pair) implements Notification {}
 
@@ -150,6 +163,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+  /** How long an ended pair still says what became of its pending transactions. */
+  private static final Duration REST_AFTER = Duration.ofMinutes(1);
+
+  /**
+   * A left pair's store is released when it has not been read for this long, or at most twice that.
+   */
+  private static final Duration RELEASE_AFTER = Duration.ofSeconds(10);
+
+  private final TimerScheduler<Command> timers;
   private final GenesisPair pair;
   private final ChainEnvironment environment;
   private final PairLinks links;
@@ -165,22 +187,34 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
   private final ActorRef<AccountStager.Command> stager;
+  private Standings standings;
+
+  /** Whether peers and clients can only read these chains. */
+  private boolean isClosed;
+
+  private boolean isResting;
+
+  /** The monotonic time before which the pair does not rest. */
+  private long restMillis = Long.MIN_VALUE;
 
   public static Behavior<Command> create(
-      GenesisPair pair, ChainEnvironment environment, PairLinks links) {
+      GenesisPair pair, Standings standings, ChainEnvironment environment, PairLinks links) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new ChainPair(context, timers, pair, environment, links)));
+                timers -> new ChainPair(context, timers, pair, standings, environment, links)));
   }
 
   private ChainPair(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       GenesisPair pair,
+      Standings standings,
       ChainEnvironment environment,
       PairLinks links) {
     super(context);
+    this.timers = timers;
+    this.standings = standings;
 
     this.pair = pair;
     this.environment = environment;
@@ -208,8 +242,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
     this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
-    links.serve(pair, chains.open(), departure.isClosed());
+    links.serve(pair, chains.open(), isClosed);
     timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
+    timers.startTimerWithFixedDelay(new ReleaseDue(), RELEASE_AFTER);
   }
 
   @Override
@@ -229,12 +264,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case ClosedElsewhere proven -> departure.closedElsewhere();
       case Loaded(ChainKind kind) -> loaded(kind);
       case Run(ChainKind kind) -> run(kind);
-      case LeaveAlpha(long height) -> {
-        departure.leaveAlpha(height);
-        stopAlpha();
+      case LeaveAlpha(long height) -> leaveAlpha(height);
+      case Moved moved -> {
+        standings = moved.standings();
+        endAtSplits();
+        closeIfOver();
       }
       case Submit(ChainKind kind, Draft draft, var replyTo) ->
           to(kind)
+              .filter(chain -> !isResting)
               .ifPresentOrElse(
                   chain -> chain.mempool().tell(new Mempool.Submit(draft, replyTo)),
                   () -> replyTo.ifPresent(to -> to.tell(notOpen(kind))));
@@ -254,7 +292,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                               alpha.head(), alpha.store(), proposal, attestations)));
       case FromLedger ledgers -> onLedger(ledgers.notification());
       case FromConsensus from -> onConsensus(from.notification());
+      case ConsensusStopped(ChainKind kind) -> chain(kind).closeSigning().run();
       case PollDue due -> poll();
+      case ReleaseDue due -> {
+        if (isLeft()) {
+          chains.open().values().forEach(chain -> chain.store().releaseIfUnused());
+        }
+      }
       case Polled polled -> {
         monitor.polled(polled.standing(), views.get(polled.kind()), awaited(polled.kind()));
         if (polled.kind() == ChainKind.ALPHA) {
@@ -281,7 +325,52 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     if (kind == ChainKind.ALPHA) {
       stopAlpha();
     }
-    links.serve(pair, chains.open(), departure.isClosed());
+    links.serve(pair, chains.open(), isClosed);
+  }
+
+  private void leaveAlpha(long height) {
+    departure.leaveAlpha(height);
+    stopAlpha();
+    endAtSplits();
+    if (isResting) { // nothing can sign any more, and the next start marks the signing states
+      departure.closedElsewhere();
+      marked(ChainKind.ALPHA);
+      marked(ChainKind.DELTA);
+    }
+  }
+
+  private boolean isLeft() {
+    return standings.of(pair.id()) == Standing.LEFT;
+  }
+
+  private boolean endsAtSplit() {
+    return departure.alphaLimit().isPresent()
+        || views
+            .get(ChainKind.ALPHA)
+            .filter(alpha -> standings.endsAtSplit(pair.id(), alpha.head()))
+            .isPresent();
+  }
+
+  /** Returns whether a chain has reached its split, and this node goes no further. */
+  private boolean hasEnded(ChainKind kind) {
+    return hasSplit(kind) && endsAtSplit();
+  }
+
+  private boolean hasSplit(ChainKind kind) {
+    return views.get(kind).filter(view -> view.head().split().isPresent()).isPresent();
+  }
+
+  private void endAtSplits() {
+    if (hasSplit(ChainKind.ALPHA)) {
+      BlockFetcher.Command end = new BlockFetcher.EndAtSplit(endsAtSplit());
+      chains.open().values().forEach(chain -> chain.peerSide().fetcher().tell(end));
+    }
+  }
+
+  /** Returns whether this validator leaves in an upgrade, and has not ended its signing yet. */
+  private boolean isLeaving() {
+    return !departure.isClosed()
+        && (departure.alphaLimit().isPresent() || lifecycle().leavesInUpgrade());
   }
 
   private void stopAlpha() {
@@ -313,21 +402,27 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case ChainLedger.SyncHeld held -> monitor.syncHeld(held);
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
-      case ChainLedger.Contradicted contradicted ->
-          links.node().tell(new Unsafe(pair.id(), contradicted.reason()));
-      case ChainLedger.Damaged(String reason) -> links.node().tell(new Unsafe(pair.id(), reason));
+      case ChainLedger.Contradicted contradicted -> fault(contradicted.reason(), isLeft());
+      case ChainLedger.Damaged(String reason) -> fault(reason, isLeft() && !isLeaving());
+    }
+  }
+
+  /** The keys of chains that the node has left may have leaked, so their faults only stall them. */
+  private void fault(String reason, boolean isHarmless) {
+    if (isHarmless) {
+      LogCode.CHAIN_OLD_FAULT.log(
+          "ignoring a fault of {}, which this node has left: {}", pair.id(), reason);
+    } else {
+      links.node().tell(new Unsafe(pair.id(), reason));
     }
   }
 
   private void onConsensus(Consensus.Notification notification) {
     switch (notification) {
       case Consensus.EvidenceFound found ->
-          links.keep(
-              pair.id().chain(found.kind()),
-              found.evidence(),
-              environment.node().pins().retires(pair.id()));
+          links.keep(pair.id().chain(found.kind()), found.evidence(), isLeft());
       case Consensus.Marked mark -> marked(mark.kind());
-      case Consensus.SafetyStop stop -> links.node().tell(new Unsafe(pair.id(), stop.reason()));
+      case Consensus.SafetyStop stop -> fault(stop.reason(), isLeft() && !isLeaving());
     }
   }
 
@@ -347,7 +442,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     if (advanced.kind() == ChainKind.ALPHA) {
       environment.node().keys().ifPresent(keys -> keys.follow(advanced.view().head().committees()));
     }
+    if (views.get(advanced.kind()).isPresent()) {
+      restMillis = environment.monotonic().millis() + REST_AFTER.toMillis();
+    }
     views.update(advanced.kind(), advanced.view(), getContext().getSelf());
+    endAtSplits();
     chain(advanced.kind()).advanced(advanced);
     snapshots.tell(new SnapshotWriter.Advanced(advanced.kind(), advanced.view()));
     stager.tell(new AccountStager.Advanced(advanced.view().head()));
@@ -380,7 +479,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       unproven.add(kind);
     } else {
       unproven.remove(kind);
-      now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
+      now.next(kind)
+          .filter(command -> !(command instanceof Consensus.Start && hasEnded(kind)))
+          .ifPresent(command -> chain(kind).consensus().tell(command));
     }
   }
 
@@ -395,20 +496,47 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
   private Committee awaited(ChainKind kind) {
     long height = views.get(ChainKind.ALPHA).map(ChainLedger.View::height).orElse(0L);
-    return departure.isBeyond(height) || unproven.contains(kind)
+    return departure.isBeyond(height) || unproven.contains(kind) || hasEnded(kind)
         ? Committee.EMPTY
         : lifecycle().awaited(kind);
   }
 
   private void closeIfOver() {
-    if (departure.closes(lifecycle().over())) {
-      links.serve(pair, chains.open(), departure.isClosed());
+    boolean hasLeft = departure.closes(lifecycle().over());
+    if (hasLeft || (!isClosed && !isLeaving() && hasEnded(ChainKind.DELTA))) {
+      isClosed = true;
+      if (!isResting) {
+        links.serve(pair, chains.open(), isClosed);
+      }
       links.node().tell(new Closed(pair.id()));
+      progress(ChainKind.ALPHA);
       progress(ChainKind.DELTA);
     }
   }
 
+  /** Stops everything but the block servers. The node keeps the last status of each chain. */
+  private void rest() {
+    isResting = true;
+    timers.cancel(new PollDue());
+    chains
+        .open()
+        .forEach(
+            (kind, chain) -> {
+              chain.rest(getContext(), views.get(kind).orElseThrow().head());
+              getContext().watchWith(chain.consensus(), new ConsensusStopped(kind));
+            });
+    links.rest(pair.id(), chains.open());
+  }
+
   private void poll() {
+    if (isClosed
+        && isLeft()
+        && !isLeaving()
+        && environment.monotonic().millis() >= restMillis
+        && Stream.of(ChainKind.values()).allMatch(kind -> views.get(kind).isPresent())) {
+      rest();
+      return;
+    }
     List.copyOf(unproven).forEach(this::driveConsensus);
     lifecycle()
         .missingKey()
@@ -435,6 +563,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                         (standing, late) -> new Polled(kind, Optional.ofNullable(standing))));
   }
 
+  private Activity activity(ChainHead head) {
+    if (isClosed) {
+      return Activity.ARCHIVED;
+    }
+    return hasEnded(head.kind())
+        ? Activity.STOPPED
+        : watermarks.activity(lifecycle().activity(head.kind()), head);
+  }
+
   private void progress(ChainKind kind) {
     views
         .get(kind)
@@ -446,11 +583,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       kind,
                       view,
                       monitor.round(kind),
-                      watermarks.activity(lifecycle().activity(kind), view.head()),
+                      activity(view.head()),
                       monitor.votedHeight(kind),
                       watermarks.withheldHeight(view.head().chain()),
-                      monitor.liveness(kind),
-                      monitor.freshness(view, awaited(kind)),
+                      isClosed ? Liveness.IDLE : monitor.liveness(kind),
+                      monitor.freshness(view, awaited(kind), hasEnded(kind)),
                       monitor.clockAheadMillis()),
                   environment.monotonic().millis());
               reports.progress(kind, view, departure.isClosed());

@@ -28,7 +28,7 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
     /** Peers have proven two histories of the chain. */
     DISPUTED,
 
-    /** This validator has left the chain in an upgrade, and the chain continues without it. */
+    /** This node has left the chain in an upgrade, and the chain continues without it. */
     LEFT,
     /** An upgrade has ended the chain, and this node should move to its successor. */
     ENDED,
@@ -93,7 +93,7 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
               + checkpointHeight
               + "; pin a recent block";
       case DISPUTED -> "peers have proven two histories of this chain; pin a recent block";
-      case LEFT -> "this validator has left the chain, which continues without it";
+      case LEFT -> "this node has left the chain, which continues without it";
       case ENDED -> "an upgrade has ended the chain, and this node does not run its successor yet";
       case ARCHIVED -> "the chain has ended, and this node has its last block";
     };

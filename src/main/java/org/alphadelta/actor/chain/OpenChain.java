@@ -48,14 +48,20 @@ import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.PeerMessage;
 
-/** A running chain: its block store and its actors. */
+/**
+ * A running chain: its block store and its actors.
+ *
+ * @param closeSigning closes the consensus log and the signing state, once consensus has stopped
+ */
 record OpenChain(
     LevelBlockStore store,
     ChainOrigin origin,
     ActorRef<Consensus.Command> consensus,
     Consensus.Blocks blocks,
-    PeerSide peerSide) {
+    PeerSide peerSide,
+    Runnable closeSigning) {
 
   /**
    * The actors that exchange blocks and transactions with peers. They share no thread with
@@ -180,17 +186,24 @@ record OpenChain(
       loaded.store().indexBacklog(head.chain());
       Consensus.Blocks blocks =
           blocks(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
+      FileConsensusLog log = log(head.kind());
+      FileSignState state = signState(head.chain());
       OpenChain chain =
           new OpenChain(
               loaded.store(),
               head.origin(),
               spawn(
-                  Consensus.create(consensus(head.origin(), genesis, blocks), consensusListener),
+                  Consensus.create(
+                      consensus(head.origin(), genesis, blocks, log, state), consensusListener),
                   "consensus",
                   head.kind(),
                   "adn-agreement-dispatcher"),
               blocks,
-              peerSide(head, loaded.store(), blocks));
+              peerSide(head, loaded.store(), blocks),
+              () -> {
+                log.close();
+                state.close();
+              });
       environment.node().stores().add(head.chain(), loaded.store());
       return chain;
     }
@@ -258,7 +271,11 @@ record OpenChain(
     }
 
     private Consensus.Setup consensus(
-        ChainOrigin origin, Genesis genesis, Consensus.Blocks blocks) {
+        ChainOrigin origin,
+        Genesis genesis,
+        Consensus.Blocks blocks,
+        FileConsensusLog log,
+        FileSignState state) {
       ChainId chain = origin.chain();
       Optional<ChainChannel> signer =
           SignerChannels.of(environment.node().keys())
@@ -266,7 +283,8 @@ record OpenChain(
       ChainMetrics metrics = environment.node().metrics().chains();
       HeldBlocks held = new HeldBlocks();
       return new Consensus.Setup(
-          engine(chain.kind(), genesis, signer, held),
+          engine(
+              genesis, new Engine.Storage(log, state, signer.map(SignerChannel.class::cast)), held),
           signer,
           blocks,
           new Consensus.Bodies(held, new CompactSender(environment.monotonic()), metrics),
@@ -274,26 +292,28 @@ record OpenChain(
           new RoundTimer(metrics, chain.kind(), environment.monotonic()));
     }
 
-    private Engine engine(
-        ChainKind kind, Genesis genesis, Optional<ChainChannel> signer, HeldBlocks held) {
-      ChainId chain = pair.id().chain(kind);
-      Optional<ValidatorKeys> keys = environment.node().keys();
-      ValidatorId validator =
-          keys.map(ValidatorKeys::identity)
-              .orElse(new ValidatorId(environment.settings().nodeKey()));
+    private Engine engine(Genesis genesis, Engine.Storage storage, HeldBlocks held) {
+      ChainId chain = genesis.header().chain();
       return new Engine(
           new EngineConfig(
               chain,
-              environment.settings().timeouts(kind, genesis.parameters().chain()),
+              environment.settings().timeouts(chain.kind(), genesis.parameters().chain()),
               Proposers.ROTATING),
-          new Engine.Storage(
-              log(kind),
-              new FileSignState(
-                  environment.node().disk(), environment.node().home(), chain, validator),
-              signer.map(SignerChannel.class::cast)),
+          storage,
           environment.node().verifier(),
           held,
-          keys);
+          environment.node().keys());
+    }
+
+    private FileSignState signState(ChainId chain) {
+      ValidatorId validator =
+          environment
+              .node()
+              .keys()
+              .map(ValidatorKeys::identity)
+              .orElse(new ValidatorId(environment.settings().nodeKey()));
+      return new FileSignState(
+          environment.node().disk(), environment.node().home(), chain, validator);
     }
 
     private FileConsensusLog log(ChainKind kind) {
@@ -326,12 +346,34 @@ record OpenChain(
     peerSide.fetcher().tell(new BlockFetcher.AlphaAdvanced());
   }
 
+  /** Stops all actors but the block server. {@code head} is the chain's last block. */
+  void rest(ActorContext<?> parent, ChainHead head) {
+    peerSide
+        .server()
+        .tell(
+            new BlockServer.Announce(
+                new PeerMessage.ChainStatus(head.kind(), head.height(), head.hash(), 0)));
+    for (ActorRef<?> actor :
+        List.of(consensus, ledger(), mempool(), peerSide.fetcher(), peerSide.relay())) {
+      parent.unwatch(actor);
+      parent.stop(actor);
+    }
+  }
+
+  Recipient<?> server() {
+    return Recipient.of(
+        Destination.BLOCK_SERVER,
+        origin.genesis().kind(),
+        peerSide.server(),
+        BlockServer.Event::new);
+  }
+
   /** Returns the actors that receive peer messages about this chain. */
   List<Recipient<?>> recipients() {
     ChainKind kind = origin.genesis().kind();
     return List.of(
         Recipient.of(Destination.BLOCK_FETCHER, kind, peerSide.fetcher(), BlockFetcher.Event::new),
-        Recipient.of(Destination.BLOCK_SERVER, kind, peerSide.server(), BlockServer.Event::new),
+        server(),
         Recipient.of(Destination.MEMPOOL, kind, peerSide.relay(), TransactionRelay.Event::new),
         Recipient.of(Destination.CONSENSUS, kind, consensus, Consensus.Event::new));
   }

@@ -17,7 +17,10 @@ public final class OpenRelays {
   private final Map<ChainId, ActorRef<TransactionRelay.Command>> relays = new ConcurrentHashMap<>();
   private final Map<ChainId, ActorRef<Mempool.Command>> mempools = new ConcurrentHashMap<>();
 
-  /** Returns the mempools of all Alpha or all Delta chains, including those that were left. */
+  /**
+   * Returns the mempools of all Alpha or all Delta chains, including those that were left a moment
+   * ago.
+   */
   public List<ActorRef<Mempool.Command>> mempools(ChainKind kind) {
     return mempools.entrySet().stream()
         .filter(entry -> entry.getKey().kind() == kind)
@@ -48,5 +51,9 @@ public final class OpenRelays {
 
   void close(ChainId chain) {
     relays.remove(chain);
+  }
+
+  void forget(ChainId chain) {
+    mempools.remove(chain);
   }
 }

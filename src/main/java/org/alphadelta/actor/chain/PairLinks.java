@@ -6,11 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.ledger.CommitteeChange;
@@ -36,8 +38,8 @@ public record PairLinks(
 
   /**
    * Makes the Alpha and Delta chains available to peers by registering them with {@link Peers}. If
-   * this validator has left the chains through an upgrade ({@code closed}), peers can only read
-   * blocks, and no transactions are accepted.
+   * this node has left the chains through an upgrade ({@code closed}), peers can only read blocks,
+   * and no transactions are accepted.
    */
   void serve(GenesisPair pair, Map<ChainKind, OpenChain> chains, boolean closed) {
     chains.forEach(
@@ -57,6 +59,14 @@ public record PairLinks(
             !closed,
             committee(pair, chains),
             chains.values().stream().flatMap(c -> c.recipients().stream()).toList()));
+  }
+
+  /** Leaves only the block servers to peers and clients. */
+  void rest(GenesisPairId pair, Map<ChainKind, OpenChain> chains) {
+    chains.keySet().forEach(kind -> relays.forget(pair.chain(kind)));
+    peers.tell(
+        new Peers.Rest(
+            pair, chains.values().stream().<Recipient<?>>map(OpenChain::server).toList()));
   }
 
   /** Returns Alpha's committee according to its store, for the moment until it reports its head. */

@@ -62,8 +62,9 @@ final class PairMonitor {
    * Returns whether this node's copy of a chain is up to date now.
    *
    * @param awaited the committee that should produce the next block; empty if no block is expected
+   * @param hasEnded whether this node has ended the chain at its split
    */
-  Freshness freshness(ChainLedger.View view, Committee awaited) {
+  Freshness freshness(ChainLedger.View view, Committee awaited, boolean hasEnded) {
     ChainHead head = view.head();
     if (environment.isUnproven(head)) {
       return unproven(head);
@@ -71,7 +72,7 @@ final class PairMonitor {
     if (head.concluded()) {
       return Freshness.of(Freshness.State.ENDED);
     }
-    if (head.leftInUpgrade(environment::holds)) {
+    if (hasEnded) {
       return Freshness.of(Freshness.State.LEFT);
     }
     return awaited.isEmpty()

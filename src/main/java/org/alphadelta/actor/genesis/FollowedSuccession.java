@@ -3,7 +3,6 @@ package org.alphadelta.actor.genesis;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -14,6 +13,7 @@ import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
@@ -43,7 +43,9 @@ final class FollowedSuccession {
   boolean follow() {
     proven = durable(environment.trust().get().line());
     Optional<GenesisPairId> before = joined.newest();
-    Succession next = rule.joined(proven, this::holds, this::works);
+    Optional<GenesisPairId> current =
+        new ChainPointer(environment.disk(), environment.home()).read();
+    Succession next = environment.standings(rule, current).joined(proven, this::works);
     if (next.certificates().size() >= joined.certificates().size()
         || !proven.certificates().containsAll(joined.certificates())) {
       joined = next;
@@ -81,10 +83,6 @@ final class FollowedSuccession {
       }
     }
     return Optional.empty();
-  }
-
-  private boolean holds(PublicKey key) {
-    return environment.keys().filter(keys -> keys.holds(key)).isPresent();
   }
 
   /**

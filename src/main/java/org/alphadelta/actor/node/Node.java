@@ -37,7 +37,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
-import org.alphadelta.genesis.Pins;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
@@ -45,8 +44,8 @@ import org.alphadelta.store.disk.DiskFailure;
 
 /**
  * The root actor of a node. It starts all other actors, waits until they have replayed their
- * journals, and then runs the current chain pair. Earlier chain pairs stay open so that peers can
- * fetch their blocks.
+ * journals, and then runs the current chain pair. Peers and clients can still read the blocks of
+ * earlier chain pairs.
  *
  * <p>{@link StartGate} lists the conditions for the start, and {@link NodePhase} lists the phases
  * and their transitions. When a child actor fails, the node stops with the matching exit code.
@@ -397,22 +396,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                   new NodeJournal.Inherited(
                       NodeEvent.AccountsInherited.of(pair, proof), journaled));
       case ChainPair.Closed closed -> pairs.close(closed.pair());
-      case ChainPair.Unsafe unsafe -> unsafe(unsafe);
-    }
-  }
-
-  /**
-   * Stops the node, unless the fault is on chains that both the node and its pin file have left
-   * behind. Their keys may have leaked. The faulty chain only stalls, so the current chains can go
-   * on.
-   */
-  private void unsafe(ChainPair.Unsafe unsafe) {
-    String reason = unsafe.pair() + ": " + unsafe.reason();
-    Pins pins = setup.environment().pins();
-    if (!pins.retires(unsafe.pair()) || pairs.current().filter(unsafe.pair()::equals).isPresent()) {
-      setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, reason));
-    } else {
-      LogCode.CHAIN_OLD_FAULT.log("ignoring a fault of chains before the pinned ones: {}", reason);
+      case ChainPair.Unsafe(GenesisPairId pair, String reason) ->
+          setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, pair + ": " + reason));
     }
   }
 }

@@ -10,6 +10,7 @@ import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Standing;
 
 /**
  * Tracks the chain pairs (an Alpha and a Delta chain each) that this node has open. After an
@@ -43,9 +44,13 @@ final class OpenPairs {
   /** Returns the current pair and the earlier ones, the newest first. */
   List<GenesisPairId> line() {
     return pairs.keySet().stream()
-        .filter(id -> current.filter(now -> now.equals(id) || now.isLaterThan(id)).isPresent())
+        .filter(id -> Standing.of(id, current) != Standing.AWAITED)
         .sorted(GenesisPairId.BY_SUCCESSION.reversed())
         .toList();
+  }
+
+  List<ActorRef<ChainPair.Command>> all() {
+    return pairs.values().stream().map(OpenPair::ref).toList();
   }
 
   Optional<GenesisPairId> current() {

@@ -16,6 +16,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.Standings;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
@@ -24,7 +26,7 @@ import org.alphadelta.store.disk.FileTree;
 
 /**
  * Opens the node's chain pairs (an Alpha and a Delta chain each) and decides which of them is the
- * current one. After an upgrade, the old pair stays open next to the new pair. This class runs
+ * current one. After an upgrade, the old pair comes to rest beside the new pair. This class runs
  * inside the root actor.
  */
 final class PairLauncher {
@@ -70,10 +72,10 @@ final class PairLauncher {
 
   /** Starts the new Alpha chain of an upgrade in which this validator takes part. */
   void startAlpha(GenesisPair pair, List<SignedAttestation> attestations) {
-    open(pair, attestations, false);
-    if (pairs.current().filter(now -> now.isLaterThan(pair.id())).isEmpty()) {
+    if (standings().of(pair.id()) != Standing.LEFT) {
       run(pair.id());
     }
+    open(pair, attestations, false);
   }
 
   /**
@@ -123,10 +125,10 @@ final class PairLauncher {
             || (environment.keys().isPresent()
                 && environment.trust().get().checkpoint(id.chain(ChainKind.ALPHA), 1).isPresent());
     pointer.pointAtUnless(to -> start.keepsPointer(to, mayVote), id);
+    run(id);
     for (GenesisPair pair : start.predecessors().reversed()) {
       open(pair, gate.attestations(pair.id()), true);
     }
-    run(id);
     GenesisStores stores = new GenesisStores(environment.disk(), environment.home());
     open(
         start.pair(),
@@ -158,7 +160,8 @@ final class PairLauncher {
   private void open(GenesisPair pair, List<SignedAttestation> attestations, boolean withDelta) {
     children.genesisStore().tell(new GenesisStore.Hold(pair, attestations));
     GenesisPairId id = pair.id();
-    if (pairs.holds(id)) {
+    if (pairs.holds(id)
+        || new ChainDirectory(environment.disk(), environment.home(), id).isDropped()) {
       return;
     }
     environment.trust().awaitPoll(id);
@@ -167,6 +170,7 @@ final class PairLauncher {
         node.spawn(
             ChainPair.create(
                 pair,
+                standings(),
                 new ChainEnvironment(environment, setup.chains()),
                 children.links(
                     node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new))),
@@ -181,8 +185,13 @@ final class PairLauncher {
     children.assembler().tell(new CertificateAssembler.Opened(id, ref));
   }
 
+  private Standings standings() {
+    return environment.standings(setup.follow(), pairs.current());
+  }
+
   private void run(GenesisPairId id) {
     pairs.run(id);
+    pairs.all().forEach(pair -> pair.tell(new ChainPair.Moved(standings())));
     setup.runs().accept(id.network());
     children.peers().tell(new Peers.Run(id));
   }

@@ -40,6 +40,7 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Standing;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.Streams;
@@ -240,7 +241,7 @@ final class StatusBoard {
             : Optional.empty(),
         joining(current),
         chains.values().stream()
-            .filter(chain -> !isGivenUp(chain, current))
+            .filter(chain -> Standing.of(chain.pair(), current) != Standing.LEFT)
             .map(chain -> facts.chain(chain, current))
             .toList(),
         facts.peers(connections, current),
@@ -294,16 +295,6 @@ final class StatusBoard {
         .self(alpha)
         .filter(self -> setup.follow().follows())
         .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.missed(head, self)));
-  }
-
-  /**
-   * A validator that has followed late still serves the chains on which it had stayed, but they may
-   * stall.
-   */
-  private boolean isGivenUp(ChainPair.Advanced chain, Optional<GenesisPairId> current) {
-    return chain.view().head().split().isPresent()
-        && setup.environment().pins().retires(chain.pair())
-        && !current.equals(Optional.of(chain.pair()));
   }
 
   private Optional<Facts.Pending> approved(Optional<GenesisPairId> current) {

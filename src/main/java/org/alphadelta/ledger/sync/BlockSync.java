@@ -114,6 +114,7 @@ public final class BlockSync<P> {
 
   private final Deque<Offer<P>> offers = new ArrayDeque<>();
   private Optional<Asked<P>> asked = Optional.empty();
+  private boolean endsAtSplit;
   private long turns;
   private long advancedAtMillis;
   private long silentUntilMillis;
@@ -215,7 +216,12 @@ public final class BlockSync<P> {
    * whole committee, has left the chain in an upgrade.
    */
   public boolean finished(ChainHead head) {
-    return head.concluded() || head.leftInUpgrade(own);
+    return head.concluded() || head.leftInUpgrade(own) || (endsAtSplit && head.split().isPresent());
+  }
+
+  /** Sets whether syncing ends at the chain's split, whoever has left there. */
+  public void endAtSplit(boolean ends) {
+    endsAtSplit = ends;
   }
 
   /**

@@ -118,6 +118,11 @@ final class CheckedRecords implements AutoCloseable {
     database.compact(BlockKeys.witness(first), BlockKeys.witness(last));
   }
 
+  /** See {@link LevelDatabase#releaseIfUnused}. */
+  boolean releaseIfUnused() {
+    return database.releaseIfUnused();
+  }
+
   @Override
   public void close() {
     database.close();

@@ -478,6 +478,16 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     database.close();
   }
 
+  /**
+   * Frees the store's open files and caches, unless it has been used since the last call. The store
+   * stays usable: the next read opens it again.
+   */
+  public void releaseIfUnused() {
+    if (database.releaseIfUnused()) {
+      state.clearCache();
+    }
+  }
+
   private boolean isStored(Header header) {
     return header(header.height()).map(Header::hash).filter(header.hash()::equals).isPresent();
   }

@@ -368,4 +368,8 @@ final class LevelState {
     }
     batch.delete(key);
   }
+
+  void clearCache() {
+    cache.clear();
+  }
 }

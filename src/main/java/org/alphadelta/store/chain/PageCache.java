@@ -26,8 +26,8 @@ final class PageCache {
   /** The memory that an entry takes besides the content of its page, in bytes. */
   private static final int ENTRY_BYTES = 112;
 
-  private final Part upper = new Part(MAX_UPPER_BYTES);
-  private final Part lower = new Part(MAX_LOWER_BYTES);
+  private Part upper = new Part(MAX_UPPER_BYTES);
+  private Part lower = new Part(MAX_LOWER_BYTES);
 
   synchronized @Nullable PackedPage get(int mapping, long number) {
     Long key = key(mapping, number);
@@ -43,6 +43,11 @@ final class PageCache {
     Long key = key(mapping, number);
     upper.release(upper.pages.remove(key));
     lower.release(lower.pages.remove(key));
+  }
+
+  synchronized void clear() {
+    upper = new Part(MAX_UPPER_BYTES);
+    lower = new Part(MAX_LOWER_BYTES);
   }
 
   /** Joins the index of a tree and the number of a record. No tree has 2^56 records. */

@@ -26,6 +26,7 @@ import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A LevelDB that syncs every batch and gives readers a consistent view. After a failed write it
@@ -42,24 +43,32 @@ public final class LevelDatabase implements AutoCloseable {
   private static final int READ_ATTEMPTS = 5;
 
   private final Path directory;
-  private final DB db;
 
   private final ReentrantReadWriteLock closing = new ReentrantReadWriteLock();
   private final StampedLock writing = new StampedLock();
   private final Lock committing = new ReentrantLock(true);
+
+  /** Null while the database is {@linkplain #releaseIfUnused released}. */
+  private volatile @Nullable DB open;
+
+  private volatile boolean used;
   private boolean failed;
   private boolean closed;
 
-  private LevelDatabase(Path directory, DB db) {
+  private LevelDatabase(Path directory) {
     this.directory = directory;
-    this.db = db;
+    this.open = verifyAndOpen(directory);
   }
 
   /** Verifies and opens a database, and creates it if it does not exist. */
   public static LevelDatabase open(Path directory) {
     new FileDisk().mkdirs(directory);
+    return new LevelDatabase(directory);
+  }
+
+  private static DB verifyAndOpen(Path directory) {
     LevelFiles.checkBeforeOpening(directory).requireUndamaged();
-    return new LevelDatabase(directory, LevelEngine.current().open(directory));
+    return LevelEngine.current().open(directory);
   }
 
   public Path directory() {
@@ -81,13 +90,14 @@ public final class LevelDatabase implements AutoCloseable {
   public <T> T read(
       Function<Function<byte[], Optional<byte[]>>, T> lookups, Predicate<T> conclusive) {
     return whileOpen(
-        () -> {
+        db -> {
+          Function<byte[], Optional<byte[]>> get = key -> get(db, key);
           long stamp = writing.tryOptimisticRead();
-          T result = lookups.apply(this::get);
+          T result = lookups.apply(get);
           if (conclusive.test(result) || writing.validate(stamp)) {
             return result;
           }
-          return holding(writing.asReadLock(), () -> lookups.apply(this::get));
+          return holding(writing.asReadLock(), () -> lookups.apply(get));
         });
   }
 
@@ -97,7 +107,7 @@ public final class LevelDatabase implements AutoCloseable {
    */
   public List<Bytes> keys(Bytes prefix, int limit) {
     return whileOpen(
-        () -> {
+        db -> {
           List<Bytes> found = new ArrayList<>();
           try (DBIterator entries = db.iterator(new ReadOptions().fillCache(false))) {
             entries.seek(prefix.toArray());
@@ -115,7 +125,7 @@ public final class LevelDatabase implements AutoCloseable {
         });
   }
 
-  private Optional<byte[]> get(byte[] key) {
+  private Optional<byte[]> get(DB db, byte[] key) {
     for (int attempt = 1; ; attempt++) {
       try {
         return Optional.ofNullable(db.get(key, new ReadOptions().verifyChecksums(true)));
@@ -158,10 +168,10 @@ public final class LevelDatabase implements AutoCloseable {
    * @param filling fills the batch; its result is returned
    */
   public <T> T commit(Function<WriteBatch, T> filling) {
-    return whileOpen(() -> holding(committing, () -> write(filling)));
+    return whileOpen(db -> holding(committing, () -> write(db, filling)));
   }
 
-  private <T> T write(Function<WriteBatch, T> filling) {
+  private <T> T write(DB db, Function<WriteBatch, T> filling) {
     checkState(!failed, "%s refuses writes because an earlier write failed", directory);
     failed = true;
     try (WriteBatch batch = db.createWriteBatch()) {
@@ -180,10 +190,30 @@ public final class LevelDatabase implements AutoCloseable {
    */
   public void compact(byte[] first, byte[] last) {
     whileOpen(
-        () -> {
+        db -> {
           Compaction.run(db, directory, first, last);
           return true;
         });
+  }
+
+  /**
+   * Frees LevelDB's files and memory, unless the database has been used since the last call. The
+   * next use opens it again.
+   *
+   * @return whether it is released now
+   */
+  public boolean releaseIfUnused() {
+    boolean wasUsed = used;
+    used = false;
+    if (wasUsed || !closing.writeLock().tryLock()) {
+      return false;
+    }
+    try {
+      release();
+      return true;
+    } finally {
+      closing.writeLock().unlock();
+    }
   }
 
   /** Waits for running reads and closes the database. Later calls are refused. */
@@ -191,26 +221,45 @@ public final class LevelDatabase implements AutoCloseable {
   public void close() {
     closing.writeLock().lock();
     try {
-      if (!closed) {
-        closed = true;
+      closed = true;
+      release();
+    } finally {
+      closing.writeLock().unlock();
+    }
+  }
+
+  private void release() {
+    DB db = open;
+    open = null;
+    try {
+      if (db != null) {
         db.close();
       }
     } catch (IOException e) {
       throw new DiskFailure("close", directory, e);
-    } finally {
-      closing.writeLock().unlock();
     }
+  }
+
+  private DB reopened() {
+    DB db = open;
+    if (db == null) {
+      db = verifyAndOpen(directory);
+      open = db;
+    }
+    return db;
   }
 
   /**
    * Runs an operation under the close lock, because LevelDB's native code crashes the process if a
    * closed database is used.
    */
-  private <T> T whileOpen(Supplier<T> use) {
+  private <T> T whileOpen(Function<DB, T> use) {
     closing.readLock().lock();
     try {
       checkState(!closed, "%s is closed", directory);
-      return use.get();
+      used = true;
+      DB db = open;
+      return use.apply(db != null ? db : holding(committing, this::reopened));
     } catch (DBException e) {
       throw new IllegalStateException("LevelDB in " + directory + ": " + e.getMessage(), e);
     } finally {

@@ -61,6 +61,7 @@ class ChainPairTest extends ActorSystemTest {
         life.kit.spawn(
             ChainPair.create(
                 genesis,
+                Pairs.staying(genesis),
                 new ChainEnvironment(
                     new NodeEnvironment(
                         InterceptedDisk.of(new FileDisk(), (operation, path) -> useDisk()),

@@ -1,5 +1,9 @@
 package org.alphadelta.actor.chain;
 
+import java.time.Duration;
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
+import org.alphadelta.genesis.TestGenesis;
+import org.alphadelta.genesis.Standings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -69,7 +73,9 @@ class PinnedLedgerTest {
         Pairs.machine(home, pins, Optional.empty()), Pairs.settings(Actors.v(1)));
   }
 
-  private void start(ChainEnvironment environment) {
+  private void start(ChainEnvironment environment) { start(environment, Pairs.staying(PAIR)); }
+
+private void start(ChainEnvironment environment, Standings standings) {
     PairLinks links =
         new PairLinks(
             node.getRef(),
@@ -78,7 +84,7 @@ class PinnedLedgerTest {
             Map.of(),
             (snapshot, to) -> {},
             Optional.empty());
-    kit.spawn(ChainPair.create(PAIR, environment, links));
+    kit.spawn(ChainPair.create(PAIR, standings, environment, links));
   }
 
   @Test
@@ -109,7 +115,15 @@ class PinnedLedgerTest {
   }
 
   @Test
-  void doesNotStoreAnotherCertifiedBlockOfThePinnedHeight() {
+void aFaultOfALeftChainDoesNotStopTheNode() {
+GenesisPair later = TestGenesis.testnet(1, PAIR.committee());
+
+LoggingTestKit.warn("which this node has left").expect(kit.system(), () -> { start(pinning(HEIGHT - 1, OTHER), Pairs.staying(later)); return true; });
+
+node.expectNoMessage(Duration.ZERO);
+}
+
+@Test void doesNotStoreAnotherCertifiedBlockOfThePinnedHeight() {
     TestProbe<ChainLedger.Notification> pair = kit.createTestProbe();
     TestProbe<ChainLedger.Taken> taken = kit.createTestProbe();
     try (LevelBlockStore store = openStore()) {

@@ -90,6 +90,7 @@ class ValidatorPairTest {
         kit.spawn(
             ChainPair.create(
                 PAIR,
+                Pairs.staying(PAIR),
                 new ChainEnvironment(environment, Pairs.settings(self.publicKey())),
                 new PairLinks(
                     node.getRef(),

@@ -11,18 +11,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.actor.chain.ChainPair;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -49,22 +44,6 @@ class StopTest {
           "pair", new RuntimeException("exception during creation", new UncheckedIOException(e)));
     }
     throw new AssertionError(log + " was opened");
-  }
-
-  @Test
-  @Tag("slow")
-  void aFaultOfChainsBeforeThePinnedOnesDoesNotStopTheNode() throws IOException {
-    GenesisPair old = Pairs.first(NetworkId.DEVNET, Actors.committee(1, 0));
-    GenesisPair pinned = Pairs.testnet(1);
-    List<Node.Stop> stops = new CopyOnWriteArrayList<>();
-    try (var node = new SteeredNode(directory, List.of(pinned), new FileDisk(), stops::add)) {
-      node.guardian.tell(new Node.FromPair(new ChainPair.Unsafe(old.id(), "invalid block")));
-      assertThat(node.running()).contains(pinned.id());
-      assertThat(stops).isEmpty();
-      node.guardian.tell(new Node.FromPair(new ChainPair.Unsafe(pinned.id(), "invalid block")));
-      assertThat(node.running()).contains(pinned.id());
-      assertThat(stops).extracting(Node.Stop::exitCode).containsExactly(SAFETY_STOP);
-    }
   }
 
   @Test
@@ -146,7 +125,7 @@ class StopTest {
   }
 
   private static void failAtThePointer(String operation, Path file) {
-    if (!operation.equals("exists") && file.getFileName().toString().startsWith("current")) {
+    if (!operation.equals("exists") && file.getFileName().toString().startsWith("current.")) {
       throw new DiskFailure(operation, file, "no permission");
     }
   }

@@ -77,6 +77,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
   }
 
+  /**
+   * Serves only the blocks of a pair that this node has left. Its validators lose their rights as
+   * members, and its connections are closed, so that only peers which need the blocks come back.
+   */
+  public record Rest(GenesisPairId pair, List<Recipient<?>> servers) implements Command {}
+
   /** Sets the members of a chain pair that is served, and reclassifies the open connections. */
   public record Follow(GenesisPairId pair, Members members) implements Command {}
 
@@ -239,6 +245,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     switch (command) {
       case Serve serve -> serve(serve);
       case Follow(GenesisPairId pair, Members members) -> follow(pair, members);
+      case Rest rest -> rest(rest);
       case Bootstrap search -> search(search.to());
       case ServeGenesis serve -> {
         refusals = serve.refusals();
@@ -409,6 +416,16 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .forEach(connection -> introduce(connection, fresh));
     // Dial immediately: after a failover the validator misses votes until it is connected.
     dial();
+  }
+
+  private void rest(Rest rest) {
+    serve(new Serve(rest.pair(), Scope.READ_ONLY, false, Committee.EMPTY, rest.servers()));
+    open.all().stream()
+        .filter(connection -> connection.pair().equals(Optional.of(rest.pair())))
+        .forEach(
+            connection ->
+                connection.close(GoodbyeReason.CHAIN_CHANGED, "this node has left these chains"));
+    follow(rest.pair(), Members.of(Committee.EMPTY));
   }
 
   private void follow(GenesisPairId pair, Members members) {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * g1, and validator 4 did not. Validators 1, 2, 3 and the new 5 then approved the upgrade to
  * mainnet.
  */
-class FollowRuleTest {
+class StandingsTest {
   private static final Committee NEXT = Actors.committee(List.of(1, 2, 3, 5), List.of());
   private static final GenesisPair SOURCE = TestGenesis.testnet(0, Actors.committee(4, 0));
   private static final TestGenesis.Upgrade FIRST =
@@ -54,10 +56,54 @@ class FollowRuleTest {
             key == 0 ? Optional.empty() : Optional.of(new ValidatorId(Actors.v(key))),
             network -> runsMainnet || network != NetworkId.MAINNET);
     assertThat(
-            rule.joined(
-                LINE, held -> false, pair -> signedIn.equals(String.valueOf(pair.generation()))))
+            standings(rule, key, Optional.empty())
+                .joined(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
         .as(promise)
         .isEqualTo(LINE.first(joined));
+  }
+
+  private static FollowRule following(int validator) {
+    return new FollowRule(true, Optional.of(new ValidatorId(Actors.v(validator))), any -> true);
+  }
+
+  private static Standings standings(FollowRule rule, int key, Optional<GenesisPairId> current) {
+    return new Standings(
+        rule,
+        key == 0 ? Optional.empty() : Optional.of(Actors.v(key)::equals),
+        LINE.pinned(),
+        current);
+  }
+
+  @Test
+  void pairsBeforeTheCurrentOneAreLeftAndAllOthersAwaited() {
+    Standings moved = standings(following(1), 1, Optional.of(FIRST.target().id()));
+
+    assertThat(Stream.of(SOURCE, FIRST.target(), SECOND.target()).map(pair -> moved.of(pair.id())))
+        .containsExactly(Standing.LEFT, Standing.CURRENT, Standing.AWAITED);
+    assertThat(Standing.of(SOURCE.id(), Optional.empty())).isEqualTo(Standing.AWAITED);
+  }
+
+  @Test
+  void aStandbyGoesByItsIdentityAndAReplacedValidatorByItsKey() {
+    assertThat(standings(following(4), 0, Optional.empty()).joined(LINE, pair -> false))
+        .as("the standby of a stayer")
+        .isEqualTo(LINE.first(0));
+    for (int identity : List.of(1, 4)) {
+      assertThat(
+              standings(following(identity), 9, Optional.empty()).joined(LINE, SOURCE.id()::equals))
+          .as("replaced by a Yes voter or a stayer")
+          .isEqualTo(LINE);
+    }
+  }
+
+  @Test
+  void aStayerGoesOnOnlyIfItHasMoved() {
+    assertThat(standings(following(4), 4, Optional.of(SOURCE.id())).joined(LINE, pair -> true))
+        .isEqualTo(LINE.first(0));
+    assertThat(
+            standings(following(4), 4, Optional.of(FIRST.target().id()))
+                .joined(LINE, pair -> pair.network() == NetworkId.TESTNET))
+        .isEqualTo(LINE);
   }
 
   @Test
@@ -68,15 +114,14 @@ class FollowRuleTest {
         TestGenesis.upgrade(out.target(), NetworkId.TESTNET, 2, NEXT, List.of(1, 2, 3, 5));
     Succession line =
         new Succession(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
-    FollowRule rule =
-        new FollowRule(true, Optional.of(new ValidatorId(Actors.pair(4).publicKey())), any -> true);
+    Standings rule = standings(following(4), 4, Optional.empty());
 
-    assertThat(rule.joined(line, held -> false, pair -> pair.generation() == 0))
+    assertThat(rule.joined(line, pair -> pair.generation() == 0))
         .as("before it")
         .isEqualTo(line.first(0));
-    assertThat(rule.joined(line.first(1), held -> false, pair -> true))
+    assertThat(rule.joined(line.first(1), pair -> true))
         .as("its own step")
         .isEqualTo(line.first(0));
-    assertThat(rule.joined(line, held -> false, pair -> pair.generation() < 2)).isEqualTo(line);
+    assertThat(rule.joined(line, pair -> pair.generation() < 2)).isEqualTo(line);
   }
 }

@@ -1,0 +1,97 @@
+package org.alphadelta.genesis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.ledger.ChainHead;
+
+/**
+ * Says which chains are a node's own, from what the node has verified and what its operator has
+ * chosen.
+ *
+ * <p>A node follows every upgrade, with three exceptions. A validator that did not vote Yes stays.
+ * So does a node whose operator has set {@code adn.genesis.follow = chain}, and one whose build
+ * cannot run the new network. A Yes, {@code adn upgrade follow} and a pin file of a later
+ * generation each override these.
+ *
+ * @param keys tests whether this process holds a validator key; empty on an observer and on a
+ *     standby machine
+ * @param current the verified pair to which the node has moved last, if any
+ */
+public record Standings(
+    FollowRule rule,
+    Optional<Predicate<PublicKey>> keys,
+    Pins pins,
+    Optional<GenesisPairId> current) {
+
+  public Standing of(GenesisPairId pair) {
+    return Standing.of(pair, current);
+  }
+
+  /**
+   * Returns whether this node ends both chains of a pair at their splits: it takes no later block,
+   * and may not sign one. This is known at the activation block, before there is any certificate.
+   *
+   * @param alpha the head of the pair's Alpha chain
+   */
+  public boolean endsAtSplit(GenesisPairId pair, ChainHead alpha) {
+    return of(pair) == Standing.LEFT
+        || pins.retires(pair)
+        || keys.filter(alpha::leftInUpgrade).isPresent()
+        || (alpha.split().isPresent()
+            && alpha.state().governance().approved().stream()
+                .anyMatch(upgrade -> follows(alpha.committee(), upgrade.terms().targetNetwork())));
+  }
+
+  /**
+   * Returns the upgrades of {@code proven} that lead to the genesis which this node must fetch and
+   * accept. They end before an upgrade that this validator carries out itself, unless the node has
+   * done so and follows a later one.
+   *
+   * @param works tests whether this validator has a signing state for a pair, and so may have
+   *     signed there
+   */
+  public Succession joined(Succession proven, Predicate<GenesisPairId> works) {
+    List<UpgradeCertificate> upgrades = proven.certificates();
+    int joined = 0;
+    for (int i = 0; i < upgrades.size(); i++) {
+      UpgradeCertificate upgrade = upgrades.get(i);
+      // A validator that signed on the source chains must run the upgrade itself, so that it is
+      // durably barred from signing there before it signs on the target chains.
+      boolean swaps =
+          holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
+      if (!swaps && follows(upgrade.stayers(), upgrade.terms().targetNetwork())) {
+        joined = i + 1;
+      } else if (!hasSwapped(upgrade, works)) {
+        break;
+      }
+    }
+    return proven.first(joined);
+  }
+
+  /** A recovery can give a stayer a signing state for chains to which it has never moved. */
+  private boolean hasSwapped(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
+    return works.test(UpgradeCertificates.successor(upgrade.terms()))
+        && (!stays(upgrade.stayers()) || of(UpgradeCertificates.source(upgrade)) == Standing.LEFT);
+  }
+
+  private boolean follows(Committee stayers, NetworkId target) {
+    return rule.follows() && rule.runs().test(target) && !stays(stayers);
+  }
+
+  /**
+   * A replaced validator shares its identity with its replacement, so only a standby machine, which
+   * has no keys, goes by the identity.
+   */
+  private boolean stays(Committee stayers) {
+    return keys.isPresent() ? holdsKeyIn(stayers) : rule.isIn(stayers);
+  }
+
+  private boolean holdsKeyIn(Committee committee) {
+    return keys.filter(holds -> committee.keys().stream().anyMatch(holds)).isPresent();
+  }
+}

@@ -1,0 +1,100 @@
+package org.alphadelta.chaos;
+
+import static org.alphadelta.harness.ProposedUpgrade.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Chains that a node has left keep no file open, and can still be read. */
+@NotInMainnetBuild
+@Simulated
+@EnabledOnOs(OS.LINUX)
+class LeftChainsIT {
+  private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
+
+  @TempDir private Path directory;
+
+  @Test
+  void areOpenOnlyWhileAClientOrAPeerReadsThem() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 1, TIMING)) {
+      LiveMember validator = network.members().getFirst();
+      LiveMember observer = network.newcomer("observer", List.of("--observer"));
+      List.of(validator, observer).forEach(network::start);
+      ProposedUpgrade upgrade =
+          ProposedUpgrade.submit(
+              network,
+              network.pair(),
+              TIMING,
+              network.members(),
+              ChainTiming.running(2000).inheriting());
+      upgrade.approve(network.members());
+      assertThat(openFiles(validator, network.pair())).isPositive();
+      upgrade.activate();
+
+      for (LiveMember node : List.of(validator, observer)) {
+        awaitRest(node, network.pair());
+        assertThat(node.ask("/devnet/alpha/block/" + upgrade.activation() + "?generation=0"))
+            .isPresent();
+        assertThat(openFiles(node, network.pair())).isPositive();
+      }
+
+      network.kill(validator);
+      network.start(validator);
+      await("restart", validator::hasUpgraded);
+      awaitRest(validator, network.pair());
+      LiveMember historian = network.newcomer("historian", List.of("--observer"));
+      network.start(historian, Map.of("ADN_GENESIS_FOLLOW", "chain"));
+      await("the old blocks", () -> historian.height(ChainKind.ALPHA) == upgrade.activation());
+      awaitRest(validator, network.pair());
+      assertThat(validator.status().orElseThrow().conditions()).isEmpty();
+    }
+  }
+
+  private static void awaitRest(LiveMember node, GenesisPairId pair) {
+    assertThat(
+            Waiting.until(
+                Duration.ofMinutes(2),
+                () -> node.status().isPresent() && openFiles(node, pair) == 0))
+        .as(node.name())
+        .isTrue();
+  }
+
+  /** Simulated nodes are all in this process. */
+  private static long openFiles(LiveMember node, GenesisPairId pair) {
+    Path chains = new HomeLayout(node.home()).pair(pair);
+    try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+      return descriptors.filter(one -> leadsInto(one, chains)).count();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean leadsInto(Path descriptor, Path folder) {
+    try {
+      return Files.readSymbolicLink(descriptor).startsWith(folder);
+    } catch (IOException closedMeanwhile) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package org.alphadelta.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.RunDirectory;
+import org.alphadelta.chaos.run.ScenarioRunner;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.harness.Simulated;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Simulates short lives from {@code .ci/lives}, in which a node leaves the path of a Yes voter. */
+@NotInMainnetBuild
+@ResourceLock(Simulated.SANDBOX)
+class SidePathsIT {
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lying-stayer", "old-chains-switched-off", "replaced-validator"})
+  void isValid(String life) throws IOException {
+    ChaosCatalog catalog = ChaosCatalog.builtIn();
+    String text = Files.readString(Path.of(".ci/lives", life + ".conf"));
+    Scenario scenario = catalog.read(new ScenarioSource(life, text), Set.of(Mode.SIM));
+
+    Result result =
+        ScenarioRunner.of(catalog).run(scenario, Mode.SIM, RunDirectory.create(directory)).result();
+
+    assertThat(result.verdict()).as(result.summary()).isEqualTo(Verdict.VALID);
+  }
+}
