@@ -14,7 +14,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -167,6 +166,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private static final Duration REST_AFTER = Duration.ofMinutes(1);
 
   /**
+   * A left pair rests before its splits if no peer supplies a block for this long. The next start
+   * tries again.
+   */
+  private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(10);
+
+  /**
    * A left pair's store is released when it has not been read for this long, or at most twice that.
    */
   private static final Duration RELEASE_AFTER = Duration.ofSeconds(10);
@@ -194,8 +199,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private boolean isResting;
 
-  /** The monotonic time before which the pair does not rest. */
-  private long restMillis = Long.MIN_VALUE;
+  /**
+   * The monotonic time of the last new block. A pair that has ended before this start rests at
+   * once.
+   */
+  private long advancedMillis;
 
   public static Behavior<Command> create(
       GenesisPair pair, Standings standings, ChainEnvironment environment, PairLinks links) {
@@ -215,6 +223,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     super(context);
     this.timers = timers;
     this.standings = standings;
+    this.advancedMillis = environment.monotonic().millis() - REST_AFTER.toMillis();
 
     this.pair = pair;
     this.environment = environment;
@@ -443,7 +452,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       environment.node().keys().ifPresent(keys -> keys.follow(advanced.view().head().committees()));
     }
     if (views.get(advanced.kind()).isPresent()) {
-      restMillis = environment.monotonic().millis() + REST_AFTER.toMillis();
+      advancedMillis = environment.monotonic().millis();
     }
     views.update(advanced.kind(), advanced.view(), getContext().getSelf());
     endAtSplits();
@@ -496,7 +505,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
   private Committee awaited(ChainKind kind) {
     long height = views.get(ChainKind.ALPHA).map(ChainLedger.View::height).orElse(0L);
-    return departure.isBeyond(height) || unproven.contains(kind) || hasEnded(kind)
+    return departure.isBeyond(height)
+            || unproven.contains(kind)
+            || hasEnded(kind)
+            || (isLeft() && !isLeaving())
         ? Committee.EMPTY
         : lifecycle().awaited(kind);
   }
@@ -504,18 +516,23 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void closeIfOver() {
     boolean hasLeft = departure.closes(lifecycle().over());
     if (hasLeft || (!isClosed && !isLeaving() && hasEnded(ChainKind.DELTA))) {
-      isClosed = true;
-      if (!isResting) {
-        links.serve(pair, chains.open(), isClosed);
-      }
-      links.node().tell(new Closed(pair.id()));
-      progress(ChainKind.ALPHA);
-      progress(ChainKind.DELTA);
+      close();
     }
+  }
+
+  private void close() {
+    isClosed = true;
+    if (!isResting) {
+      links.serve(pair, chains.open(), isClosed);
+    }
+    links.node().tell(new Closed(pair.id()));
+    progress(ChainKind.ALPHA);
+    progress(ChainKind.DELTA);
   }
 
   /** Stops everything but the block servers. The node keeps the last status of each chain. */
   private void rest() {
+    close();
     isResting = true;
     timers.cancel(new PollDue());
     chains
@@ -528,12 +545,19 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     links.rest(pair.id(), chains.open());
   }
 
-  private void poll() {
-    if (isClosed
-        && isLeft()
+  private boolean mayRest() {
+    Duration quiet = Duration.ofMillis(environment.monotonic().millis() - advancedMillis);
+    return isLeft()
         && !isLeaving()
-        && environment.monotonic().millis() >= restMillis
-        && Stream.of(ChainKind.values()).allMatch(kind -> views.get(kind).isPresent())) {
+        && views.get(ChainKind.ALPHA).isPresent()
+        && views.get(ChainKind.DELTA).isPresent()
+        && (isClosed
+            ? quiet.compareTo(REST_AFTER) >= 0
+            : !hasSplit(ChainKind.ALPHA) && quiet.compareTo(GIVE_UP_AFTER) >= 0);
+  }
+
+  private void poll() {
+    if (mayRest()) {
       rest();
       return;
     }

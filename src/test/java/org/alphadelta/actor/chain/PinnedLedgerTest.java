@@ -1,15 +1,13 @@
 package org.alphadelta.actor.chain;
 
-import java.time.Duration;
-import akka.actor.testkit.typed.javadsl.LoggingTestKit;
-import org.alphadelta.genesis.TestGenesis;
-import org.alphadelta.genesis.Standings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.Records;
@@ -19,8 +17,10 @@ import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Hashes;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Standings;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.ChainTrust;
@@ -73,9 +73,11 @@ class PinnedLedgerTest {
         Pairs.machine(home, pins, Optional.empty()), Pairs.settings(Actors.v(1)));
   }
 
-  private void start(ChainEnvironment environment) { start(environment, Pairs.staying(PAIR)); }
+  private void start(ChainEnvironment environment) {
+    start(environment, Pairs.staying(PAIR));
+  }
 
-private void start(ChainEnvironment environment, Standings standings) {
+  private void start(ChainEnvironment environment, Standings standings) {
     PairLinks links =
         new PairLinks(
             node.getRef(),
@@ -115,15 +117,22 @@ private void start(ChainEnvironment environment, Standings standings) {
   }
 
   @Test
-void aFaultOfALeftChainDoesNotStopTheNode() {
-GenesisPair later = TestGenesis.testnet(1, PAIR.committee());
+  void aFaultOfALeftChainDoesNotStopTheNode() {
+    GenesisPair later = Pairs.first(NetworkId.MAINNET, PAIR.committee());
 
-LoggingTestKit.warn("which this node has left").expect(kit.system(), () -> { start(pinning(HEIGHT - 1, OTHER), Pairs.staying(later)); return true; });
+    LoggingTestKit.warn("which this node has left")
+        .expect(
+            kit.system(),
+            () -> {
+              start(pinning(HEIGHT - 1, OTHER), Pairs.staying(later));
+              return true;
+            });
 
-node.expectNoMessage(Duration.ZERO);
-}
+    node.expectNoMessage(Duration.ZERO);
+  }
 
-@Test void doesNotStoreAnotherCertifiedBlockOfThePinnedHeight() {
+  @Test
+  void doesNotStoreAnotherCertifiedBlockOfThePinnedHeight() {
     TestProbe<ChainLedger.Notification> pair = kit.createTestProbe();
     TestProbe<ChainLedger.Taken> taken = kit.createTestProbe();
     try (LevelBlockStore store = openStore()) {
