@@ -12,7 +12,10 @@ final class SigningOwnerDefences {
           row(
               "OWNER_UNRECOVERED",
               "signer.serve.ChainAdmissionTest#aSignerRestoredFromItsKeysSignsNothingWhateverIsApproved",
-              edit("signer.serve.SigningService", "if (!isRecovered)", "if (false)")),
+              edit(
+                  "signer.serve.SigningService",
+                  "if (chains.suspension().isPresent())",
+                  "if (false)")),
           row(
               "OWNER_NEWCOMER",
               "signer.serve.SigningPolicyTest#joinsNoCommitteeOfAChainThatItDoesNotServe",
@@ -86,8 +89,49 @@ final class SigningOwnerDefences {
               edit("signer.serve.Epoch", "height > memory.finalHeight()", "true")),
           row(
               "OWNER_SHOWN_SIGNATURE",
-              "signer.serve.ChainGuardTest#aSignatureThatItDoesNotKnowMovesOnlyARecoveredWatermark",
-              edit("signer.serve.ChainGuard", "!isOwn.test(seen.author())", "false")),
+              "signer.serve.ChainGuardTest#aForgedOrForeignSignatureOrOneOfAKeyThatHasLeftProvesNothing",
+              edit("signer.serve.ChainGuard", "isOwn.test(one.author())", "true")),
+          row(
+              "OWNER_PROOF_OF_MEMBER",
+              "signer.serve.ChainGuardTest#aForgedOrForeignSignatureOrOneOfAKeyThatHasLeftProvesNothing",
+              edit(
+                  "signer.serve.ChainGuard",
+                  "current().committee().contains(seen.author())",
+                  "true")),
+          row(
+              "OWNER_PROOF_VERIFIED",
+              "signer.serve.ChainGuardTest#aForgedOrForeignSignatureOrOneOfAKeyThatHasLeftProvesNothing",
+              edit(
+                  "signer.serve.ChainGuard",
+                  "&& verifier.verify(seen.author(),",
+                  "|| verifier.verify(seen.author(),")),
+          row(
+              "OWNER_PROOF_IN_EVIDENCE",
+              "signer.serve.ChainGuardTest#aForgottenSignatureProvesARollbackWhereverItIsShown",
+              edit(
+                  "signer.serve.ChainGuard",
+                  "compare(evidenceIn(asked))",
+                  "compare(Stream.empty())")),
+          row(
+              "OWNER_SUSPENDED",
+              "signer.serve.ChainAdmissionTest#aRolledBackSignerSignsNothingOnAnyChainUntilItIsRecovered",
+              edit("signer.serve.ServedChains", "suspension = Optional.of(proof);", "")),
+          row(
+              "OWNER_SUSPENDED_DURABLY",
+              "signer.serve.ChainAdmissionTest#aRolledBackSignerSignsNothingOnAnyChainUntilItIsRecovered",
+              edit("signer.serve.ServedChains", "origin.suspend();", "")),
+          row(
+              "OWNER_ROLLBACK_SHOWN",
+              "consensus.engine.RemoteSigningTest#showsARolledBackSignerItsLastSignatureBeforeAskingForAnother",
+              edit("consensus.signing.RemoteSigning", "lastBefore.ifPresent(this::compare);", "")),
+          row(
+              "OWNER_PROPOSAL",
+              "signer.serve.ChainGuardTest#aProposalNeedsItsTurnAnEarlierPolkaAndRespectForTheLock",
+              edit("signer.serve.Epoch", "requireProper(own, request.polka(), memory);", "")),
+          row(
+              "RECALLED_MESSAGE_CHECKED",
+              "consensus.engine.RemoteSigningTest#aRebuiltNodeWithholdsWhatItsPeersWouldRefuse",
+              edit("consensus.engine.Replay", "return refusal.isEmpty();", "return true;")),
           row(
               "OWNER_STUB",
               "consensus.engine.RemoteSigningTest#storesOnlyAStubWithWhichLocalKeysCannotSign",
@@ -117,12 +161,12 @@ final class SigningOwnerDefences {
                   "HeightMemory.EMPTY.with(signed)")),
           row(
               "QUERY_IN_RECALLED_ROUND",
-              "chaos.sim.RebuiltNodeTest#repeatsALostQueryInTheRecalledRound",
+              "consensus.engine.RemoteSigningTest#aRebuiltNodeRepeatsALostQueryInTheRecalledRound",
               edit("consensus.engine.Replay", "&& skipsRounds)", "&& false)")),
           row(
               "RECALLED_COMMIT_DECIDES",
               "chaos.sim.RebuiltNodeTest#twoValidatorsGoOnAfterACommitCertificateThatNoPeerSaw",
-              edit("consensus.engine.Replay", "memory.commit().isPresent()", "false")),
+              edit("consensus.engine.Replay", "height.recalledCommit = memory.commit();", "")),
           row(
               "PREVOTED_BLOCK_IS_DURABLE",
               "chaos.sim.RebuiltNodeTest#theLockedBlockSurvivesAtAPrevoter",

@@ -62,6 +62,8 @@ public enum LogCode {
   CHAIN_BLOCK_FAILED(WARN, FEW, "The ledger cannot build or apply a block."),
   CHAIN_BLOCK_MISSING(WARN, ONCE, "A peer no longer has a block that this node needs."),
   CHAIN_SIGNING_REFUSED(WARN, FEW, "The signer has refused a message that could conflict."),
+  CHAIN_MESSAGE_WITHHELD(
+      WARN, FEW, "The remote signer has sent a message that peers would refuse."),
   CHAIN_OLD_FAULT(WARN, ONCE, "A chain that this node has left has a fault, which is ignored."),
   EVIDENCE_FOUND(WARN, MANY, "A validator has misbehaved. See `adn journal events`."),
 
@@ -200,6 +202,10 @@ public enum LogCode {
   SIGNER_REQUEST_REFUSED(
       WARN, MANY, "In the signer's log: it has refused a request, such as one to sign twice."),
   SIGNER_MARKED(WARN, MANY, "In the signer's log: a certified upgrade has set a terminal mark."),
+  SIGNER_SUSPENDED(
+      ERROR,
+      MANY,
+      "In the signer's log: it has seen a signature that it has forgotten, and needs 'adn signer recover'."),
   SEAT_TAKEN(INFO, MANY, "This machine holds the seat, and signs."),
   SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),
   SEAT_LOST(WARN, MANY, "This machine has lost the seat. Gives the reason."),

@@ -35,6 +35,8 @@ public final class ChainChannel implements SignerChannel {
   /** The pause after a refusal. The same request may succeed once an operator has acted. */
   static final long RETRY_MILLIS = 200;
 
+  private static final int PAGE = SignerMessage.Recall.MAX_CHANGES;
+
   /** Gives access to the chain's block store. */
   public interface Blocks {
     /** Reads from the store, or returns empty if it is closed. */
@@ -94,11 +96,19 @@ public final class ChainChannel implements SignerChannel {
     if (refusal.filter(last -> clock.millis() - last.atMillis() < RETRY_MILLIS).isPresent()) {
       throw notNow();
     }
-    session = Optional.of(connected.get().orElseThrow(ChainChannel::notNow));
+    Optional<SignerChannels.Session> now =
+        Optional.of(connected.get().orElseThrow(ChainChannel::notNow));
+    if (!now.equals(session)) {
+      signerEpoch = 0;
+    }
+    session = now;
     provenHeight = 1;
+    // The signer can judge a signature only when it knows which keys have joined and left.
+    List<CommitteeChange> next = changes(signerEpoch, PAGE);
+    boolean isLastPage = next.size() < PAGE;
     Reply<SignerMessage.State> reply =
         ask(
-            new SignerMessage.Recall(genesis, founders, List.of(), seen),
+            new SignerMessage.Recall(genesis, founders, next, seen.filter(any -> isLastPage)),
             Position.NONE,
             SignerMessage.State.class);
     return () ->
@@ -107,6 +117,9 @@ public final class ChainChannel implements SignerChannel {
             .map(
                 answer -> {
                   signerEpoch = answer.epoch();
+                  if (seen.isPresent() && !isLastPage) {
+                    throw notNow();
+                  }
                   state = Optional.of(answer.record());
                   reached(answer.record().watermark());
                   return answer.record();
@@ -139,7 +152,7 @@ public final class ChainChannel implements SignerChannel {
     CertifiedHeader block =
         blocks.read(chain, store -> certified(store, height)).orElseThrow(ChainChannel::notNow);
     if (block.header().nextEpoch() > signerEpoch) {
-      var unused = show(session.orElseThrow(), changes());
+      var unused = show(session.orElseThrow(), changes(signerEpoch, PAGE));
     }
     return block;
   }
@@ -153,15 +166,17 @@ public final class ChainChannel implements SignerChannel {
                 store.header(height).map(header -> new CertifiedHeader(header, certificate)));
   }
 
-  private List<CommitteeChange> changes() {
+  /** Returns at most {@code most} changes, after skipping {@code from}. A split comes last. */
+  private List<CommitteeChange> changes(int from, int most) {
     return blocks
         .read(
             chain,
             store ->
                 Optional.of(
                     Stream.concat(
-                            store.changes().stream(),
+                            store.changes(from, most).stream(),
                             store.split().map(SplitProof::asChange).stream())
+                        .limit(most)
                         .toList()))
         .orElse(List.of());
   }
@@ -169,9 +184,7 @@ public final class ChainChannel implements SignerChannel {
   /**
    * Sends the next changes that the signer lacks. If there are more, a later attempt sends those.
    */
-  private CompletableFuture<Void> show(SignerChannels.Session to, List<CommitteeChange> all) {
-    List<CommitteeChange> next =
-        all.stream().skip(signerEpoch).limit(SignerMessage.Recall.MAX_CHANGES).toList();
+  private CompletableFuture<Void> show(SignerChannels.Session to, List<CommitteeChange> next) {
     return to.ask(new SignerMessage.Recall(genesis, founders, next, Optional.empty()))
         .thenAccept(
             answer -> {
@@ -183,7 +196,7 @@ public final class ChainChannel implements SignerChannel {
 
   @Override
   public void leave() {
-    departure = Optional.of(changes());
+    departure = Optional.of(changes(0, Integer.MAX_VALUE));
     var unused = showDeparture();
   }
 
@@ -191,7 +204,9 @@ public final class ChainChannel implements SignerChannel {
     List<CommitteeChange> all = departure.orElse(List.of());
     try {
       if (signerEpoch < all.size()) {
-        return show(connected.get().orElseThrow(ChainChannel::notNow), all);
+        return show(
+            connected.get().orElseThrow(ChainChannel::notNow),
+            all.stream().skip(signerEpoch).limit(PAGE).toList());
       }
     } catch (SignerUnavailable away) {
       // The link repeats this. Meanwhile, no block can prove a later height to the signer.

@@ -70,6 +70,8 @@ class SignerRunbooksIT {
     }
     recoverSigner();
     bothChainsGoOn();
+    rollSignerBack();
+    bothChainsGoOn();
     assertThat(other.status().orElseThrow().evidence()).isZero();
   }
 
@@ -157,6 +159,23 @@ class SignerRunbooksIT {
             "signer approve --genesis %s --home %s --yes",
             pins().resolveSibling("genesis.pair"), signer.directory())
         .exitsWith(ExitCode.SAFETY_STOP);
+    recoverAfterRefusal();
+  }
+
+  /** The signer's machine returns from a snapshot, while its node keeps running. */
+  private void rollSignerBack() throws IOException {
+    stopSigner();
+    Path snapshot = directory.resolve("snapshot");
+    Directories.copy(signer.directory(), snapshot);
+    startSigner();
+    bothChainsGoOn();
+    stopSigner();
+    Directories.delete(signer.directory());
+    Directories.copy(snapshot, signer.directory());
+    recoverAfterRefusal();
+  }
+
+  private void recoverAfterRefusal() throws IOException {
     startSigner();
     await(
         "the signer's refusal",

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -58,13 +58,18 @@ class ChainChannelTest {
 
   private <T> Optional<T> read(ChainId chain, Function<BlockStore, Optional<T>> reading) {
     assertThat(chain).isEqualTo(ORIGIN.chain());
-    Map<String, Object> stored = Map.of("changes", changes, "split", Optional.of(split));
     return reading.apply(
         (BlockStore)
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {BlockStore.class},
-                (store, method, arguments) -> stored.get(method.getName())));
+                (store, method, arguments) ->
+                    method.getName().equals("split")
+                        ? Optional.of(split)
+                        : changes.stream()
+                            .skip((long) arguments[0])
+                            .limit((int) arguments[1])
+                            .toList()));
   }
 
   private void connect() {
@@ -113,6 +118,28 @@ class ChainChannelTest {
     answer.complete(new SignerMessage.Signed(PREVOTE.message().signature()));
     assertThat(signed.poll()).isPresent();
     assertThat(channels.refusal()).isEmpty();
+  }
+
+  @Test
+  void showsASignatureOnlyWithTheLastChangesHoweverFarTheSignerHasGoneBack() {
+    connect();
+    SignerChannel.Reply<SignRecord> current = channel.recall(Optional.empty());
+    answer.complete(new SignerMessage.State(FRESH, PAGE + 1));
+    assertThat(current.poll()).isPresent();
+    asked.clear();
+
+    connect();
+    Optional<OwnMessage> seen = Optional.of(PREVOTE.message());
+    SignerChannel.Reply<SignRecord> first = channel.recall(seen);
+    answer.complete(new SignerMessage.State(FRESH, PAGE));
+    assertThatThrownBy(first::poll).isInstanceOf(SignerUnavailable.class);
+    assertThat(channel.recall(seen).poll()).isEmpty();
+    assertThat(asked)
+        .containsExactly(
+            new SignerMessage.Recall(
+                ORIGIN.genesis(), ORIGIN.founders(), changes, Optional.empty()),
+            new SignerMessage.Recall(
+                ORIGIN.genesis(), ORIGIN.founders(), List.of(split.asChange()), seen));
   }
 
   @Test

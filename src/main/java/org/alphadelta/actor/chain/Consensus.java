@@ -420,6 +420,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
               .ifPresent(peer -> peer.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
       case Effect.SigningRefused refused ->
           LogCode.CHAIN_SIGNING_REFUSED.log("refused to sign: {}", refused.reason().sentence());
+      case Effect.Withheld withheld ->
+          LogCode.CHAIN_MESSAGE_WITHHELD.log(
+              "withheld a message from the remote signer: {}", withheld.reason().sentence());
       case Effect.SafetyStop stop -> pair.tell(new SafetyStop(kind, stop.reason()));
     }
   }

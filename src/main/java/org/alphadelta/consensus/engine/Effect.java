@@ -70,6 +70,9 @@ public sealed interface Effect {
    */
   record SigningRefused(Rejection reason) implements Effect {}
 
+  /** The remote signer has sent something that peers would refuse. The engine ignores it. */
+  record Withheld(Rejection reason) implements Effect {}
+
   /**
    * Reports that signing is no longer safe, for example because another process uses this key. The
    * engine stops, and the process exits with code 10.

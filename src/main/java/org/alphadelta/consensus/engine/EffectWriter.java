@@ -264,7 +264,9 @@ final class EffectWriter {
     settleBeforeSigning(true); // consensus rule 23
     BlockProposal proposal =
         new BlockProposal(height.number, o.round(), o.value(), o.validRound(), height.self());
-    sign(height, SignRequest.of(proposal, justify(height, o.round())));
+    Optional<PolkaCertificate> polka =
+        o.validRound().flatMap(round -> height.driver.polka(round, o.value()));
+    sign(height, SignRequest.of(proposal, polka, justify(height, o.round())));
   }
 
   private void cast(HeightState height, DriverOutput.Cast o) throws IOException, SafetyViolation {
@@ -448,6 +450,7 @@ final class EffectWriter {
       case Effect.EvidenceFound e -> false;
       case Effect.PeerRefused e -> false;
       case Effect.SigningRefused e -> false;
+      case Effect.Withheld e -> false;
       case Effect.SafetyStop e -> false;
     };
   }

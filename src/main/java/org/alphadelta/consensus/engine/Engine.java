@@ -81,9 +81,10 @@ public final class Engine {
     this.signer =
         keys.map(
             held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
-    this.silent = new SilentMembers(new MessageProofs(config.chain(), verifier));
+    MessageProofs proofs = new MessageProofs(config.chain(), verifier);
+    this.silent = new SilentMembers(proofs);
     this.writer = new EffectWriter(config, storage, signer, silent);
-    this.replay = new Replay(storage.log(), signer, writer);
+    this.replay = new Replay(storage.log(), signer, writer, proofs);
     this.validator = new MessageValidator(writer, config, verifier, names, signer);
     this.departed = new DepartedKeys(config.chain(), verifier);
   }

@@ -3,7 +3,9 @@ package org.alphadelta.consensus.engine;
 import java.util.Optional;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusRejections;
+import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
@@ -12,7 +14,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
-/** Verifies the proposals, votes and certificates that peers send. */
+/** Verifies the proposals, votes and certificates that peers send or a remote signer recalls. */
 record MessageProofs(ChainId chain, SignatureVerifier verifier) {
   /**
    * Checks a proposal without verifying signatures. It must come from the round's proposer, its
@@ -76,6 +78,29 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
   Optional<Rejection> unproven(HeightState height, PolkaCertificate certificate) {
     return Certificates.verify(
         certificate, chain, height.committee, verifier, height.driver::holds);
+  }
+
+  Optional<Rejection> unproven(HeightState height, CommitCertificate certificate) {
+    return Certificates.verify(certificate, chain, height.committee, verifier);
+  }
+
+  /**
+   * Returns why a peer would refuse a message. Of an earlier height, only the signature is checked.
+   */
+  Optional<Rejection> refusal(HeightState height, OwnMessage message) {
+    if (message.position().height() == height.number) {
+      if (message instanceof OwnMessage.OfProposal own) {
+        SignedProposal signed =
+            new SignedProposal(own.proposal(), own.signature(), Optional.empty());
+        return wrong(height, signed).or(() -> unproven(height, signed));
+      }
+      if (!height.committee.contains(message.author())) {
+        return Optional.of(ConsensusRejections.notAMember(message.author()));
+      }
+    }
+    return verifier.verify(message.author(), message.signingBytes(chain), message.signature())
+        ? Optional.empty()
+        : Optional.of(ConsensusRejections.badSignature(message.author()));
   }
 
   boolean genuine(SignedVote signed) {

@@ -15,6 +15,7 @@ import org.alphadelta.consensus.round.Validity;
 import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.consensus.signing.SigningOwner;
+import org.alphadelta.core.Rejection;
 
 /**
  * Restores the state of a height after a restart, before any live message is handled. It replays
@@ -26,9 +27,12 @@ final class Replay {
   private final ConsensusLog log;
   private final Optional<SigningOwner> signer;
   private final EffectWriter writer;
+  private final MessageProofs proofs;
 
-  Replay(ConsensusLog log, Optional<SigningOwner> signer, EffectWriter writer) {
+  Replay(
+      ConsensusLog log, Optional<SigningOwner> signer, EffectWriter writer, MessageProofs proofs) {
     this.log = log;
+    this.proofs = proofs;
     this.signer = signer;
     this.writer = writer;
   }
@@ -102,20 +106,27 @@ final class Replay {
   /**
    * Applies what a remote signer has sent, and broadcasts the validator's messages in it. A vote
    * for a decided height is still sent, like that of a distant validator (consensus rule 31).
+   * Whatever peers would refuse is withheld, because another node may have asked for it.
    */
   void restore(HeightState height, HeightMemory memory) throws IOException, SafetyViolation {
-    if (memory.commit().isPresent()) {
+    if (memory.commit().filter(commit -> passes(proofs.unproven(height, commit))).isPresent()) {
       height.recalledCommit = memory.commit();
       height.missing.put(memory.commit().get().value(), List.copyOf(height.committee.keys()));
     }
     Optional<PolkaCertificate> lock =
-        memory.lock().filter(polka -> !height.driver.knowsPolka(polka.round(), polka.value()));
+        memory
+            .lock()
+            .filter(polka -> !height.driver.knowsPolka(polka.round(), polka.value()))
+            .filter(polka -> passes(proofs.unproven(height, polka)));
     if (lock.isPresent()) {
       apply(height, new LogEntry.PolkaReceived(lock.get()));
     }
     boolean skipsRounds = false;
     for (OwnMessage own : memory.messages()) {
       if (height.own.contains(own) || isForgotten(height, own) || lacksPolka(height, own)) {
+        continue;
+      }
+      if (!passes(proofs.refusal(height, own))) {
         continue;
       }
       if (own.position().height() == height.number && !height.isClosed()) {
@@ -127,7 +138,8 @@ final class Replay {
     }
     writer.pump(height);
     for (SignedVote vote : memory.roundVotes()) {
-      if (!height.driver.holds(vote)) {
+      if (!height.driver.holds(vote)
+          && passes(proofs.refusal(height, new OwnMessage.OfVote(vote)))) {
         apply(height, new LogEntry.VoteReceived(vote));
       }
     }
@@ -137,6 +149,11 @@ final class Replay {
       // The timer of the earlier round is void, and a lost query must still be repeated.
       writer.schedule(height, TimeoutKind.REPAIR, height.timedRound());
     }
+  }
+
+  private boolean passes(Optional<Rejection> refusal) {
+    refusal.ifPresent(reason -> writer.emit(new Effect.Withheld(reason)));
+    return refusal.isEmpty();
   }
 
   /** Of a forgotten round, only a precommit that restores a newer lock still matters. */

@@ -100,7 +100,7 @@ public record HeightMemory(
    * Returns whether a message is a proposal that was chosen without knowledge of the lock (paper
    * line 16).
    */
-  boolean outdates(OwnMessage message) {
+  public boolean outdates(OwnMessage message) {
     return message instanceof OwnMessage.OfProposal own
         && lock.filter(polka -> polka.height() == own.proposal().height())
             .filter(polka -> polka.round() > own.proposal().validRound().orElse(-1))

@@ -57,6 +57,7 @@ final class RemoteSigning implements SigningOwner {
   private long height;
   private boolean mustRecall = true;
   private boolean mustRestore;
+  private boolean isMember;
   private boolean signed;
 
   RemoteSigning(MessageSigner stub, SignerChannel channel) {
@@ -72,7 +73,11 @@ final class RemoteSigning implements SigningOwner {
   @Override
   public Optional<PublicKey> keyFor(long at, Committee committee)
       throws IOException, SafetyViolation {
-    return stub.keyFor(at, committee);
+    Optional<PublicKey> key = stub.keyFor(at, committee);
+    // A recall shows the signer that the key has left. No further request would.
+    mustRecall |= isMember && key.isEmpty();
+    isMember = key.isPresent();
+    return key;
   }
 
   @Override
@@ -135,18 +140,13 @@ final class RemoteSigning implements SigningOwner {
   }
 
   @Override
-  public Optional<HeightMemory> collect() throws SafetyViolation {
+  public Optional<HeightMemory> collect() {
     List<OwnMessage> messages = new ArrayList<>();
     try {
       takeSignatures(messages);
       takeState();
       send();
-    } catch (SignerUnavailable away) {
-      startOver();
-    } catch (SignerRefused refused) {
-      if (refused.rejection().code().equals(SignerChannel.STATE_BEHIND)) {
-        throw new SafetyViolation(refused.rejection().message());
-      }
+    } catch (SignerUnavailable | SignerRefused failure) {
       startOver();
     }
     if (!mustRestore && messages.isEmpty()) {
@@ -180,7 +180,9 @@ final class RemoteSigning implements SigningOwner {
         unexplained = Optional.empty();
       }
       recall = Optional.empty();
+      Optional<OwnMessage> lastBefore = known.flatMap(SignRecord::last);
       known = state;
+      lastBefore.ifPresent(this::compare); // the signer may have been rolled back meanwhile
       recalled = state.get().memory();
       asked = state.get().watermark();
       mustRestore = true;
@@ -196,7 +198,8 @@ final class RemoteSigning implements SigningOwner {
       if (mustRecall || recall.isPresent() || open.size() == MAX_OPEN) {
         return;
       }
-      if (recalled.outdates(wanted.message())) {
+      if (wanted.position().height() <= recalled.finalHeight()
+          || recalled.outdates(wanted.message())) {
         continue;
       }
       SignRequest request = underLock(wanted);

@@ -224,6 +224,18 @@ public record SignRecord(
     return new SignRecord(chain, validator, raised, Optional.empty(), counted, lastHeight, memory);
   }
 
+  /**
+   * Returns the record of a remote signer that is recovered at its watermark's height. It counts as
+   * raised, so that it continues after the signatures that it has forgotten there. A record without
+   * a memory stays as it is, because it may have the only copy of its last message.
+   */
+  public SignRecord resumed() {
+    return memory.messages().isEmpty()
+        ? this
+        : new SignRecord(
+            chain, validator, watermark, Optional.empty(), ordinal, lastHeight, memory);
+  }
+
   @Override
   public Bytes canonical() {
     return CODEC.encode(this);

@@ -19,7 +19,8 @@ import org.alphadelta.core.codec.Field;
  * A vote or proposal to be signed, with the evidence that a remote signer demands for it.
  *
  * @param message its signature is ignored
- * @param polka for a vote for a block: the newest polka for that block up to the vote's round
+ * @param polka for a vote for a block: the newest polka for that block up to the vote's round; for
+ *     a re-proposal: the polka of its valid round
  * @param roundVotes after round 0: the votes that have begun the round
  */
 public record SignRequest(
@@ -36,9 +37,9 @@ public record SignRequest(
     roundVotes = List.copyOf(roundVotes);
   }
 
-  public static SignRequest of(BlockProposal proposal, List<SignedVote> roundVotes) {
-    return new SignRequest(
-        new OwnMessage.OfProposal(proposal, UNSIGNED), Optional.empty(), roundVotes);
+  public static SignRequest of(
+      BlockProposal proposal, Optional<PolkaCertificate> polka, List<SignedVote> roundVotes) {
+    return new SignRequest(new OwnMessage.OfProposal(proposal, UNSIGNED), polka, roundVotes);
   }
 
   public static SignRequest of(

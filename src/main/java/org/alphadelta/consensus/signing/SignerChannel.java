@@ -9,8 +9,6 @@ import org.alphadelta.core.Signature;
  * requests in order. Every request may safely be repeated.
  */
 public interface SignerChannel {
-  /** The code with which a signer refuses after it was shown a signature that it has not made. */
-  String STATE_BEHIND = "signer-state-behind";
 
   /** The answer to a request. The signer may have signed even if it never arrives. */
   interface Reply<T> {

@@ -68,7 +68,8 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
    * Compares a valid signature of this validator from the network with the signing state. Its key
    * must be a member at the message's height.
    *
-   * @throws SafetyViolation if the owner has not made it, here or in a later {@link #collect}
+   * @throws SafetyViolation if a local owner has not made it. A remote signer suspends itself
+   *     instead.
    */
   void compare(OwnMessage seen) throws IOException, SafetyViolation;
 
@@ -82,7 +83,7 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
    * Returns what the owner has sent since the last call. Its messages may be of earlier heights,
    * and the rest is of the current height.
    */
-  default Optional<HeightMemory> collect() throws SafetyViolation {
+  default Optional<HeightMemory> collect() {
     return Optional.empty();
   }
 

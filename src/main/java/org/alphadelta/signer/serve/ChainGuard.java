@@ -2,8 +2,13 @@ package org.alphadelta.signer.serve;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignRequest;
@@ -27,13 +32,17 @@ import org.alphadelta.store.signing.FollowedCommittee;
 /**
  * Owns the signing state of one chain, for all keys and all nodes of the validator. It follows the
  * chain's committee, and signs only what the state and the {@link Epoch} allow (consensus rule 31).
- * Thread-safe. Each chain has its own lock, so Alpha and Delta do not wait for each other's sync.
+ * It compares every signature of the validator that it is shown with that state.
+ *
+ * <p>Thread-safe. Each chain has its own lock, so Alpha and Delta do not wait for each other's
+ * sync.
  */
 public final class ChainGuard {
   private final FileSignState state;
   private final FollowedCommittee followed;
   private final Predicate<PublicKey> isOwn;
   private final SignatureVerifier verifier;
+  private final Consumer<Rejection> onRollback;
   private SignRecord record;
   private Optional<CommitteeChange> lastChange;
   private Committee founders = Committee.EMPTY;
@@ -42,14 +51,18 @@ public final class ChainGuard {
    * Takes over a signing state, which must exist.
    *
    * @param isOwn says whether a key is one of the validator's
+   * @param onRollback receives the refusal of a request that proves the state to be behind, before
+   *     that is returned. It must durably end all signing.
    */
   public ChainGuard(
       FileSignState state,
       FollowedCommittee followed,
       Predicate<PublicKey> isOwn,
-      SignatureVerifier verifier)
+      SignatureVerifier verifier,
+      Consumer<Rejection> onRollback)
       throws IOException {
     this.state = state;
+    this.onRollback = onRollback;
     this.followed = followed;
     this.isOwn = isOwn;
     this.record = state.load().orElseThrow();
@@ -62,6 +75,10 @@ public final class ChainGuard {
   /** Returns the refusal or the signature. A new signature has been synced to disk, once. */
   public synchronized SignerMessage sign(SignerMessage.SignConsensus asked, Signer key)
       throws IOException {
+    Optional<Rejection> behind = compare(evidenceIn(asked));
+    if (behind.isPresent()) {
+      return SignerMessage.Refused.of(behind.get());
+    }
     OwnMessage wanted = asked.request().message();
     SignRecord before = record();
     Optional<OwnMessage> earlier =
@@ -95,7 +112,7 @@ public final class ChainGuard {
       wrong = wrong.isPresent() ? wrong : follow(change);
     }
     if (wrong.isEmpty() && asked.seen().isPresent()) {
-      wrong = compare(asked.seen().get());
+      wrong = compare(asked.seen().stream());
     }
     return wrong.isPresent()
         ? SignerMessage.Refused.of(wrong.get())
@@ -122,6 +139,10 @@ public final class ChainGuard {
     if (lastChange.map(CommitteeChange::header).equals(Optional.of(header))
         || (header.epoch() < epoch() - 1 && header.upgrade().isEmpty())) {
       return Optional.empty();
+    }
+    Optional<Rejection> behind = compare(votesIn(change.certificate()).map(OwnMessage.OfVote::new));
+    if (behind.isPresent()) {
+      return behind;
     }
     try {
       requireNext(change);
@@ -159,23 +180,46 @@ public final class ChainGuard {
   }
 
   /**
-   * Judges a signature of this validator that a node has met. Where recovery has put the watermark
-   * inside that height, the signer continues after it (consensus rule 25).
+   * Looks for a signature that the validator has made and the state does not know. Where recovery
+   * has put the watermark inside that height, the signer continues after it (consensus rule 25).
    */
-  private Optional<Rejection> compare(OwnMessage seen) throws IOException {
-    if (!record.contradicts(seen)) {
-      return Optional.empty();
-    }
-    if (!isOwn.test(seen.author())
-        || !verifier.verify(seen.author(), seen.signingBytes(record.chain()), seen.signature())) {
-      return Optional.of(SignerRejections.malformed());
-    }
-    if (record.isRaisedWithin(seen.position().height())
-        && current().committee().contains(seen.author())) {
+  private Optional<Rejection> compare(Stream<OwnMessage> shown) throws IOException {
+    for (OwnMessage seen : shown.filter(one -> isOwn.test(one.author())).toList()) {
+      if (!record.contradicts(seen) || !isByMember(seen)) {
+        continue;
+      }
+      if (!record.isRaisedWithin(seen.position().height())) {
+        Rejection proof = SignerRejections.stateBehind(record, seen.position());
+        onRollback.accept(proof);
+        return Optional.of(proof);
+      }
       store(record.raisedTo(seen.position()));
-      return Optional.empty();
     }
-    return Optional.of(SignerRejections.stateBehind(record, seen.position()));
+    return Optional.empty();
+  }
+
+  /** A key that has left may be in anybody's hands, so its signatures prove nothing. */
+  private boolean isByMember(OwnMessage seen) {
+    return current().committee().contains(seen.author())
+        && verifier.verify(seen.author(), seen.signingBytes(record.chain()), seen.signature());
+  }
+
+  private static Stream<OwnMessage> evidenceIn(SignerMessage.SignConsensus asked) {
+    Stream<SignedVote> parent =
+        asked.parent().stream().flatMap(block -> votesIn(block.certificate()));
+    Stream<SignedVote> polka = asked.request().polka().stream().flatMap(ChainGuard::votesIn);
+    return Stream.concat(Stream.concat(parent, polka), asked.request().roundVotes().stream())
+        .map(OwnMessage.OfVote::new);
+  }
+
+  private static Stream<SignedVote> votesIn(CommitCertificate commit) {
+    return commit.signatures().stream()
+        .map(one -> new SignedVote(commit.vote(one.validator()), one.signature()));
+  }
+
+  private static Stream<SignedVote> votesIn(PolkaCertificate polka) {
+    return polka.signatures().stream()
+        .map(one -> new SignedVote(polka.vote(one.validator()), one.signature()));
   }
 
   /** Returns the block at which an upgrade has split the chain, if the signer has followed it. */

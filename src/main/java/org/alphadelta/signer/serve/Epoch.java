@@ -5,14 +5,17 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignRequest;
@@ -69,6 +72,9 @@ record Epoch(ChainId chain, int number, Committee committee, SignatureVerifier v
           chain);
       memory = memory.inRound(request.roundVotes());
     }
+    if (request.message() instanceof OwnMessage.OfProposal own) {
+      requireProper(own, request.polka(), memory);
+    }
     if (at.step() == SigningStep.PRECOMMIT) {
       // Others may wait for the prevote, and it could not be signed afterwards.
       require(
@@ -86,6 +92,41 @@ record Epoch(ChainId chain, int number, Committee committee, SignatureVerifier v
         .flatMap(memory::lockAgainst)
         .ifPresent(lock -> requirePolka(request, lock.round()));
     return memory;
+  }
+
+  /** Peers disconnect the sender of a proposal that is out of turn or has a false valid round. */
+  private void requireProper(
+      OwnMessage.OfProposal own, Optional<PolkaCertificate> polka, HeightMemory memory) {
+    BlockProposal proposal = own.proposal();
+    require(
+        Proposers.ROTATING
+            .proposer(proposal.height(), proposal.round(), committee)
+            .equals(own.author()),
+        "signer-out-of-turn",
+        "This validator is not the proposer of round %s at height %s of %s.",
+        proposal.round(),
+        proposal.height(),
+        chain);
+    require(
+        proposal.validRound().isEmpty()
+            || polka.filter(shown -> supports(shown, proposal)).filter(this::isGenuine).isPresent(),
+        "signer-polka-missing",
+        "The proposal at %s on %s needs a polka for its block in its valid round, which must be earlier.",
+        own.position(),
+        chain);
+    require(
+        !memory.outdates(own),
+        "signer-locked",
+        "The proposal at %s on %s ignores the validator's lock.",
+        own.position(),
+        chain);
+  }
+
+  private static boolean supports(PolkaCertificate polka, BlockProposal proposal) {
+    return polka.height() == proposal.height()
+        && polka.value().equals(proposal.value())
+        && proposal.validRound().equals(Optional.of(polka.round()))
+        && polka.round() < proposal.round();
   }
 
   /** A block that ends the epoch proves no later height, so withholding a split gains nothing. */
@@ -134,14 +175,12 @@ record Epoch(ChainId chain, int number, Committee committee, SignatureVerifier v
         && verifier.verify(vote.validator(), vote.signingBytes(chain), signed.signature());
   }
 
+  private boolean isGenuine(PolkaCertificate polka) {
+    return Certificates.verify(polka, chain, committee, verifier, vote -> false).isEmpty();
+  }
+
   private PolkaCertificate requirePolka(SignRequest request, int since) {
-    Optional<PolkaCertificate> polka =
-        request
-            .polkaSince(since)
-            .filter(
-                shown ->
-                    Certificates.verify(shown, chain, committee, verifier, vote -> false)
-                        .isEmpty());
+    Optional<PolkaCertificate> polka = request.polkaSince(since).filter(this::isGenuine);
     require(
         polka.isPresent(),
         "signer-polka-missing",

@@ -10,19 +10,21 @@ import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.FollowedCommittee;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
- * The guards of the chains that have a signing state. Only {@link ChainAdmission} adds any.
- * Thread-safe.
+ * The guards of the chains that have a signing state. Only {@link ChainAdmission} adds any. A
+ * signer that does not know all of its signatures serves no chain. Thread-safe.
  */
 public final class ServedChains implements AutoCloseable {
   private final SignerHome home;
@@ -31,12 +33,17 @@ public final class ServedChains implements AutoCloseable {
   private final Predicate<PublicKey> isOwn;
   private final Map<ChainId, ChainGuard> guards = new ConcurrentHashMap<>();
 
+  /** Recovery needs the directory's lock, so nothing clears this. */
+  private volatile Optional<Rejection> suspension;
+
   /** Opens every signing state. The caller must hold the directory's lock. */
   ServedChains(SignerHome home, Predicate<PublicKey> isOwn) throws IOException {
     this.home = home;
     this.network = home.settings().network();
     this.origin = home.origin();
     this.isOwn = isOwn;
+    this.suspension =
+        origin.isKnown() ? Optional.empty() : Optional.of(SignerRejections.notRecovered());
     for (ChainId chain : home.chains().chains()) {
       open(chain);
     }
@@ -78,16 +85,28 @@ public final class ServedChains implements AutoCloseable {
       FileSignState state =
           new FileSignState(home.disk(), home.layout(), chain, origin.validator());
       FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);
-      guards.put(chain, new ChainGuard(state, followed, isOwn, Ed25519.verifier()));
+      guards.put(chain, new ChainGuard(state, followed, isOwn, Ed25519.verifier(), this::suspend));
     }
   }
 
+  /** One chain's proof counts for all, because their states and the approvals share a disk. */
+  private synchronized void suspend(Rejection proof) {
+    suspension = Optional.of(proof);
+    origin.suspend();
+    LogCode.SIGNER_SUSPENDED.log("{}", proof.message());
+  }
+
+  /** Returns why the signer needs a recovery, if it does. */
+  Optional<Rejection> suspension() {
+    return suspension;
+  }
+
   Optional<ChainGuard> guard(ChainId chain) {
-    return Optional.ofNullable(guards.get(chain));
+    return Optional.ofNullable(guards.get(chain)).filter(guard -> suspension.isEmpty());
   }
 
   ChainList list() {
-    return new ChainList(List.copyOf(guards.keySet()));
+    return new ChainList(suspension.isEmpty() ? List.copyOf(guards.keySet()) : List.of());
   }
 
   /** Returns the network for which the signer was created. */

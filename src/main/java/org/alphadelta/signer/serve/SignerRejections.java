@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -64,9 +63,9 @@ final class SignerRejections {
 
   static Rejection stateBehind(SignRecord record, Position seen) {
     return Rejection.of(
-        SignerChannel.STATE_BEHIND,
+        "signer-state-behind",
         lenientFormat(
-            "This validator has signed %s at %s, but its signer's state is at %s. Stop any other process with the key, and run 'adn signer recover' on the signer's host.",
+            "This validator has signed %s at %s, but its signer's state is at %s. The signer has suspended itself. Stop it and any other process with the key, and run 'adn signer recover' on its directory.",
             record.chain(), seen, record.watermark()));
   }
 

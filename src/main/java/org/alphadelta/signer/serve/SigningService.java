@@ -36,9 +36,6 @@ public final class SigningService implements AutoCloseable {
   private final Approvals approvals;
   private final HomeLock lock;
 
-  /** Recovery needs the lock, so this cannot change. */
-  private final boolean isRecovered;
-
   private final RefusalLog refusals;
   private final OpenRequests requests;
   private final ServedChains chains;
@@ -52,7 +49,7 @@ public final class SigningService implements AutoCloseable {
   /** Fails with exit code 10 if another process has the directory, or a signing file is damaged. */
   public SigningService(SignerHome home) throws IOException {
     this.keys = home.settings().publicKeys();
-    this.isRecovered = home.origin().isKnown();
+
     this.lock = HomeLock.require(home.layout());
     try {
       this.chains = new ServedChains(home, key -> keys.contains(key));
@@ -117,7 +114,9 @@ public final class SigningService implements AutoCloseable {
     }
     Permission permission = Permission.rotation(rotation.chain(), rotation.from(), rotation.to());
     boolean isApplication = !request.key().equals(rotation.from());
-    return isApplication && isRecovered && approvals.approved(permission.id()).isPresent()
+    return isApplication
+            && chains.suspension().isEmpty()
+            && approvals.approved(permission.id()).isPresent()
         ? new SignerMessage.Signed(key.sign(request.message()))
         : signIfApproved(permission, request, key);
   }
@@ -125,8 +124,8 @@ public final class SigningService implements AutoCloseable {
   /** The key signs first, so that an absent token leaves the approval unused. */
   private SignerMessage signIfApproved(
       Permission permission, SignerMessage.Sign request, Signer key) {
-    if (!isRecovered) {
-      return SignerMessage.Refused.of(SignerRejections.notRecovered());
+    if (chains.suspension().isPresent()) {
+      return SignerMessage.Refused.of(chains.suspension().orElseThrow());
     }
     if (approvals.approved(permission.id()).isPresent()) {
       Signature signature = key.sign(request.message());
@@ -144,17 +143,18 @@ public final class SigningService implements AutoCloseable {
       return SignerMessage.Refused.of(SignerRejections.unknownKey(author));
     }
     Optional<ChainGuard> guard = chains.guard(asked.chain());
-    return guard.isPresent()
-        ? guard.get().sign(asked, key)
-        : SignerMessage.Refused.of(SignerRejections.noState(asked.chain()));
+    return guard.isPresent() ? guard.get().sign(asked, key) : notServed(asked.chain());
   }
 
   SignerMessage recall(SignerMessage.Recall asked) throws IOException {
     ChainId chain = asked.genesis().chain();
     Optional<ChainGuard> guard = chains.guard(chain);
-    return guard.isPresent()
-        ? guard.get().recall(asked)
-        : SignerMessage.Refused.of(SignerRejections.noState(chain));
+    return guard.isPresent() ? guard.get().recall(asked) : notServed(chain);
+  }
+
+  private SignerMessage notServed(ChainId chain) {
+    return SignerMessage.Refused.of(
+        chains.suspension().orElseGet(() -> SignerRejections.noState(chain)));
   }
 
   SignerMessage.Pong pong() {

@@ -88,6 +88,8 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
           new SignRecord(before.chain(), validator, to, Optional.empty(), 0, before.lastHeight()));
     } else if (to.compareTo(before.watermark()) > 0) {
       FileSignState.overwrite(disk, home, before.raisedTo(to));
+    } else if (to.height() == before.watermark().height()) {
+      FileSignState.overwrite(disk, home, before.resumed());
     }
   }
 

@@ -14,21 +14,29 @@ import java.util.stream.IntStream;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
+import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +57,8 @@ class RemoteSigningTest {
 
   private final EngineStage stage = new EngineStage(4, 3);
   private final List<SignRequest> asked = new ArrayList<>();
+  private final List<OwnMessage> proofs = new ArrayList<>();
+  private int recalls;
   private SignRecord state = stage.record();
   private Mood mood = Mood.PROMPT;
 
@@ -59,8 +69,10 @@ class RemoteSigningTest {
         throw new SignerUnavailable("gone");
       }
       if (seen.filter(state::contradicts).isPresent()) {
-        throw new SignerRefused(Rejection.of(STATE_BEHIND, "not signed here"));
+        proofs.add(seen.orElseThrow());
+        throw new SignerRefused(Rejection.of("behind", "Not signed here."));
       }
+      recalls++;
       return () -> Optional.of(state);
     }
 
@@ -234,7 +246,7 @@ class RemoteSigningTest {
   @Test
   void aRebuiltNodeResendsNoProposalWithoutItsPolka() {
     BlockProposal again = new BlockProposal(1, 3, A, Optional.of(0), own(PREVOTE).validator());
-    new Elsewhere().sign(SignRequest.of(again, List.of()));
+    new Elsewhere().sign(SignRequest.of(again, Optional.empty(), List.of()));
     startedWhile(Mood.AWAY);
     answered();
     assertThat(stage.broadcasts())
@@ -242,12 +254,87 @@ class RemoteSigningTest {
   }
 
   @Test
-  void stopsOnlyForASignatureThatTheSignerHasNotMade() {
+  void showsTheSignerASignatureThatItHasNotMadeAndRunsOn() {
     startedWhile(Mood.PROMPT);
     state = state.signed(new OwnMessage.OfVote(stage.vote(PREVOTE, 1, 0, VALUE, 3)));
     stage.hearsVotes(PREVOTE, 0, VALUE, 3).doesNotStop();
     answered();
-    stage.hearsVotes(PRECOMMIT, 0, VALUE, 3).stops("not signed here");
+    assertThat(proofs).isEmpty();
+    stage.hearsVotes(PRECOMMIT, 0, VALUE, 3).doesNotStop();
+    assertThat(proofs).contains(new OwnMessage.OfVote(stage.vote(PRECOMMIT, 1, 0, VALUE, 3)));
+  }
+
+  @Test
+  void showsARolledBackSignerItsLastSignatureBeforeAskingForAnother() {
+    SignRecord snapshot = state;
+    lockOnA();
+    state = snapshot;
+    stage.elapses(TimeoutKind.REPAIR, 0);
+    assertThat(answered()).isEmpty();
+    assertThat(proofs).contains(new OwnMessage.OfVote(stage.vote(PRECOMMIT, 1, 0, VALUE, 3)));
+    assertThat(asked).hasSize(2);
+  }
+
+  @Test
+  void recallsOnceMoreWhenItsKeyHasLeft() {
+    lockOnA();
+    int before = recalls;
+    stage.on(
+        new EngineInput.StartHeight(
+            2, Committee.of(List.of(new Member(stage.keys.getFirst(), Role.GOVERNOR))), 0));
+    answered();
+    assertThat(recalls).isEqualTo(before + 1);
+  }
+
+  @Test
+  void asksForNothingAtAHeightThatTheSignerKnowsToBeFinal() {
+    signerHasCommitOfA();
+    state = stage.record().with(state.memory());
+    startedWhile(Mood.PROMPT).elapses(TimeoutKind.PROPOSE, 0);
+    assertThat(answered()).isEmpty();
+    assertThat(asked).isEmpty();
+  }
+
+  @Test
+  void aRebuiltNodeWithholdsWhatItsPeersWouldRefuse() {
+    PublicKey self = stage.keys.get(3);
+    BlockProposal outOfTurn = new BlockProposal(1, 0, A, Optional.empty(), self);
+    Signature signature = EngineStage.sign(self, outOfTurn.signingBytes(EngineStage.CHAIN));
+    List<VoteSignature> alone = Driver.signatures(List.of(stage.vote(PREVOTE, 1, 0, VALUE, 0)));
+    state =
+        state.with(
+            new HeightMemory(
+                List.of(
+                    new OwnMessage.OfProposal(outOfTurn, signature),
+                    new OwnMessage.OfVote(new SignedVote(own(PREVOTE), signature))),
+                Optional.of(PolkaCertificate.of(1, 0, A, alone)),
+                List.of(new SignedVote(stage.vote(PREVOTE, 1, 0, VALUE, 1).vote(), signature)),
+                Optional.of(CommitCertificate.of(1, 0, A, alone))));
+    startedWhile(Mood.PROMPT);
+    assertThat(stage.broadcasts()).allMatch(ConsensusMessage.HeightQuery.class::isInstance);
+    assertThat(stage.effects())
+        .filteredOn(Effect.Withheld.class::isInstance)
+        .extracting(effect -> ((Effect.Withheld) effect).reason().code())
+        .containsExactly(
+            "certificate-too-little-weight",
+            "certificate-too-little-weight",
+            "not-the-proposer",
+            ConsensusRejections.badSignature(self).code(),
+            ConsensusRejections.badSignature(self).code());
+  }
+
+  /** No peer sends anything, because a peer's own query would also make the node ask again. */
+  @Test
+  void aRebuiltNodeRepeatsALostQueryInTheRecalledRound() {
+    startedWhile(Mood.PROMPT).hearsVotes(PREVOTE, 1, NIL, 0, 1).elapses(TimeoutKind.PROPOSE, 1);
+    stage.powerLoss().logCutTo(0).signingWith(Optional.of(new Elsewhere())).start(1);
+    assertThat(stage.effects())
+        .anyMatch(
+            effect ->
+                effect instanceof Effect.Schedule timer
+                    && timer.timeout().equals(new Timeout(1, 1, TimeoutKind.REPAIR)));
+    assertThat(stage.elapses(TimeoutKind.REPAIR, 1).broadcasts())
+        .contains(new ConsensusMessage.HeightQuery(1));
   }
 
   @ParameterizedTest

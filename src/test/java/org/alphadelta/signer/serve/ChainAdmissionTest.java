@@ -20,10 +20,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
@@ -38,6 +45,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.signer.CertifiedHeader;
+import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.disk.FileTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,7 +182,7 @@ class ChainAdmissionTest {
   void aSignedYesEndsOnlyWithACertifiedBlockAboveItsActivation() throws IOException {
     Hash yes = signer.vote(TARGET);
     CertifiedHeader above = block(ACTIVATION + 1, SOURCE.committee());
-    CommitCertificate alone = TestChains.commit(above.header(), Actors.pair(1));
+    CommitCertificate alone = TestChains.commit(above.header(), Actors.pair(2));
     assertThat(
             signer.prevote(SOURCE.alpha(), Optional.of(new CertifiedHeader(above.header(), alone))))
         .isEqualTo("signer-uncertified");
@@ -213,6 +221,41 @@ class ChainAdmissionTest {
     assertThat(signer.answer(yes(0, TARGET, TARGET))).isEqualTo(NO_STATE);
   }
 
+  @Test
+  void aRolledBackSignerSignsNothingOnAnyChainUntilItIsRecovered() throws IOException {
+    signer.approve(yes(0, TARGET, TARGET));
+    assertThat(signer.send(SOURCE)).isEqualTo(DONE);
+    assertThat(signer.prevote(SOURCE.alpha(), Optional.empty())).isEqualTo(DONE);
+    Vote lost = new Vote(VoteType.PRECOMMIT, 1, 0, Optional.empty(), FIRST);
+    SignerMessage.Recall proof =
+        new SignerMessage.Recall(
+            SOURCE.alpha().header(),
+            SOURCE.committee(),
+            List.of(),
+            Optional.of(
+                new OwnMessage.OfVote(
+                    new SignedVote(lost, Actors.pair(FIRST).sign(lost.signingBytes(ALPHA))))));
+    assertThat(signer.service.recall(proof)).isInstanceOf(SignerMessage.Refused.class);
+
+    for (String refusal : List.of("signer-state-behind", NO_STATE)) {
+      assertThat(signer.prevote(SOURCE.delta(), Optional.empty())).isEqualTo(refusal);
+      assertThat(signer.answer(yes(0, TARGET, TARGET))).isNotEqualTo(DONE);
+      assertThat(signer.answer(attestation(SOURCE, FIRST))).isEqualTo(NO_STATE);
+      signer.restart();
+    }
+
+    // The chains wait for this validator, so the recovery cannot pass the forgotten precommit.
+    Position start = new Position(1, 0, SigningStep.NONE);
+    signer.home.origin().recover(Map.of(ALPHA, start, SOURCE.id().chain(ChainKind.DELTA), start));
+    signer.restart();
+    assertThat(signer.service.recall(proof))
+        .isInstanceOfSatisfying(
+            SignerMessage.State.class,
+            state ->
+                assertThat(state.record().watermark().step()).isEqualTo(SigningStep.PRECOMMIT));
+    assertThat(signer.prevote(SOURCE.delta(), Optional.empty())).isEqualTo(DONE);
+  }
+
   private static void assertUpgraded(SignerStage stage) throws IOException {
     assertThat(stage.send(TARGET)).isEqualTo(DONE);
     assertThat(stage.answer(attestation(TARGET, FIRST))).isEqualTo(DONE);
@@ -227,7 +270,6 @@ class ChainAdmissionTest {
     Header plain = Records.with(CERTIFICATE.activation(), "upgrade", Optional.empty());
     Header header =
         Records.with(Records.with(plain, "height", height), "nextCommittee", next.hash());
-    return new CertifiedHeader(
-        header, TestChains.commit(ALPHA, height, 0, header.hash(), SOURCE.committee().keys()));
+    return new CertifiedHeader(header, SignerStage.commit(header));
   }
 }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.engine.EngineStage;
+import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -21,9 +23,9 @@ import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
+import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignRequest;
-import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -55,6 +57,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Plays a hostile node against the signer of validator 1 of 4, whose next key is number 5. */
 class ChainGuardTest {
   private static final String DONE = "done";
+  private static final String BEHIND = "signer-state-behind";
   private static final Committee FOUNDERS = committee(1, 2, 3, 4);
   private static final GenesisPair PAIR = Pairs.testnet(FOUNDERS, 1000);
   private static final Hash A = Sha256.plain(Bytes.utf8("a"));
@@ -62,6 +65,7 @@ class ChainGuardTest {
 
   @TempDir private Path directory;
   private GenesisHeader genesis = PAIR.alpha().header();
+  private final List<Rejection> rollbacks = new ArrayList<>();
   private int self = 1;
   private ChainGuard guard;
 
@@ -78,7 +82,8 @@ class ChainGuardTest {
             state,
             new FollowedCommittee(new FileDisk(), home, genesis.chain()),
             committee(1, 5)::contains,
-            EngineStage.VERIFIER);
+            EngineStage.VERIFIER,
+            rollbacks::add);
     assertThat(show()).isEqualTo(DONE);
   }
 
@@ -222,19 +227,93 @@ class ChainGuardTest {
   }
 
   @Test
-  void aSignatureThatItDoesNotKnowMovesOnlyARecoveredWatermark() throws IOException {
-    SignedVote lost = votes(PREVOTE, 2, A, 1).getFirst();
-    assertThat(meet(lost)).isEqualTo(SignerChannel.STATE_BEHIND);
+  void aProposalNeedsItsTurnAnEarlierPolkaAndRespectForTheLock() throws IOException {
+    int turn =
+        IntStream.range(2, 6)
+            .filter(round -> Proposers.ROTATING.proposer(1, round, FOUNDERS).equals(Actors.v(1)))
+            .findFirst()
+            .orElseThrow();
+    ask(PREVOTE, 1, A, Optional.empty(), votes(PREVOTE, 1, A, 2, 3));
+    ask(PRECOMMIT, 1, A, polka(1, A, 1, 2, 3), List.of());
+    assertThat(propose(turn + 1, A, Optional.of(1), polka(1, A, 2, 3, 4)))
+        .isEqualTo("signer-out-of-turn");
+    for (Optional<PolkaCertificate> wrong :
+        List.of(
+            Optional.<PolkaCertificate>empty(),
+            polka(1, A, 2, 3),
+            polka(1, B, 2, 3, 4),
+            polka(0, A, 2, 3, 4))) {
+      assertThat(propose(turn, A, Optional.of(1), wrong)).isEqualTo("signer-polka-missing");
+    }
+    assertThat(propose(turn, A, Optional.of(turn), polka(turn, A, 2, 3, 4)))
+        .isEqualTo("signer-polka-missing");
+    assertThat(propose(turn, B, Optional.empty(), Optional.empty())).isEqualTo("signer-locked");
+    assertThat(propose(turn, B, Optional.of(0), polka(0, B, 2, 3, 4))).isEqualTo("signer-locked");
+    assertThat(propose(turn, A, Optional.of(1), polka(1, A, 2, 3, 4))).isEqualTo(DONE);
+  }
+
+  @Test
+  void aForgottenSignatureProvesARollbackWhereverItIsShown() throws IOException {
+    CommitteeChange change = certified(6, 0, FOUNDERS, committee(1, 2, 3), false);
+    assertThat(
+            List.of(
+                meet(votes(PREVOTE, 2, A, 1).getFirst()),
+                ask(PREVOTE, 2, A, polka(1, A, 1, 2, 3), votes(PREVOTE, 2, A, 2, 3)),
+                ask(PREVOTE, 2, A, Optional.empty(), votes(PRECOMMIT, 1, A, 1, 2, 3)),
+                prevoteAt(7, alsoSignedByItself(block(6, 0, FOUNDERS))),
+                show(alsoSignedByItself(change))))
+        .containsOnly(BEHIND);
+    assertThat(rollbacks).hasSize(5);
+    assertThat(guard.record().watermark()).isEqualTo(Position.NONE);
+  }
+
+  @Test
+  void aForgedOrForeignSignatureOrOneOfAKeyThatHasLeftProvesNothing() throws IOException {
+    SignedVote far = signed(new Vote(PREVOTE, 999, 0, Optional.of(A), Actors.v(1)));
+    assertThat(meet(new SignedVote(far.vote(), votes(PREVOTE, 2, A, 1).getFirst().signature())))
+        .isEqualTo(DONE);
+    assertThat(meet(votes(PREVOTE, 999, A, 2).getFirst())).isEqualTo(DONE);
+    assertThat(show(certified(6, 0, FOUNDERS, committee(5, 2, 3, 4), false))).isEqualTo(DONE);
+    assertThat(meet(far)).isEqualTo(DONE);
+    assertThat(rollbacks).isEmpty();
+    assertThat(meet(signed(new Vote(PREVOTE, 999, 0, Optional.of(A), Actors.v(5)))))
+        .isEqualTo(BEHIND);
+  }
+
+  @Test
+  void aSignatureAtOrBelowARecoveredHeightProvesNothing() throws IOException {
+    FileSignState.overwrite(new FileDisk(), new HomeLayout(directory), guard.record().covering(6));
+    restart();
+    assertThat(meet(votes(PREVOTE, 999, A, 1).getFirst())).isEqualTo(DONE);
+    assertThat(prevoteAt(7, alsoSignedByItself(block(6, 0, FOUNDERS)))).isEqualTo(DONE);
+  }
+
+  @Test
+  void continuesAfterTheSignaturesOfTheHeightInWhichItWasRecovered() throws IOException {
     FileSignState.overwrite(
         new FileDisk(),
         new HomeLayout(directory),
         guard.record().raisedTo(new Position(1, 0, SigningStep.NONE)));
     restart();
-    assertThat(meet(new SignedVote(votes(PREVOTE, 999, A, 1).getFirst().vote(), lost.signature())))
-        .isEqualTo("signer-malformed");
-    assertThat(meet(votes(PREVOTE, 999, A, 2).getFirst())).isEqualTo("signer-malformed");
-    assertThat(meet(lost)).isEqualTo(DONE);
+    assertThat(meet(votes(PREVOTE, 1, A, 1).getFirst())).isEqualTo(DONE);
     assertThat(ask(PRECOMMIT, 2, A, polka(2, A, 1, 2, 3), List.of())).isEqualTo(DONE);
+  }
+
+  private CommitteeChange alsoSignedByItself(CommitteeChange block) {
+    CommitCertificate commit = block.certificate();
+    List<SignedVote> precommits =
+        FOUNDERS.keys().stream().map(commit::vote).map(this::signed).toList();
+    return new CommitteeChange(
+        block.header(),
+        CommitCertificate.of(commit.height(), 0, commit.value(), Driver.signatures(precommits)),
+        block.next());
+  }
+
+  private String propose(
+      int round, Hash block, Optional<Integer> validRound, Optional<PolkaCertificate> polka)
+      throws IOException {
+    BlockProposal proposal = new BlockProposal(1, round, block, validRound, Actors.v(self));
+    return send(SignRequest.of(proposal, polka, votes(PREVOTE, round, A, 2, 3)), Optional.empty());
   }
 
   private String meet(SignedVote seen) throws IOException {
@@ -326,6 +405,7 @@ class ChainGuardTest {
             epoch);
     List<SignedVote> precommits =
         by.keys().stream()
+            .filter(key -> !committee(1, 5).contains(key))
             .map(key -> signed(new Vote(PRECOMMIT, height, 0, Optional.of(header.hash()), key)))
             .toList();
     return new CommitteeChange(

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRequest;
@@ -22,6 +23,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.Genesis;
@@ -32,6 +34,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.signer.CertifiedHeader;
 import org.alphadelta.signer.FileMessage;
@@ -197,7 +200,16 @@ final class SignerStage implements AutoCloseable {
   }
 
   static UpgradeCertificate certificate(GenesisPair target, Integer... voters) {
-    return Pairs.certificate(SOURCE, target, ACTIVATION, List.of(voters));
+    UpgradeCertificate signedByAll = Pairs.certificate(SOURCE, target, ACTIVATION, List.of(voters));
+    return Records.with(signedByAll, "commit", commit(signedByAll.activation()));
+  }
+
+  /**
+   * Certifies a block without this validator, whose signer would take it for proof of a rollback.
+   */
+  static CommitCertificate commit(Header header) {
+    return TestChains.commit(
+        ALPHA, header.height(), 0, header.hash(), List.of(Actors.v(2), Actors.v(3), Actors.v(4)));
   }
 
   static Sign request(PublicKey key, Bytes message) {

@@ -146,6 +146,7 @@ class SignerOnAFailingDiskTest {
         case Effect.EvidenceFound found -> throw new AssertionError("accuses itself: " + found);
         case Effect.PeerRefused refused -> throw new AssertionError("there is no peer: " + refused);
         case Effect.SigningRefused refused -> {}
+        case Effect.Withheld withheld -> throw new AssertionError("there is no remote signer");
       }
     }
 

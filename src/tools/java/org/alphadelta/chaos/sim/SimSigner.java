@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.signer.SignerChannels;
@@ -70,7 +71,8 @@ final class SimSigner {
               state,
               new FollowedCommittee(home.disk(), SimulatedHome.LAYOUT, chain),
               node::holds,
-              world.cache);
+              world.cache,
+              this::suspend);
       guards.put(name, guard);
       guard
           .record()
@@ -78,6 +80,15 @@ final class SimSigner {
           .ifPresent(last -> world.record(new Event.SignerSigned(node.name(), name, last)));
     }
     return guard;
+  }
+
+  /**
+   * No fault rolls this signer back, so only a Byzantine node's own behaviours can sign past it.
+   */
+  private void suspend(Rejection proof) {
+    if (!node.isByzantine()) {
+      throw new IllegalStateException(proof.message());
+    }
   }
 
   private SignerMessage answer(ChainName chain, SignerMessage request) throws IOException {

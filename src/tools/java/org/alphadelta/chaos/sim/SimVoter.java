@@ -165,6 +165,7 @@ final class SimVoter {
           node.connection(e.peer().name())
               .ifPresent(end -> world.links.refuse(end, e.reason().sentence()));
       case Effect.SigningRefused e -> {}
+      case Effect.Withheld e -> {}
       case Effect.SafetyStop e ->
           throw new SimProcess.Exit(chain.name().label() + ": " + e.reason());
     }

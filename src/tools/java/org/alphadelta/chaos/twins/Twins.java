@@ -263,6 +263,7 @@ final class Twins {
       case Effect.EvidenceFound e -> checker.accused(e.evidence());
       case Effect.PeerRefused e -> {}
       case Effect.SigningRefused e -> {}
+      case Effect.Withheld e -> {}
       case Effect.SafetyStop e -> {
         if (!twin(node)) {
           checker.violation("node " + node + " stopped: " + e.reason());
