@@ -102,6 +102,7 @@ class HistoryFileTest {
             new Event.Inspected("v1", "journals.verified", true, "verified"),
             new Event.BalanceServed("v1", ALPHA, 1, HandMadeRun.key("v1"), 7),
             new Event.SignerSigned("v1", ALPHA, new OwnMessage.OfVote(vote)),
+            new Event.SignerMisused("v1", ALPHA, new OwnMessage.OfVote(vote)),
             new Event.ChainLeft("v1", ALPHA, 3),
             new Event.GenesisAccepted("j", HandMadeRun.SOURCE.id()),
             new Event.ProposalDecided("v1", B, true),

@@ -51,6 +51,10 @@ public final class RunFacts {
   private final Set<String> starting = new HashSet<>();
   private final Map<String, Long> readySinceMillis = new HashMap<>();
   private final Set<String> damaged = new HashSet<>();
+
+  /** An honest node resends these signatures, but has not chosen them. None may conflict. */
+  private final Set<OwnMessage> misused = new HashSet<>();
+
   private final Map<String, Long> fired = new HashMap<>();
   private final Map<PairName, Long> activations = new EnumMap<>(PairName.class);
   private Roster roster = new Roster(List.of());
@@ -285,6 +289,10 @@ public final class RunFacts {
           see(e.chain(), Signatures.in(e.evidence()), Optional.empty(), news);
       case Event.SignerSigned e when has(e.chain()) ->
           see(e.chain(), List.of(e.message()), Optional.of(e.node()), news);
+      case Event.SignerMisused e when has(e.chain()) -> {
+        misused.add(e.message());
+        see(e.chain(), List.of(e.message()), Optional.empty(), news);
+      }
       case Event.RuleFired e -> fired.merge(e.rule(), 1L, Long::sum);
       case Event.NodeStarted e -> started(e.node());
       case Event.NodeStopped e -> stopped(e);
@@ -306,6 +314,7 @@ public final class RunFacts {
       case Event.ChainOpened e -> {}
       case Event.NodeRebuilt e -> {}
       case Event.SignerSigned e -> {}
+      case Event.SignerMisused e -> {}
       case Event.ChainLeft e -> {}
       case Event.GenesisAccepted e -> {}
       case Event.ProposalDecided e -> {}
@@ -453,7 +462,8 @@ public final class RunFacts {
     ObservedChain chain = chain(name);
     for (OwnMessage signature : signatures) {
       Optional<String> author =
-          node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()));
+          node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()))
+              .filter(by -> !misused.contains(signature));
       if (author.isPresent() || !isStolen(signature)) {
         chain.see(signature, author, entry).ifPresent(news.sightings()::add);
       }

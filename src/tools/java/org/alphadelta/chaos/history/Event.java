@@ -87,6 +87,9 @@ public sealed interface Event {
   /** A node's remote signer has released or stored a signature, which may never reach the node. */
   record SignerSigned(String node, ChainName chain, OwnMessage message) implements Event {}
 
+  /** A hostile node has obtained a signature from the remote signer of an honest validator. */
+  record SignerMisused(String node, ChainName chain, OwnMessage message) implements Event {}
+
   /** A validator has left a source chain, and must sign nothing above {@code lastHeight}. */
   record ChainLeft(String node, ChainName chain, long lastHeight) implements Event {}
 

@@ -62,6 +62,9 @@ final class EventWriter {
         line.put("node", e.node()).put("chain", e.chain());
         messages.write(e.message(), line.putObject("signed"));
       }
+      case Event.SignerMisused e ->
+          messages.write(
+              e.message(), line.put("node", e.node()).put("chain", e.chain()).putObject("signed"));
       case Event.DiskDamaged e -> line.put("node", e.node());
       case Event.ChainLeft e ->
           line.put("node", e.node()).put("chain", e.chain()).put("last_height", e.lastHeight());

@@ -114,6 +114,8 @@ final class HistoryLineReader {
       case "node-rebuilt" -> new Event.NodeRebuilt(node);
       case "signer-signed" ->
           new Event.SignerSigned(node, chain(line), messages.signature(line.object("signed")));
+      case "signer-misused" ->
+          new Event.SignerMisused(node, chain(line), messages.signature(line.object("signed")));
       case "disk-damaged" -> new Event.DiskDamaged(node);
       case "chain-left" -> new Event.ChainLeft(node, chain(line), line.number("last_height"));
       case "genesis-accepted" -> new Event.GenesisAccepted(node, pairId(line));

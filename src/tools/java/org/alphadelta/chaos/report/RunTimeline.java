@@ -140,6 +140,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.MessageLost e -> {}
       case Event.ChainOpened e -> {}
       case Event.SignerSigned e -> {}
+      case Event.SignerMisused e -> {}
       case Event.HealthReported e -> {}
       case Event.Inspected e -> {}
       case Event.DefenceTested e -> {}

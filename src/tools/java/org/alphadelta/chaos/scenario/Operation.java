@@ -76,7 +76,7 @@ public record Operation(Kind kind, Arguments arguments) {
     LOSE_SIGNER(
         "Destroys the disk of a validator's signer, and recovers it from its saved keys.", node()),
     HIJACK(
-        "Lets a hostile node ask a validator's remote signer for signatures, and then rebuilds the honest node.",
+        "Lets a hostile node send a validator's remote signer harmful requests and false proofs, and then rebuilds the honest node.",
         node()),
     MOVE("Moves a node that still works to a new machine.", node()),
     FAIL_OVER(

@@ -195,13 +195,9 @@ public final class LifeGenerator {
             sentries));
   }
 
-  /**
-   * With relays, the checker would blame an honest node for repeating what its hijacker had signed.
-   */
   private boolean fits(Operation operation, Stage stage) {
     return stage.after(operation).places().size() <= MAX_NODES
-        && !operation.recoversReplacedKey(life)
-        && (operation.kind() != Kind.HIJACK || !stage.deployment().relays());
+        && !operation.recoversReplacedKey(life);
   }
 
   private Operation operation(Kind kind, Stage stage) {
