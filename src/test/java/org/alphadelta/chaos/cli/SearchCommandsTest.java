@@ -101,6 +101,8 @@ class SearchCommandsTest {
             directory.resolve("b"));
 
     assertThat(Path.of(found.path("report").asText())).exists();
+    assertThat(found.at("/explored/valid_in_a_row").asInt(-1)).isZero();
+    assertThat(none.at("/explored/valid_in_a_row").asInt()).isOne();
     assertThat(none.properties())
         .extracting(Map.Entry::getKey)
         .containsExactlyInAnyOrderElementsOf(found::fieldNames);

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,42 +143,46 @@ public final class ExploreCommand extends SearchCommand {
   }
 
   private List<Failure> search(
-      Explorer explorer, Explorer.Guide guide, RunDirectory directory, BooleanSupplier cancelled)
-      throws IOException {
+      Explorer explorer, Explorer.Guide guide, RunDirectory directory, BooleanSupplier cancelled) {
     BooleanSupplier isOver =
         runs.<BooleanSupplier>map(most -> () -> explorer.runs() >= most)
             .orElse(Shrinker.after(time.orElse(Duration.ofMinutes(1))));
-    BooleanSupplier goOn =
-        () -> {
-          if (noteDue.getAsBoolean()) {
-            say(progress(explorer, guide) + " so far");
-            noteDue = Shrinker.after(NOTE_EVERY);
-          }
-          return !isOver.getAsBoolean();
-        };
+    explorer.onRun(run -> report(run, explorer, guide, directory));
     List<Failure> failures = new ArrayList<>();
-    while ((keepGoing || failures.isEmpty())
-        && explorer.explore(cancelled, goOn).map(failures::add).isPresent()) {
-      say(
-          "Run "
-              + explorer.runs()
-              + " violates "
-              + failures.getLast().property()
-              + ". "
-              + failures.getLast().result().summary());
-      if (keepGoing) {
-        save(failures.getLast().scenario(), directory, "invalid-" + explorer.runs());
-      }
-    }
-    for (Scenario scenario : explorer.inconclusive()) {
-      save(scenario, directory, "unknown-" + scenario.seed());
-    }
+    Optional<Failure> found;
+    do {
+      found = explorer.explore(cancelled, () -> !isOver.getAsBoolean());
+      found.ifPresent(failures::add);
+    } while (keepGoing && found.isPresent());
     return failures;
   }
 
-  private static void save(Scenario scenario, RunDirectory directory, String name)
-      throws IOException {
-    Files.writeString(directory.path().resolve(name + ".conf"), ScenarioWriter.write(scenario));
+  /** Prints a line for each life and each other run that is not valid. Saves the latter at once. */
+  private void report(
+      Explorer.Run run, Explorer explorer, Explorer.Guide guide, RunDirectory directory) {
+    Scenario scenario = run.trial().scenario();
+    String line =
+        "Run %s, seed %s: %s".formatted(explorer.runs(), scenario.seed(), run.verdict().label());
+    if (run.verdict() != Verdict.VALID) {
+      String property = run.failure().map(failure -> ", violates " + failure.property()).orElse("");
+      say(line + property + ". " + run.result().summary());
+      if (keepGoing || run.failure().isEmpty()) {
+        save(scenario, directory, run.verdict().label() + "-" + explorer.runs());
+      }
+    } else if (scenario.isLife()) {
+      say(line + ", " + explorer.validInARow() + " in a row.");
+    } else if (noteDue.getAsBoolean()) {
+      say(progress(explorer, guide) + " so far");
+      noteDue = Shrinker.after(NOTE_EVERY);
+    }
+  }
+
+  private static void save(Scenario scenario, RunDirectory directory, String name) {
+    try {
+      Files.writeString(directory.path().resolve(name + ".conf"), ScenarioWriter.write(scenario));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private int summarize(
@@ -215,7 +220,8 @@ public final class ExploreCommand extends SearchCommand {
         .put("seed", seed)
         .put("runs", explorer.runs())
         .put("invalid", invalid)
-        .put("unknown", explorer.inconclusive().size());
+        .put("unknown", explorer.inconclusive().size())
+        .put("valid_in_a_row", explorer.validInARow());
     return json;
   }
 

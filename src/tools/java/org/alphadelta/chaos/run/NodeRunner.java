@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
@@ -16,15 +18,17 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
 
 /**
- * Runs the scenarios of a search on whole nodes. A simulated run leaves no files, because its seed
- * repeats it. A real run stays in the {@linkplain RunDirectory#next next} directory of a series,
- * without its homes if it violates nothing.
+ * Runs the scenarios of a search on whole nodes. A simulated run leaves only its logs and commands,
+ * in {@code SERIES-SEED}, and only if it is not valid. Its seed repeats the rest. A real run stays
+ * in the {@linkplain RunDirectory#next next} directory of a series, without its homes if it
+ * violates nothing.
  */
 record NodeRunner(ChaosCatalog catalog, Mode mode, Path series, Consumer<String> notes)
     implements Runner {
@@ -66,14 +70,34 @@ record NodeRunner(ChaosCatalog catalog, Mode mode, Path series, Consumer<String>
         Files.isWritable(MEMORY) && MEMORY.toFile().getUsableSpace() > SCRATCH_BYTES
             ? Files.createTempDirectory(MEMORY, "adn-chaos")
             : Files.createTempDirectory("adn-chaos");
+    Failure.Watch watch = new Failure.Watch();
+    boolean isValid = false;
     try {
-      return SimulatedRun.run(
-          new ScenarioRunner(catalog, reader, cancelled, line -> {}),
-          scenario,
-          new RunDirectory(scratch),
-          false);
+      Result result =
+          SimulatedRun.run(
+              new ScenarioRunner(catalog, watch.andThen(reader), cancelled, line -> {}),
+              scenario,
+              new RunDirectory(scratch),
+              false);
+      isValid = watch.verdict(scenario, result) == Verdict.VALID;
+      return result;
     } finally {
+      if (!isValid && !cancelled.getAsBoolean()) {
+        keepLogs(scratch, Path.of(series + "-" + scenario.seed()));
+      }
       Directories.delete(scratch);
+    }
+  }
+
+  private static void keepLogs(Path run, Path target) throws IOException {
+    Directories.delete(target);
+    Files.createDirectories(target);
+    try (Stream<Path> files =
+        Files.find(
+            run, 2, (file, attributes) -> file.toString().matches(".*(\\.log|commands\\.sh)"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      }
     }
   }
 

@@ -55,17 +55,35 @@ public final class Explorer {
    */
   public record Trial(Scenario scenario, Consumer<Entry> reader, Runnable completed) {}
 
-  private record Run(Trial trial, Optional<Failure> failure, boolean isConclusive) {}
+  /**
+   * A run that counts.
+   *
+   * @param verdict is valid even if a rule never fired, and unknown if the run did not reach its
+   *     end
+   */
+  public record Run(Trial trial, Result result, Verdict verdict, Optional<Failure> failure) {}
 
   private final Runner runner;
   private final Guide guide;
   private final Deque<Run> unread = new ArrayDeque<>();
   private final List<Scenario> inconclusive = new ArrayList<>();
+  private Consumer<Run> listener = run -> {};
   private long runs;
+  private long validInARow;
 
   public Explorer(Runner runner, Guide guide) {
     this.runner = runner;
     this.guide = guide;
+  }
+
+  /** Replaces the listener that receives each run, after it was counted. */
+  public void onRun(Consumer<Run> listener) {
+    this.listener = listener;
+  }
+
+  /** Returns the number of runs since the last one that was invalid or unknown. */
+  public long validInARow() {
+    return validInARow;
   }
 
   public long runs() {
@@ -104,9 +122,11 @@ public final class Explorer {
   private Optional<Failure> count(Run run) {
     runs++;
     run.trial().completed().run();
-    if (run.failure().isEmpty() && !run.isConclusive()) {
+    validInARow = run.verdict() == Verdict.VALID ? validInARow + 1 : 0;
+    if (run.verdict() == Verdict.UNKNOWN) {
       inconclusive.add(run.trial().scenario());
     }
+    listener.accept(run);
     return run.failure();
   }
 
@@ -116,16 +136,12 @@ public final class Explorer {
     }
     Failure.Watch watch = new Failure.Watch();
     Result result = runner.run(trial.scenario(), watch.andThen(trial.reader()), cancelled);
-    // A rule that never fires is no fault here, because nobody chose it.
-    boolean isChecked =
-        result.properties().stream()
-            .noneMatch(
-                one -> one.verdict() == Verdict.UNKNOWN && !one.name().equals("every-rule-fired"));
     return Optional.of(
             new Run(
                 trial,
-                watch.failure(trial.scenario(), result, any -> true),
-                watch.finished() && (isChecked || !trial.scenario().isLife())))
+                result,
+                watch.verdict(trial.scenario(), result),
+                watch.failure(trial.scenario(), result, any -> true)))
         .filter(any -> !cancelled.getAsBoolean());
   }
 }

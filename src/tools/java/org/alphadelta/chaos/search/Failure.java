@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Scenario;
 
@@ -33,8 +34,17 @@ public record Failure(
       operations += entry.event() instanceof Event.OperationStarted ? 1 : 0;
     }
 
-    public boolean finished() {
-      return finished;
+    /** Judges a run of a search. A rule that never fires is no fault, because nobody chose it. */
+    public Verdict verdict(Scenario scenario, Result result) {
+      if (!result.violated().isEmpty()) {
+        return Verdict.INVALID;
+      }
+      boolean isChecked =
+          result.properties().stream()
+              .noneMatch(
+                  one ->
+                      one.verdict() == Verdict.UNKNOWN && !one.name().equals("every-rule-fired"));
+      return finished && (isChecked || !scenario.isLife()) ? Verdict.VALID : Verdict.UNKNOWN;
     }
 
     /** Returns the run's violation of the first property that {@code counts}. */
