@@ -2,6 +2,7 @@ package org.alphadelta.chaos.real;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.cli.client.EventReader;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
@@ -30,12 +32,13 @@ import org.alphadelta.ledger.CertifiedBlock;
  * journal. The results are recorded on the loop's thread, unless the watcher is closed by then.
  */
 final class NodeWatcher implements AutoCloseable {
-  private static final long STATUS_MILLIS = 300;
+  private static final long POLL_MILLIS = 300;
 
   /** The time that a node usually needs to store a block after its precommit. */
   private static final long STORE_MILLIS = 30;
 
-  private static final int STATUSES_PER_HEALTH_REPORT = 3;
+  /** A status is dear. The other polls only ask for the next blocks of the newest chains. */
+  private static final int POLLS_PER_STATUS = 3;
 
   private final RunContext run;
   private final NodeHome node;
@@ -47,7 +50,7 @@ final class NodeWatcher implements AutoCloseable {
   private final Semaphore news = new Semaphore(0);
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean closed;
-  private long statuses;
+  private long polls;
 
   /** {@code responds} is called at each status that the node sends after it has started. */
   NodeWatcher(RunContext run, NodeHome node, NodeRecord record, Runnable responds) {
@@ -73,12 +76,12 @@ final class NodeWatcher implements AutoCloseable {
 
   private void followBlocks() {
     try {
-      for (long statusDue = System.nanoTime(); !closed; ) {
-        if (System.nanoTime() - statusDue >= 0) {
-          node.member().status().ifPresent(this::read);
-          statusDue = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STATUS_MILLIS);
+      for (long pollDue = System.nanoTime(); !closed; ) {
+        if (System.nanoTime() - pollDue >= 0) {
+          poll();
+          pollDue = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
         }
-        if (news.tryAcquire(statusDue - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        if (news.tryAcquire(pollDue - System.nanoTime(), TimeUnit.NANOSECONDS)) {
           Thread.sleep(STORE_MILLIS);
           news.drainPermits();
           listed.forEach(chain -> fetch(chain, expected.getOrDefault(chain, 0L), false));
@@ -89,13 +92,25 @@ final class NodeWatcher implements AutoCloseable {
     }
   }
 
-  private void read(StatusJson status) {
+  private void poll() {
+    boolean isDue = polls++ % POLLS_PER_STATUS == 0;
+    if (isDue || listed.isEmpty()) {
+      node.member().status().ifPresent(status -> read(status, isDue));
+    } else {
+      PairName newest = Collections.max(listed.stream().map(ChainName::pair).toList());
+      listed.stream()
+          .filter(chain -> chain.pair() == newest)
+          .forEach(chain -> fetch(chain, Long.MAX_VALUE, false));
+    }
+  }
+
+  private void read(StatusJson status, boolean reportsHealth) {
     if (!status.chains().isEmpty()
         || node.node().part() == Roster.Part.JOINER
         || (run.scenario().isLife() && fetched.isEmpty())) {
       post(responds);
     }
-    if (statuses++ % STATUSES_PER_HEALTH_REPORT == 0) {
+    if (reportsHealth) {
       post(
           () ->
               run.record(
@@ -174,7 +189,7 @@ final class NodeWatcher implements AutoCloseable {
           }
         }
       } catch (IOException | OperatorError unreachable) {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(STATUS_MILLIS));
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
       }
     }
   }

@@ -23,6 +23,7 @@ import org.alphadelta.harness.simulator.Simulation;
 final class Supervisor implements AutoCloseable {
   private static final Duration STOP_PATIENCE = Processes.PATIENCE;
   private static final long TICK_MILLIS = 25;
+  private static final int TICKS_PER_ARCHIVE_CHECK = 8;
 
   /** The time in which a node sends the newest records of its journal. */
   private static final Duration JOURNAL_LAG = Duration.ofMillis(500);
@@ -49,6 +50,7 @@ final class Supervisor implements AutoCloseable {
   private long waitedMillis;
 
   private long tickedMillis;
+  private long ticks;
   private Optional<EndCause> end = Optional.empty();
 
   Supervisor(RunContext run, NodeLauncher launcher, Services services, Narrator narrator) {
@@ -195,9 +197,11 @@ final class Supervisor implements AutoCloseable {
             .anyMatch(rule -> rule.duration().isPresent() && plan.schedule().isOn(rule))) {
       crew.excuse();
     }
-    nodes.all().stream()
-        .filter(node -> node.isUp() && !node.home().node().byzantine())
-        .forEach(node -> crew.services().serveArchive(node.home()));
+    if (ticks++ % TICKS_PER_ARCHIVE_CHECK == 0) {
+      nodes.all().stream()
+          .filter(node -> node.isUp() && !node.home().node().byzantine())
+          .forEach(node -> crew.services().serveArchive(node.home()));
+    }
     if (!run.scenario().isLife() && finishLine.isReached()) {
       end = Optional.of(EndCause.FINISHED);
     } else if (now - waitedMillis >= run.scenario().end().atMost().toMillis()) {

@@ -8,8 +8,10 @@ import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.crypto.Ed25519;
 
 /**
@@ -29,6 +31,11 @@ public final class CryptoCalls {
   @Replaces(Ed25519.class)
   public static boolean isValid(PublicKey key) {
     return once(key, () -> Ed25519.isValid(key));
+  }
+
+  @Replaces(GenesisHeader.class)
+  public static Hash hash(GenesisHeader self) {
+    return once(self, self::hash);
   }
 
   @Replaces(SecretKeyFactory.class)

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.alphadelta.store.disk.Volumes;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.DBFactory;
@@ -103,6 +104,12 @@ public final class FileCalls {
   @Replaces(Files.class)
   public static Stream<Path> list(Path directory) throws IOException {
     return Files.list(directory).sorted();
+  }
+
+  /** Each node asks 20 times a second, and would look for the directory first. */
+  @Replaces(Volumes.class)
+  public static long freeBytes(Path path) {
+    return DISK_BYTES;
   }
 
   @Replaces(File.class)
