@@ -125,7 +125,7 @@ final class OperationDefences {
           row(
               "ORIGIN_STARTS_A_CHAIN_ONCE",
               "store.signing.SigningOriginTest#aNewKeyStartsEachChainOnce",
-              edit("store.signing.SigningOrigin", "!lines.contains(started(chain))", "true")),
+              edit("store.signing.SigningOrigin", "|| lines.contains(started(chain))", "")),
           row(
               "ORIGIN_IS_NOT_BORROWED",
               "cli.node.SignerRecoverTest#aKeyFromElsewhereCannotBorrowTheOriginOfANewOne",
@@ -134,6 +134,22 @@ final class OperationDefences {
               "ORIGIN_AFTER_RECOVERY",
               "store.signing.SigningOriginTest#aRecoveredKeyStartsOnlyLaterGenerations",
               edit("store.signing.SigningOrigin", "line.startsWith(RECOVERED)", "false")),
+          row(
+              "RECOVERY_BARS_EARLIER_UPGRADES",
+              "store.signing.SigningOriginTest#anUpgradeFromBeforeARecoveryStaysBarredUntilItHasItsOwn",
+              edit("store.signing.SigningOrigin", "activated >= sinceMillis", "true")),
+          row(
+              "RECOVERY_BELIEVES_NO_SILENCE",
+              "cli.node.SignerRecoverTest#aStalledChainGetsNoMarginAndNeedsTheOperatorsConsent",
+              edit("cli.node.CertifiedHeights", "return precedesUpgrade", "return true")),
+          row(
+              "RECOVERY_BELIEVES_NO_STAYER",
+              "cli.node.CertifiedHeightsTest#onlyANewBlockBelowTheSplitOpensLaterChains",
+              edit("cli.node.CertifiedHeights", "&& !hasSplit", "")),
+          row(
+              "RECOVERY_ALLOWS_FOR_BLOCKS_DATED_AHEAD",
+              "cli.node.CertifiedHeightsTest#onlyANewBlockBelowTheSplitOpensLaterChains",
+              edit("cli.node.CertifiedHeights", ">= newFromMillis", ">= beganMillis")),
           row(
               "RECOVERY_FOLLOWS_THE_COMMITTEE",
               "cli.node.SignerRecoverTest#aStalledChainGetsNoMarginAndNeedsTheOperatorsConsent",
@@ -179,7 +195,10 @@ final class OperationDefences {
           row(
               "RECOVERY_BARS_OTHER_CHAINS",
               "store.signing.SigningOriginTest#recoveryBarsEarlierChainsAndLowersNothing",
-              edit("store.signing.SigningOrigin", "all.putIfAbsent(chain, FOR_EVER)", "{}")),
+              edit(
+                  "store.signing.SigningOrigin",
+                  "all.putIfAbsent(chain, Recovery.FOR_EVER)",
+                  "{}")),
           row(
               "NO_VOTE_BELOW_THE_WATERMARK",
               "actor.governance.GovernorTest#aRestoredJournalSendsNoVoteBelowTheWatermark",

@@ -54,7 +54,7 @@ final class WalletDefences {
               edit("cli.client.RemoteProofs", "entry.checkCurrent(client)", "entry.check(client)")),
           row(
               "CLIENT_ASKS_AGAIN",
-              "cli.node.CertifiedHeightsTest",
+              "cli.node.CertifiedHeightsTest#theHeightOfDepartedKeysIsDroppedAlthoughTheyAnswerFirst",
               edit("cli.client.LightClient", "trust.known().equals(before)", "true")),
           row(
               "WALLET_MAX_AGE",

@@ -1,15 +1,13 @@
 package org.alphadelta.cluster;
 
 import java.sql.SQLException;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.Recovery;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
@@ -37,10 +35,10 @@ public record PausedDatabase(Database database, SeatPoll seen) {
    *
    * @param scratch a directory for copies of the database's files
    */
-  public void resume(SigningOrigin scratch, Map<ChainId, Position> watermarks) {
+  public void resume(SigningOrigin scratch, Recovery recovery) {
     try (HeldSeat seat = database.take(scratch.validator(), seen)) {
       new SharedHome(scratch.disk(), scratch.home(), new PostgresStore(seat))
-          .recover(scratch.validator(), watermarks);
+          .recover(scratch.validator(), recovery);
       database.complete(seat.seat());
     } catch (SQLException e) {
       throw database.failure(e);

@@ -36,6 +36,7 @@ import org.alphadelta.store.genesis.GenesisRebuild;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.Recovery;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
@@ -369,8 +370,8 @@ public final class SharedHome {
   }
 
   /** Applies {@link SigningOrigin#recover} to the database. Signing stays paused. */
-  public void recover(ValidatorId validator, Map<ChainId, Position> watermarks) {
+  public void recover(ValidatorId validator, Recovery recovery) {
     uploadLost();
-    new SigningOrigin(disk, home, validator).recover(watermarks);
+    new SigningOrigin(disk, home, validator).recover(recovery);
   }
 }

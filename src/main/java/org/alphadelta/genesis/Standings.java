@@ -64,13 +64,25 @@ public record Standings(
       // durably barred from signing there before it signs on the target chains.
       boolean swaps =
           holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
-      if (!swaps && follows(upgrade.stayers(), upgrade.terms().targetNetwork())) {
+      if (isRecoveredBeyond(upgrades.subList(i, upgrades.size()), works)
+          || (!swaps && follows(upgrade.stayers(), upgrade.terms().targetNetwork()))) {
         joined = i + 1;
       } else if (!hasSwapped(upgrade, works)) {
         break;
       }
     }
     return proven.first(joined);
+  }
+
+  /**
+   * An operator who recovers a stayer into an empty home chooses its chains by naming their nodes.
+   */
+  private boolean isRecoveredBeyond(List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
+    UpgradeCertificate first = rest.getFirst();
+    return stays(first.stayers())
+        && rule.runs().test(first.terms().targetNetwork())
+        && !works.test(UpgradeCertificates.source(first))
+        && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);
   }
 
   /** A recovery can give a stayer a signing state for chains to which it has never moved. */

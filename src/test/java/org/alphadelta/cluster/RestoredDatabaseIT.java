@@ -31,6 +31,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.Recovery;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,23 +156,26 @@ class RestoredDatabaseIT extends OnPostgres {
   void forbidsHeightsThatMayHaveBeenSigned() throws Exception {
     FileSignState signer = one.firstSigns(one.take());
     sign(signer, 1);
-    one.beside(one.take()).recover(Machine.VALIDATOR, Map.of(Machine.CHAIN, SEVEN));
+    one.beside(one.take())
+        .recover(Machine.VALIDATOR, Recovery.beforeAnyUpgrade(Map.of(Machine.CHAIN, SEVEN)));
     assertThat(one.watermark().height()).isEqualTo(7);
     one.beside(one.take())
         .recover(
             Machine.VALIDATOR,
-            Map.of(
-                Pairs.pair(1, Actors.committee(4, 0), 1000, Optional.empty())
-                    .id()
-                    .chain(ChainKind.ALPHA),
-                SEVEN));
+            Recovery.beforeAnyUpgrade(
+                Map.of(
+                    Pairs.pair(1, Actors.committee(4, 0), 1000, Optional.empty())
+                        .id()
+                        .chain(ChainKind.ALPHA),
+                    SEVEN)));
     assertThat(one.watermark().height()).isEqualTo(Long.MAX_VALUE - 1);
   }
 
   /** The holder may have signed on that chain after an upgrade that the database has lost. */
   @Test
   void forbidsSigningOnAChainThatTheDatabaseDoesNotKnow() throws Exception {
-    one.beside(one.take()).recover(Machine.VALIDATOR, Map.of(Machine.CHAIN, SEVEN));
+    one.beside(one.take())
+        .recover(Machine.VALIDATOR, Recovery.beforeAnyUpgrade(Map.of(Machine.CHAIN, SEVEN)));
     assertThat(two.watermark().height()).isEqualTo(7);
   }
 
@@ -211,9 +215,10 @@ class RestoredDatabaseIT extends OnPostgres {
     one.beside(one.take())
         .recover(
             new ValidatorId(governor),
-            Map.of(
-                followed.id().chain(ChainKind.ALPHA), SEVEN,
-                followed.id().chain(ChainKind.DELTA), SEVEN));
+            Recovery.beforeAnyUpgrade(
+                Map.of(
+                    followed.id().chain(ChainKind.ALPHA), SEVEN,
+                    followed.id().chain(ChainKind.DELTA), SEVEN)));
     one.shares(one.take()).putFollowedAside(new ValidatorId(governor));
     assertThat(one.home().pair(followed.id())).doesNotExist();
   }

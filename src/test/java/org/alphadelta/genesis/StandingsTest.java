@@ -44,6 +44,7 @@ class StandingsTest {
           whoever is told to stay stays                 | false | true  | 0 | none | 0
           no build goes to a network that it cannot run | true  | false | 0 | none | 1
           a No voter keeps its chain                    | true  | true  | 4 | none | 0
+          a No voter that is recovered on g1 goes on    | true  | false | 4 | 1    | 1
           a Yes voter with an empty home joins          | true  | true  | 1 | none | 2
           a Yes voter that signed leaves by its upgrade | true  | true  | 1 | 0    | 0
           also where it is a member since that upgrade  | true  | true  | 5 | 1    | 1

@@ -56,7 +56,8 @@ public record Obstacle(
     OTHER_BUILD(8, "other-build"),
     HEAP_TOO_SMALL(9, "heap-too-small"),
     CLOCK_WRONG(10, "clock-wrong"),
-    SIGNER_AWAITED(11, "signer-awaited");
+    SIGNER_AWAITED(11, "signer-awaited"),
+    RECOVERY_NEEDED(12, "recovery-needed");
 
     /** Encodes this enum as a field of a {@code Codec}. */
     public static final FieldType<Kind> TYPE = Numbered.type("obstacle", Kind.class);
@@ -146,6 +147,17 @@ public record Obstacle(
     return of(Kind.SIGNER_AWAITED, "attestation", reason.replaceFirst("\\.$", ""), "");
   }
 
+  /**
+   * Creates the obstacle for new chains on which the validator may have signed before a recovery.
+   */
+  static Obstacle barred(GenesisPairId target) {
+    return of(
+        Kind.RECOVERY_NEEDED,
+        "signing state",
+        "no record of what this validator has signed on " + target,
+        "'adn signer recover' with a node of those chains, while this node is stopped");
+  }
+
   static Obstacle disk(DiskFailure failure) {
     return of(
         Kind.DISK_FAILED,
@@ -189,7 +201,8 @@ public record Obstacle(
           OTHER_BUILD,
           HEAP_TOO_SMALL,
           CLOCK_WRONG,
-          SIGNER_AWAITED ->
+          SIGNER_AWAITED,
+          RECOVERY_NEEDED ->
           Optional.empty();
     };
   }

@@ -64,16 +64,21 @@ record SigningFiles(NodeEnvironment environment) {
     return environment.keys().map(ValidatorKeys::identity);
   }
 
-  void makeSignStates(Upgrade upgrade, ValidatorId validator) {
+  /** Returns a reason to block the upgrade if the last recovery has barred the new chains. */
+  Optional<Obstacle> makeSignStates(Upgrade upgrade, ValidatorId validator) {
     if (new ChainDirectory(environment.disk(), environment.home(), upgrade.target()).exists()) {
       requireSignStates(upgrade, validator);
     }
     var origin = new SigningOrigin(environment.disk(), environment.home(), validator);
     if (!origin.startNode(upgrade.target(), environment.keys().orElseThrow().areRemote())) {
+      if (origin.sinceMillis() > 0) {
+        return Optional.of(Obstacle.barred(upgrade.target()));
+      }
       throw new StoreDamage(environment.home().signingOrigin(), 0, origin.advice());
     }
     // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());
+    return Optional.empty();
   }
 
   void requireSignStates(Upgrade upgrade, ValidatorId validator) {

@@ -365,7 +365,11 @@ public final class SwapFiles {
     }
     // Keys outside the target committee need signing states too, or the next start would mistake
     // the disk for an older copy.
-    signing.identity().ifPresent(key -> signing.makeSignStates(upgrade, key));
+    Optional<Obstacle> barred =
+        signing.identity().flatMap(key -> signing.makeSignStates(upgrade, key));
+    if (barred.isPresent()) {
+      return barred;
+    }
     directory(upgrade.target()).ensure(pair);
     environment.disk().syncDirectory(environment.home().pair(upgrade.target()));
     if (upgrade.isHandover()) {

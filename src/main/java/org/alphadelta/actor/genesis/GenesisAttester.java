@@ -71,11 +71,7 @@ final class GenesisAttester {
     try {
       return !isLost && origin.startNode(id, keys.areRemote())
           ? Optional.empty()
-          : Optional.of(
-              "the signing state is missing for "
-                  + id
-                  + ", as on a restored disk. "
-                  + origin.advice());
+          : Optional.of(origin.advice(id));
     } catch (DiskFailure failure) {
       return Optional.of("the signing state cannot be written: " + failure.getMessage());
     }

@@ -30,6 +30,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
@@ -90,6 +91,15 @@ public final class LightClient {
    */
   public List<UpgradeCertificate> upgrades() {
     return trust.line().until(pair.id()).map(Succession::certificates).orElse(List.of());
+  }
+
+  /**
+   * Returns the verified certificate of the upgrade that has split {@link #pair}, if one was shown.
+   */
+  public Optional<UpgradeCertificate> upgradedBy() {
+    return trust.line().certificates().stream()
+        .filter(certificate -> UpgradeCertificates.source(certificate).equals(pair.id()))
+        .findFirst();
   }
 
   /** Returns a client for a later pair, or empty unless the shown certificates lead to it. */

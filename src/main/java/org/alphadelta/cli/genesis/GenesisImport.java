@@ -258,7 +258,7 @@ final class GenesisImport extends ContextCommand {
     }
     HomeFiles.origin(config).ifPresent(SigningOrigin::require);
     if (!origin.startNode(pair, config.hasRemoteSigner())) {
-      throw new OperatorError(ExitCode.SAFETY_STOP, origin.advice());
+      throw new OperatorError(ExitCode.SAFETY_STOP, origin.advice(pair));
     }
     return true;
   }

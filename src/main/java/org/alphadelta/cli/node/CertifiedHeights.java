@@ -1,15 +1,18 @@
 package org.alphadelta.cli.node;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +26,7 @@ import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -38,9 +42,11 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.store.signing.Recovery;
 
 /**
  * Asks untrusted nodes how far the chains are, and verifies each answer from the pin file. A node
@@ -50,10 +56,17 @@ import org.alphadelta.ledger.tree.StateKey;
 final class CertifiedHeights {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+  /** A certificate holds only a quorum, so one block does not show that the key is out of use. */
+  private static final int WATCHED_BLOCKS = 12;
+
+  /** A chain that needs the key is watched for this many of its block intervals, at least. */
+  private static final int WATCHED_INTERVALS = 3;
+
   private final List<NodeHttpClient> nodes = new ArrayList<>();
   private final Map<ChainKind, ChainTip> tips = new EnumMap<>(ChainKind.class);
   private final Map<NodeHttpClient, RemoteProofs> proofs = new HashMap<>();
   private final long beganMillis = System.currentTimeMillis();
+  private final long newFromMillis = newBlocksFromMillis();
   private final Shell shell;
 
   /** Shared by all nodes, so that one honest node exposes the keys that have left. */
@@ -63,66 +76,104 @@ final class CertifiedHeights {
   private final List<PublicKey> keys;
 
   private boolean isMember;
+
+  /** Whether a node has shown a block at or above the split of its chain. */
+  private boolean hasSplit;
+
   private Optional<UnclosedSource> unclosed = Optional.empty();
 
   private final Set<Hash> newBlocks = new HashSet<>();
 
   /**
-   * Fetches the genesis from each node and verifies it against the pin file. A node that fails,
-   * here or later, is skipped with a note. The error of the last remaining node ends the command.
+   * Fetches the genesis from each node, verifies it against the pin file, and chooses the pair to
+   * recover. A node that fails, here or later, is skipped with a note. The error of the last
+   * remaining node ends the command.
+   *
+   * @param stored the certificates that the owner of the signing state has kept
    */
-  CertifiedHeights(List<NodeHttpClient> named, Path pins, List<PublicKey> keys, Shell shell)
+  CertifiedHeights(
+      List<NodeHttpClient> named,
+      Path pins,
+      List<PublicKey> keys,
+      List<UpgradeCertificate> stored,
+      Shell shell)
       throws ConfigException {
     this.shell = shell;
     this.keys = keys;
-    List<LightClient> clients = new ArrayList<>();
-    List<UpgradeCertificate> upgrades = new ArrayList<>();
+    Map<NodeHttpClient, LightClient> clients = new LinkedHashMap<>();
+    List<UpgradeCertificate> upgrades = new ArrayList<>(stored);
     nodes.addAll(named);
     for (NodeHttpClient node : named) {
       try {
-        List<UpgradeCertificate> shown = RemoteGenesis.upgrades(node);
-        upgrades.addAll(shown);
-        LightClient verified = RemoteGenesis.certified(node, pins);
-        requireOwnSide(node, verified.pair().id(), shown);
-        clients.add(verified);
+        upgrades.addAll(RemoteGenesis.upgrades(node));
+        clients.put(node, RemoteGenesis.certified(node, pins));
       } catch (OperatorError failure) {
         skip(node, failure);
       }
     }
-    if (clients.stream().map(one -> one.pair().id()).distinct().count() > 1) {
-      throw OperatorError.no(
-          "The nodes run different generations. Name only nodes of this validator's chains.");
-    }
-    client = clients.getFirst();
-    client.show(upgrades);
-  }
-
-  /** The certificates need not be verified here, because a node can only rule itself out. */
-  private void requireOwnSide(
-      NodeHttpClient node, GenesisPairId pair, List<UpgradeCertificate> shown) {
-    for (UpgradeCertificate upgrade : shown) {
-      GenesisPairId source = UpgradeCertificates.source(upgrade);
-      boolean stays = keys.stream().anyMatch(upgrade.stayers()::contains);
-      if (source.equals(pair) && !stays) {
-        throw upgraded(node, pair);
-      }
-      if (pair.isLaterThan(source) && stays) {
-        throw OperatorError.no(
-            lenientFormat(
-                "%s runs %s, but this validator has stayed on %s. Name a node of those chains.",
-                node, pair, source));
-      }
-    }
+    clients.forEach(
+        (node, one) -> {
+          one.show(upgrades);
+          if (one.upgradedBy().filter(upgrade -> !isIn(upgrade.stayers())).isPresent()) {
+            skip(node, upgraded(node, one.pair().id()));
+          }
+        });
+    client = choose(nodes.stream().map(node -> requireNonNull(clients.get(node))).toList());
+    clients.forEach(
+        (node, one) -> {
+          if (nodes.contains(node) && !one.pair().id().equals(pair().id())) {
+            skip(node, OperatorError.no("It runs the earlier chains " + one.pair().id() + "."));
+          }
+        });
   }
 
   /**
-   * The validator would repeat the upgrade, and then sign the new chains from their first height.
+   * A validator that is a member of old and new chains has a choice, and the newest nodes make it.
    */
+  private LightClient choose(List<LightClient> clients) {
+    LightClient newest =
+        Collections.max(
+            clients, Comparator.comparing(one -> one.pair().id(), GenesisPairId.BY_SUCCESSION));
+    if (!isIn(newest.pair().committee())
+        && clients.stream().anyMatch(one -> !one.pair().id().equals(newest.pair().id()))) {
+      throw OperatorError.no(
+          "The nodes run different generations. Name only nodes of this validator's chains.");
+    }
+    return newest;
+  }
+
+  private boolean isIn(Committee committee) {
+    return keys.stream().anyMatch(committee::contains)
+        || committee.key(new ValidatorId(keys.getFirst())).isPresent();
+  }
+
   private static OperatorError upgraded(NodeHttpClient node, GenesisPairId pair) {
     return OperatorError.no(
         lenientFormat(
             "%s runs %s, which has been upgraded and continues without this validator. Name a node of the new chains.",
             node, pair));
+  }
+
+  /**
+   * Returns the earliest time, in milliseconds since the Unix epoch, of a block that was surely
+   * made after now. A dishonest proposer can date its block ahead.
+   */
+  static long newBlocksFromMillis() {
+    return System.currentTimeMillis() + BlockExecutor.MAX_DRIFT_MILLIS;
+  }
+
+  /**
+   * Returns what {@link #watch} has proven, with the chosen watermarks. New blocks above a split
+   * say nothing about the new chains, and neither do Delta's, which closes later than Alpha.
+   */
+  Recovery recovery(Map<ChainId, Position> watermarks) {
+    boolean precedesUpgrade =
+        requireNonNull(tips.get(ChainKind.ALPHA)).advancesWithoutKey()
+            && !hasSplit
+            && client.upgradedBy().isEmpty();
+    return precedesUpgrade
+        ? Recovery.beforeAnyUpgrade(watermarks)
+        : new Recovery(watermarks, newFromMillis);
   }
 
   GenesisPair pair() {
@@ -131,6 +182,13 @@ final class CertifiedHeights {
 
   List<UpgradeCertificate> upgrades() {
     return client.upgrades();
+  }
+
+  /**
+   * Returns whether the validator was left on the source chains of one of the {@link #upgrades}.
+   */
+  boolean hasStayed() {
+    return upgrades().stream().map(UpgradeCertificate::stayers).anyMatch(this::isIn);
   }
 
   /** Returns whether a chain is one of {@link #pair}, or of an earlier generation. */
@@ -146,22 +204,25 @@ final class CertifiedHeights {
   }
 
   /**
-   * Polls the nodes until each chain has made a block without the key, or is known to need it, or
-   * until {@code patience} has passed.
+   * Polls the nodes until each chain has made enough blocks without the key, or until {@code
+   * patience} has passed. A chain that needs the key is watched too, because it makes blocks only
+   * if another process has that key.
    *
-   * @param blocks how many new blocks to inspect if there is time. A certificate holds only a
-   *     quorum, so one block does not show that the key is out of use.
    * @throws OperatorError with exit code 10 if a new block carries the key's signature
    */
-  List<ChainTip> watch(Duration patience, int blocks) throws InterruptedException {
+  List<ChainTip> watch(Duration patience) throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.millis() + patience.toMillis();
+    long interval = pair().alpha().parameters().chain().blockIntervalMillis();
+    long earliest =
+        clock.millis() + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * interval);
     while (true) {
       pollAll();
-      boolean seenEnough = newBlocks.size() >= blocks;
-      if (tips.values().stream()
-              .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey())
-          || clock.millis() >= end) {
+      boolean seenEnough = newBlocks.size() >= WATCHED_BLOCKS;
+      boolean isSettled =
+          tips.values().stream()
+              .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey());
+      if (clock.millis() >= (isSettled ? Math.min(earliest, end) : end)) {
         unclosed = askSource();
         return Stream.concat(
                 tips.values().stream(), unclosed.stream().flatMap(source -> source.tips().stream()))
@@ -200,7 +261,7 @@ final class CertifiedHeights {
 
   /** Returns whether a key is a founder, or was a member during {@link #watch}. */
   boolean knowsValidator() {
-    return isMember || keys.stream().anyMatch(pair().committee()::contains);
+    return isMember || isIn(pair().committee());
   }
 
   /**
@@ -272,8 +333,11 @@ final class CertifiedHeights {
       throw OperatorError.no(
           "This validator now signs with the key "
               + lacking.get().hex()
-              + ". Restore that key first.");
+              + ". Restore that key first. If another operator has replaced you, run this node without a validator key.");
     }
+    boolean splits =
+        latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent();
+    hasSplit |= splits;
     if (latest.split().isPresent() && !next.contains(key)) {
       throw upgraded(node, pair().id());
     }
@@ -281,7 +345,7 @@ final class CertifiedHeights {
         latest.trust().chain(),
         latest.height(),
         ChainTip.isNeeded(key, next),
-        made.isPresent(),
+        made.filter(header -> header.timeMillis() >= newFromMillis).isPresent(),
         asked.lastChange(latest));
   }
 

@@ -2,6 +2,7 @@ package org.alphadelta.cli.node;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -110,6 +111,12 @@ public final class SignerCommand extends CommandGroup {
     private void noteIfUnknown(SigningOrigin origin) {
       if (!origin.isKnown()) {
         shell().say("note: " + origin.advice());
+      } else if (origin.sinceMillis() > 0) {
+        shell()
+            .say(
+                "note: the chains of an upgrade that activated before "
+                    + Instant.ofEpochMilli(origin.sinceMillis())
+                    + " are barred, unless they are listed below. To sign there, run 'adn signer recover' with one of their nodes.");
       }
     }
 

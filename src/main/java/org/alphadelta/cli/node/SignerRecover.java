@@ -32,6 +32,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.Recovery;
 import org.alphadelta.store.signing.SigningHold;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,9 +52,6 @@ import picocli.CommandLine.Option;
       "  adn signer recover --home signer1 --node http://10.0.0.2:4180 --pins pins.json"
     })
 final class SignerRecover extends ContextCommand {
-  /** The previous owner may still be running, so look for its signatures in this many blocks. */
-  private static final int WATCHED_BLOCKS = 12;
-
   @Mixin private final HomeOption home = new HomeOption();
 
   @Option(
@@ -73,13 +71,14 @@ final class SignerRecover extends ContextCommand {
       names = "--wait",
       paramLabel = "TIME",
       converter = TimeInput.InSeconds.class,
-      description = "How long to wait for new blocks (default: 30s).")
+      description =
+          "How long to watch the chains at most. Blocks of the first 10s do not count as new (default: 30s).")
   private int waitSeconds = 30;
 
   @Option(
       names = ChainTip.ACCEPT,
       description =
-          "Continue although no position is provably safe. Without --node, continue where the validator's own records end. --yes does not imply this.")
+          "Continue although no position is provably safe. This covers only the chains that the warning names. Without --node, continue where the validator's own records end. --yes does not imply this.")
   private boolean acceptsRisk;
 
   @Option(
@@ -153,10 +152,19 @@ final class SignerRecover extends ContextCommand {
       throw OperatorError.usage(
           "Add --node with the URL of a current node, which supplies the certified heights.");
     }
-    confirmation.require(
-        shell(),
-        "The validator will continue where its records end. If it has signed since, it will sign those heights twice, which can fork the chain.");
-    owner.store(ends);
+    ends.forEach(
+        (chain, end) ->
+            shell()
+                .say(
+                    lenientFormat(
+                        "The validator will continue on %s after %s.",
+                        chain, SigningReport.position(end))));
+    var recovery = new Recovery(ends, CertifiedHeights.newBlocksFromMillis());
+    confirm(
+        owner,
+        recovery,
+        "That is where its records end. If it has signed since, it will sign those heights twice, which can fork the chain.");
+    owner.store(recovery);
   }
 
   private void askChains(StateOwner owner) throws ConfigException, InterruptedException {
@@ -166,11 +174,13 @@ final class SignerRecover extends ContextCommand {
     progress().busy("Watching the chains");
     var heights =
         new CertifiedHeights(
-            nodes.stream().map(NodeHttpClient::at).toList(), pinFile, owner.keys(), shell());
+            nodes.stream().map(NodeHttpClient::at).toList(),
+            pinFile,
+            owner.keys(),
+            owner.certificates(),
+            shell());
     requireOwnChains(owner, heights);
-    List<ChainTip> tips =
-        heights.watch(
-            Duration.ofSeconds(waitSeconds), owner.origin().isKnown() ? 1 : WATCHED_BLOCKS);
+    List<ChainTip> tips = heights.watch(Duration.ofSeconds(waitSeconds));
     progress().erase();
     if (!heights.knowsValidator() && owner.states().isEmpty()) {
       requireOwnKeys(owner, heights.pair().id());
@@ -180,12 +190,19 @@ final class SignerRecover extends ContextCommand {
       watermarks.put(tip.chain(), tip.watermark(acceptsRisk));
       requireReachable(owner, tip);
     }
-    confirm(tips);
+    Recovery recovery = heights.recovery(watermarks);
+    tips.forEach(this::announce);
+    confirm(owner, recovery, "This cannot be undone.");
     owner.follow(heights, tips);
-    owner.store(watermarks);
+    owner.store(recovery);
+    if (heights.hasStayed()) {
+      shell()
+          .say(
+              "note: this validator did not vote Yes for an upgrade that led to these chains. If its node starts on the old chains, run 'adn upgrade follow'.");
+    }
   }
 
-  /** Recovery bars every other chain for ever, so the nodes' chains must continue the owner's. */
+  /** Recovery bars every other chain, so the nodes' chains must continue the owner's. */
   private static void requireOwnChains(StateOwner owner, CertifiedHeights heights) {
     Optional<ChainId> other = owner.usedChains().filter(own -> !heights.continues(own)).findFirst();
     if (other.isPresent()) {
@@ -220,19 +237,40 @@ final class SignerRecover extends ContextCommand {
     }
   }
 
-  private void confirm(List<ChainTip> tips) {
-    for (ChainTip tip : tips) {
+  private void announce(ChainTip tip) {
+    Position watermark = tip.watermark(acceptsRisk);
+    if (watermark.equals(Recovery.FOR_EVER)) {
+      sayLeft(tip.chain());
+      return;
+    }
+    shell()
+        .say(
+            lenientFormat(
+                "The validator will refuse to sign on %s up to %s.%s",
+                tip.chain(),
+                SigningReport.position(watermark),
+                tip.hasSafePosition()
+                    ? ""
+                    : " It may sign twice above that. Compare the height with other operators, because nothing proves that these nodes are current."));
+  }
+
+  private void sayLeft(ChainId chain) {
+    shell().say("The validator will never sign on " + chain + " again.");
+  }
+
+  /** Says what becomes of the chains that the recovery does not cover, and asks the operator. */
+  private void confirm(StateOwner owner, Recovery recovery, String warning) {
+    owner.states().stream()
+        .map(SignRecord::chain)
+        .filter(chain -> !chain.isLaterThan(recovery.newest()))
+        .filter(chain -> !recovery.watermarks().containsKey(chain))
+        .forEach(this::sayLeft);
+    if (!recovery.precedesAnyUpgrade()) {
       shell()
           .say(
-              lenientFormat(
-                  "The validator will refuse to sign on %s up to %s.%s",
-                  tip.chain(),
-                  SigningReport.position(tip.watermark(acceptsRisk)),
-                  tip.hasSafePosition()
-                      ? ""
-                      : " It may sign twice above that. Compare the height with other operators, because nothing proves that these nodes are current."));
+              "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. An upgrade that activates from now on counts as new, even if a fork repeats it.");
     }
-    confirmation.require(shell(), "This cannot be undone.");
+    confirmation.require(shell(), warning);
   }
 
   private int report(List<SignRecord> states, String outcome) {

@@ -25,6 +25,8 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.chain.ChainPointer;
@@ -39,6 +41,7 @@ import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.signing.FollowedCommittee;
+import org.alphadelta.store.signing.Recovery;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
 
@@ -56,14 +59,19 @@ sealed interface StateOwner extends Closeable {
   default void follow(CertifiedHeights heights, List<ChainTip> tips) {}
 
   /** Raises the watermarks as {@link SigningOrigin#recover} does, and lets the owner sign again. */
-  default void store(Map<ChainId, Position> watermarks) {
-    origin().recover(watermarks);
+  default void store(Recovery recovery) {
+    origin().recover(recovery);
   }
 
   default List<SignRecord> states() {
     return SignStates.of(origin().home()).values().stream()
         .filter(state -> state.validator().equals(origin().validator()))
         .toList();
+  }
+
+  /** Returns the upgrade certificates that the owner has stored. */
+  default List<UpgradeCertificate> certificates() {
+    return new CertificateStore(origin().disk(), origin().home()).all();
   }
 
   /** Returns the chains that the validator has run or signed on. */
@@ -76,9 +84,21 @@ sealed interface StateOwner extends Closeable {
             .map(SignRecord::chain));
   }
 
-  /** Returns where each chain's signing state ends or, if that is lost, its stored blocks. */
+  /**
+   * Returns where each chain's signing state ends or, if that is lost, its stored blocks. The new
+   * chains of an upgrade that the validator has voted for may have neither yet.
+   */
   default Map<ChainId, Position> recordedEnds() {
     Map<ChainId, Position> ends = new LinkedHashMap<>();
+    for (UpgradeCertificate upgrade : certificates()) {
+      if (keys().stream().noneMatch(upgrade.stayers()::contains)) {
+        for (ChainKind kind : ChainKind.values()) {
+          ends.put(
+              UpgradeCertificates.successor(upgrade.terms()).chain(kind),
+              new Position(1, 0, SigningStep.NONE));
+        }
+      }
+    }
     for (GenesisSummary known : GenesisFiles.read(origin().disk(), origin().home()).pairs()) {
       for (ChainKind kind : ChainKind.values()) {
         long stored = StoredBlocks.height(origin().home().blocks(known.pair(), kind));
@@ -160,8 +180,8 @@ sealed interface StateOwner extends Closeable {
       PausedDatabase database, SigningOrigin origin, List<PublicKey> keys, ScratchFolder scratch)
       implements StateOwner {
     @Override
-    public void store(Map<ChainId, Position> watermarks) {
-      database.resume(origin, watermarks);
+    public void store(Recovery recovery) {
+      database.resume(origin, recovery);
     }
 
     @Override
@@ -186,8 +206,8 @@ sealed interface StateOwner extends Closeable {
 
     /** A home that signs on its own account no longer awaits a move. */
     @Override
-    public void store(Map<ChainId, Position> watermarks) {
-      origin.recover(watermarks);
+    public void store(Recovery recovery) {
+      origin.recover(recovery);
       SigningHold.of(origin.home()).ticket().clear();
     }
 

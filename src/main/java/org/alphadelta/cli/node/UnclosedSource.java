@@ -40,15 +40,11 @@ record UnclosedSource(GenesisPair pair, List<ChainTip> tips) {
                     .map(delta -> new UnclosedSource(pair, List.of(alpha(upgrade), delta))));
   }
 
-  /** The validator has left Alpha, so any watermark above the activation is safe there. */
+  /** A validator that stayed at first may have signed any number of blocks after the split. */
   private static ChainTip alpha(UpgradeCertificate upgrade) {
-    return new ChainTip(
+    return ChainTip.left(
         upgrade.source().chain(),
-        upgrade.activation().height(),
-        false,
-        true,
-        Optional.of(
-            new CommitteeChange(upgrade.activation(), upgrade.commit(), upgrade.stayers())));
+        new CommitteeChange(upgrade.activation(), upgrade.commit(), upgrade.stayers()));
   }
 
   private static Optional<ChainTip> delta(RemoteProofs source, List<PublicKey> keys) {

@@ -99,8 +99,9 @@ public final class SignerApprove extends ContextCommand {
             : certificate
                 .map(Permission::certificate)
                 .orElseGet(() -> SignerApprovals.find(approvals, id.orElseThrow()));
-    if (permission.chains().isPresent()) {
-      ServedChains.requireStartable(home, permission.chains().get());
+    // The signer has checked this for its own requests, with the certificate that the node showed.
+    if (permission.chains().isPresent() && id.isEmpty()) {
+      ServedChains.requireStartable(home, permission.chains().get(), certificate.stream().toList());
     }
     ValidatorNames known = SignerNames.of(home);
     permission

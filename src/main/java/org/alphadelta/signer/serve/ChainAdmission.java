@@ -113,7 +113,7 @@ public final class ChainAdmission {
     Optional<Rejection> refusal = check(pair, chains.network(), chains.list());
     return refusal.isPresent() || chains.list().has(pair)
         ? refusal
-        : start(pair, Permission.genesis(pair));
+        : start(pair, List.of(), Permission.genesis(pair));
   }
 
   /** Returns empty if the certificate has taken effect, now or earlier. */
@@ -130,6 +130,8 @@ public final class ChainAdmission {
     }
     return start(
         target,
+        // Only the source's guard can tell that the certificate belongs to this validator's chains.
+        source.isPresent() ? List.of(certificate) : List.of(),
         approvedYes(certificate)
             .filter(yes -> source.isPresent())
             .orElseGet(() -> Permission.certificate(certificate)));
@@ -175,14 +177,16 @@ public final class ChainAdmission {
         .map(Approvals.Approved::permission);
   }
 
-  private Optional<Rejection> start(GenesisPairId pair, Permission permission) throws IOException {
-    if (!chains.canStart(pair)) {
+  private Optional<Rejection> start(
+      GenesisPairId pair, List<UpgradeCertificate> proof, Permission permission)
+      throws IOException {
+    if (!chains.canStart(pair, proof)) {
       return Optional.of(SignerRejections.mayHaveSigned(pair));
     }
     if (!approvals.use(permission.id())) {
       return Optional.of(requests.ask(permission));
     }
-    chains.start(pair);
+    chains.start(pair, proof);
     approvals.end(permission, SignerLog.Event.FULFILLED);
     return Optional.empty();
   }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -16,6 +15,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.store.signing.FileSignState;
@@ -45,7 +45,7 @@ public final class ServedChains implements AutoCloseable {
     this.suspension =
         origin.isKnown() ? Optional.empty() : Optional.of(SignerRejections.notRecovered());
     for (ChainId chain : home.chains().chains()) {
-      open(chain);
+      open(chain, List.of());
     }
   }
 
@@ -53,35 +53,37 @@ public final class ServedChains implements AutoCloseable {
    * Fails with exit code 10 if the validator may have signed on these chains, and the signer does
    * not know how far.
    */
-  public static void requireStartable(SignerHome home, GenesisPairId pair) {
-    if (!canStart(home.origin(), pair)) {
+  public static void requireStartable(
+      SignerHome home, GenesisPairId pair, List<UpgradeCertificate> verified) {
+    if (!canStart(home.origin(), pair, verified)) {
       throw new OperatorError(ExitCode.SAFETY_STOP, SignerRejections.mayHaveSigned(pair).message());
     }
   }
 
-  private static boolean canStart(SigningOrigin origin, GenesisPairId pair) {
-    return origin.isKnown()
-        && Stream.of(ChainKind.values()).map(pair::chain).allMatch(origin::allows);
+  private static boolean canStart(
+      SigningOrigin origin, GenesisPairId pair, List<UpgradeCertificate> verified) {
+    return origin.isKnown() && origin.allows(pair, verified);
   }
 
-  boolean canStart(GenesisPairId pair) {
-    return canStart(origin, pair);
+  boolean canStart(GenesisPairId pair, List<UpgradeCertificate> verified) {
+    return canStart(origin, pair, verified);
   }
 
   /** Creates the missing signing states of a pair for which {@link #canStart} holds. */
-  void start(GenesisPairId pair) throws IOException {
+  void start(GenesisPairId pair, List<UpgradeCertificate> verified) throws IOException {
     for (ChainKind kind : ChainKind.values()) {
-      open(pair.chain(kind));
+      open(pair.chain(kind), verified);
     }
   }
 
   /**
    * A state's file is named by the genesis hash alone, so no two chains may claim the same hash.
    */
-  private synchronized void open(ChainId chain) throws IOException {
+  private synchronized void open(ChainId chain, List<UpgradeCertificate> verified)
+      throws IOException {
     boolean isOpen =
         guards.keySet().stream().map(ChainId::genesis).anyMatch(chain.genesis()::equals);
-    if (!isOpen && origin.isKnown() && origin.start(chain)) {
+    if (!isOpen && origin.isKnown() && origin.start(chain, () -> verified)) {
       FileSignState state =
           new FileSignState(home.disk(), home.layout(), chain, origin.validator());
       FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);

@@ -87,7 +87,7 @@ final class SignerRejections {
         "signer-no-state",
         "This validator may have signed on "
             + pair
-            + ", and the signer does not know how far. Run 'adn signer recover' on the signer's host.");
+            + ", and the signer does not know how far. Run 'adn signer recover' on the signer's host, with a node of those chains.");
   }
 
   static Rejection needsCertificate(GenesisPairId pair) {

@@ -1,8 +1,10 @@
 package org.alphadelta.store.signing;
 
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Splitter;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -21,6 +23,8 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
@@ -28,6 +32,7 @@ import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.CertificateStore;
 
 /**
  * The file {@code signing/origin}, which says that this directory knows all that a validator has
@@ -39,7 +44,8 @@ import org.alphadelta.store.disk.StoreDamage;
  *
  * <ul>
  *   <li>{@code validator ID} comes first. The file counts for no other validator.
- *   <li>{@code recovered CHAIN}: only the chains of later generations are known to be unsigned.
+ *   <li>{@code recovered CHAIN TIME}: only chains of later generations can be unsigned, and only if
+ *       their upgrade activated at or after {@link Recovery#sinceMillis}. The others are barred.
  *   <li>{@code started HASH}: the chain with this genesis has had a signing state.
  *   <li>{@code suspended}: no node may start until the line is removed.
  * </ul>
@@ -50,33 +56,31 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   private static final String SUSPENDED = "suspended";
   private static final Object WRITING = new Object();
 
-  /** A position that no chain reaches. */
-  private static final Position FOR_EVER =
-      new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
-
   /** Records that the validator has never signed anything, anywhere. */
   public void declareNew() {
     write(List.of(firstLine()));
   }
 
   /**
-   * Raises the watermarks of these chains, and records that the validator has signed on no later
-   * generation. Nobody has said how far it got on its other chains, so it may never sign there
-   * again. A stub that a remote signer has left counts as a lost state.
+   * Raises the watermarks of a recovery. Nobody has said how far the validator got on its earlier
+   * chains, so it may never sign there again. Later chains are barred, even if they have a state,
+   * unless their upgrade came after the recovery. A stub that a remote signer has left counts as a
+   * lost state.
    */
-  public void recover(Map<ChainId, Position> watermarks) {
-    ChainId newest = Collections.max(watermarks.keySet(), ChainId.BY_SUCCESSION);
+  public void recover(Recovery recovery) {
+    ChainId newest = recovery.newest();
     Map<ChainId, SignRecord> states = states();
-    Map<ChainId, Position> all = new LinkedHashMap<>(watermarks);
+    Map<ChainId, Position> all = new LinkedHashMap<>(recovery.watermarks());
     states.keySet().stream()
         .filter(chain -> !chain.isLaterThan(newest))
-        .forEach(chain -> all.putIfAbsent(chain, FOR_EVER));
+        .forEach(chain -> all.putIfAbsent(chain, Recovery.FOR_EVER));
     all.forEach(
         (chain, to) -> raise(states.getOrDefault(chain, SignRecord.fresh(chain, validator)), to));
+    String recovered = RECOVERED + newest.canonical().hex() + " " + recovery.sinceMillis();
     write(
         Stream.concat(
-                Stream.of(firstLine(), RECOVERED + newest.canonical().hex()),
-                states.keySet().stream().map(SigningOrigin::started))
+                Stream.of(firstLine(), recovered),
+                all.keySet().stream().map(SigningOrigin::started))
             .toList());
   }
 
@@ -131,22 +135,79 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
         + " does not know what its validator has signed. Run 'adn signer recover' first; see docs/runbooks/lost-disk.md.";
   }
 
-  /** Returns what {@link #start} would return, and changes nothing. */
-  public boolean allows(ChainId chain) {
+  /** Returns one line for the operator of a directory that may not sign on a pair. */
+  public String advice(GenesisPairId pair) {
+    return lenientFormat(
+        "This validator may have signed on %s, and %s does not know how far. Stop the node, and run 'adn signer recover' with a node of those chains; see docs/runbooks/lost-disk.md.",
+        pair, home.home());
+  }
+
+  /** Returns whether {@link #start} would succeed on both chains, and changes nothing. */
+  public boolean allows(GenesisPairId pair, List<UpgradeCertificate> verified) {
+    return Stream.of(ChainKind.values()).allMatch(kind -> allows(pair.chain(kind), () -> verified));
+  }
+
+  private boolean allows(ChainId chain, Supplier<List<UpgradeCertificate>> verified) {
     List<String> lines = lines();
-    return !lines.isEmpty()
-        && (disk.exists(home.signState(chain, validator)) || isUnsigned(chain, lines));
+    boolean hasState = disk.exists(home.signState(chain, validator));
+    if (lines.isEmpty() || lines.contains(started(chain))) {
+      return hasState && !lines.isEmpty();
+    }
+    return recovered().stream()
+        .allMatch(last -> chain.isLaterThan(last.chain()) && last.precedes(chain, verified));
+  }
+
+  /**
+   * Returns {@link Recovery#sinceMillis} of the last recovery, or 0 if no later chains are barred.
+   */
+  public long sinceMillis() {
+    return recovered().map(Recovered::sinceMillis).orElse(0L);
+  }
+
+  private Optional<Recovered> recovered() {
+    return lines().stream()
+        .filter(line -> line.startsWith(RECOVERED))
+        .findFirst()
+        .map(Recovered::parse);
+  }
+
+  /** The line {@code recovered}. */
+  private record Recovered(ChainId chain, long sinceMillis) {
+    static Recovered parse(String line) {
+      List<String> words = Splitter.on(' ').splitToList(line);
+      return new Recovered(
+          ChainId.CODEC.decode(Bytes.ofHex(words.get(1))).orThrow(), Long.parseLong(words.get(2)));
+    }
+
+    /** Returns whether the recovery came before the upgrade that has created a later chain. */
+    boolean precedes(ChainId later, Supplier<List<UpgradeCertificate>> verified) {
+      return sinceMillis == 0
+          || verified.get().stream()
+              .filter(
+                  one ->
+                      UpgradeCertificates.successor(one.terms()).chain(later.kind()).equals(later))
+              .map(one -> one.activation().timeMillis())
+              .min(Long::compare)
+              .filter(activated -> activated >= sinceMillis)
+              .isPresent();
+    }
   }
 
   /**
    * Gives a chain an empty signing state, if it has none and the validator cannot have signed
-   * there. It can be repeated after a crash, and must have returned before the first signature.
+   * there. It can be repeated after a crash, and must have returned before the first signature. The
+   * directory's own certificates show when an upgrade activated.
    *
    * @return whether the chain now has a signing state that may be used
    */
   public boolean start(ChainId chain) {
+    return start(chain, new CertificateStore(disk, home)::all);
+  }
+
+  /** Like {@link #start(ChainId)}, with certificates that the caller has verified. */
+  public boolean start(ChainId chain, Supplier<List<UpgradeCertificate>> verified) {
     synchronized (WRITING) {
-      if (!allows(chain)) {
+      if (!allows(chain, verified)) {
         return false;
       }
       // The state comes first. In the other order, a crash would make a new chain look lost.
@@ -169,6 +230,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
    */
   public boolean startNode(GenesisPairId pair, boolean hasSigner) {
     if (!hasSigner) {
+      barIfLeft(pair);
       // An old copy of signing/ does not list the chains that the home has run since.
       return (hasStates(pair) || !new ChainDirectory(disk, home, pair).exists()) && start(pair);
     }
@@ -181,19 +243,28 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     return true;
   }
 
+  /**
+   * A restored node may have to pass through chains that its validator had left when it was
+   * recovered.
+   */
+  private void barIfLeft(GenesisPairId pair) {
+    for (ChainKind kind : ChainKind.values()) {
+      ChainId chain = pair.chain(kind);
+      synchronized (WRITING) {
+        if (recovered().filter(last -> last.chain().isLaterThan(chain)).isPresent()
+            && !lines().contains(started(chain))) {
+          raise(
+              states().getOrDefault(chain, SignRecord.fresh(chain, validator)), Recovery.FOR_EVER);
+          change(lines -> lines.add(started(chain)));
+        }
+      }
+    }
+  }
+
   /** Returns whether both chains of a pair have a signing state. */
   public boolean hasStates(GenesisPairId pair) {
     return Stream.of(ChainKind.values())
         .allMatch(kind -> disk.exists(home.signState(pair.chain(kind), validator)));
-  }
-
-  private static boolean isUnsigned(ChainId chain, List<String> lines) {
-
-    return !lines.contains(started(chain))
-        && lines.stream()
-            .filter(line -> line.startsWith(RECOVERED))
-            .map(line -> Bytes.ofHex(line.substring(RECOVERED.length())))
-            .allMatch(recovered -> chain.isLaterThan(ChainId.CODEC.decode(recovered).orThrow()));
   }
 
   /** Keeps a node from starting, as in the archive of a move. A running node is not affected. */

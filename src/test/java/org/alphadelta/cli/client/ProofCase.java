@@ -39,6 +39,7 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SignedHistory;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateKey;
 
@@ -57,7 +58,12 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
   private static final Pattern CODE = Pattern.compile(": ([a-z]+(-[a-z]+)+): ");
 
   /** The newest block of one chain of a node, and the changes that the node serves. */
-  public record Head(CertifiedBlock block, List<CommitteeChange> changes) {
+  public record Head(
+      CertifiedBlock block, List<CommitteeChange> changes, Optional<SplitProof> split) {
+    public Head(CertifiedBlock block, List<CommitteeChange> changes) {
+      this(block, changes, Optional.empty());
+    }
+
     public Head(SignedHistory history, long height) {
       this(history.block(height), history.changes());
     }
@@ -68,12 +74,7 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
       int stated =
           (int) changes.stream().filter(one -> one.header().height() <= header.height()).count();
       return new StateApi.Version(
-              header.chain(),
-              header.height(),
-              header.hash(),
-              header.stateRoot(),
-              Optional.empty(),
-              stated)
+              header.chain(), header.height(), header.hash(), header.stateRoot(), split, stated)
           .entry(state(kind).prove(key(kind)).orElseThrow(), true);
     }
 
@@ -249,7 +250,7 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
         + "?proof=true";
   }
 
-  private static ChainState state(ChainKind kind) {
+  public static ChainState state(ChainKind kind) {
     return (kind == ChainKind.ALPHA ? CHAINS.alpha : CHAINS.delta).state();
   }
 

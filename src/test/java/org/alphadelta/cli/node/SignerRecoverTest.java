@@ -83,6 +83,9 @@ class SignerRecoverTest {
     recover(ChainTip.ACCEPT + " --yes").exitsWith(ExitCode.DONE);
 
     assertThat(signer.origin().start(ALPHA)).isTrue();
+    assertThat(signer.origin().start(Pairs.successor(PAIR, 3, 1000).id()))
+        .as("the node may have hidden an upgrade")
+        .isFalse();
     assertThat(SignStates.of(signer.layout()).values())
         .hasSize(2)
         .map(SignRecord::watermark)

@@ -34,6 +34,7 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
@@ -47,6 +48,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.signer.CertifiedHeader;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.signing.Recovery;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +111,23 @@ class ChainAdmissionTest {
     assertThat(signer.send(certificate)).isEqualTo(DONE);
     assertThat(signer.send(mainnet)).isEqualTo(DONE);
     assertThat(signer.answer(attestation(mainnet, FIRST))).isEqualTo(DONE);
+  }
+
+  @Test
+  void aRecoveredSignerFollowsOnlyAnUpgradeThatCameAfterItsRecovery() throws IOException {
+    long activated = CERTIFICATE.activation().timeMillis();
+    Map<ChainId, Position> source =
+        Map.of(ALPHA, Position.NONE, SOURCE.id().chain(ChainKind.DELTA), Position.NONE);
+    signer.vote(TARGET);
+
+    signer.home.origin().recover(new Recovery(source, activated + 1));
+    assertThat(signer.send(CERTIFICATE)).isEqualTo(NO_STATE);
+    assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
+
+    signer.home.origin().recover(new Recovery(source, activated));
+    assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
+    signer.restart();
+    assertUpgraded(signer);
   }
 
   @Test
@@ -246,7 +265,12 @@ class ChainAdmissionTest {
 
     // The chains wait for this validator, so the recovery cannot pass the forgotten precommit.
     Position start = new Position(1, 0, SigningStep.NONE);
-    signer.home.origin().recover(Map.of(ALPHA, start, SOURCE.id().chain(ChainKind.DELTA), start));
+    signer
+        .home
+        .origin()
+        .recover(
+            Recovery.beforeAnyUpgrade(
+                Map.of(ALPHA, start, SOURCE.id().chain(ChainKind.DELTA), start)));
     signer.restart();
     assertThat(signer.service.recall(proof))
         .isInstanceOfSatisfying(

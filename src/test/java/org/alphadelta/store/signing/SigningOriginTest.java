@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -15,9 +17,12 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.Faults;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.junit.jupiter.api.Test;
 
 class SigningOriginTest {
@@ -60,7 +65,7 @@ class SigningOriginTest {
 
   @Test
   void aRecoveredKeyStartsOnlyLaterGenerations() {
-    origin.recover(Map.of(alpha(NetworkId.TESTNET, 1, "own"), AT_NINE));
+    origin.recover(Recovery.beforeAnyUpgrade(Map.of(alpha(NetworkId.TESTNET, 1, "own"), AT_NINE)));
 
     assertThat(origin.start(FIRST)).isFalse();
     assertThat(origin.start(alpha(NetworkId.TESTNET, 1, "rival"))).isFalse();
@@ -70,13 +75,41 @@ class SigningOriginTest {
   }
 
   @Test
+  void anUpgradeFromBeforeARecoveryStaysBarredUntilItHasItsOwn() {
+    UpgradeCertificate upgrade = Generations.ONE;
+    ChainId target = UpgradeCertificates.successor(upgrade.terms()).chain(ChainKind.ALPHA);
+    Map<ChainId, Position> source = Map.of(upgrade.source().chain(), AT_NINE);
+    FileSignState.overwrite(disk, Faults.HOME, SignRecord.fresh(target, OWN));
+
+    origin.recover(new Recovery(source, upgrade.activation().timeMillis() + 1));
+    assertThat(origin.start(target)).as("without a certificate").isFalse();
+    assertThat(origin.start(target, () -> List.of(upgrade))).isFalse();
+
+    origin.recover(new Recovery(Map.of(target, AT_NINE), Long.MAX_VALUE));
+    assertThat(origin.start(target)).isTrue();
+  }
+
+  @Test
+  void anUpgradeThatActivatesAfterARecoveryStartsFromNothing() {
+    UpgradeCertificate upgrade = Generations.ONE;
+    ChainId target = UpgradeCertificates.successor(upgrade.terms()).chain(ChainKind.ALPHA);
+    origin.recover(
+        new Recovery(Map.of(upgrade.source().chain(), AT_NINE), upgrade.activation().timeMillis()));
+    assertThat(origin.start(target)).isFalse();
+
+    new CertificateStore(disk, Faults.HOME).keep(upgrade);
+    assertThat(origin.start(target)).isTrue();
+    assertThat(origin.start(target, List::of)).as("once it has started").isTrue();
+  }
+
+  @Test
   void recoveryBarsEarlierChainsAndLowersNothing() throws IOException {
     ChainId next = alpha(NetworkId.TESTNET, 1, "next");
     SignRecord ahead = SignRecord.fresh(next, OWN).covering(20);
     FileSignState.overwrite(disk, Faults.HOME, ahead);
     FileSignState.overwrite(disk, Faults.HOME, SignRecord.fresh(FIRST, OWN).stoppedAfter(5));
 
-    origin.recover(Map.of(next, AT_NINE));
+    origin.recover(Recovery.beforeAnyUpgrade(Map.of(next, AT_NINE)));
 
     assertThat(new FileSignState(disk, Faults.HOME, next, OWN).load()).contains(ahead);
     assertThat(new FileSignState(disk, Faults.HOME, FIRST, OWN).load())

@@ -2,12 +2,10 @@ package org.alphadelta.chaos.real;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
@@ -32,7 +30,7 @@ final class ChainWatch {
   private final Map<ChainName, CertifiedBlock> firsts = new EnumMap<>(ChainName.class);
   private final Map<ChainName, Long> changed = new EnumMap<>(ChainName.class);
   private final Map<Signer, Long> signed = new HashMap<>();
-  private final Set<PairName> upgraded = EnumSet.noneOf(PairName.class);
+  private final Map<PairName, Long> activatedMillis = new EnumMap<>(PairName.class);
   private final List<Transaction> ofValidators = new ArrayList<>();
 
   ChainWatch(RunContext run) {
@@ -65,7 +63,9 @@ final class ChainWatch {
   private void advance(ChainName chain, Block block, Roster roster) {
     Header header = block.header();
 
-    header.upgrade().ifPresent(any -> upgraded.add(chain.pair()));
+    header
+        .upgrade()
+        .ifPresent(any -> activatedMillis.merge(chain.pair(), header.timeMillis(), Math::min));
     if (!header.committee().equals(header.nextCommittee())) {
       changed.put(chain, header.height());
     }
@@ -101,7 +101,12 @@ final class ChainWatch {
   }
 
   synchronized boolean isUpgraded(PairName pair) {
-    return upgraded.contains(pair);
+    return activatedMillis.containsKey(pair);
+  }
+
+  /** Returns whether a pair's activation block is dated before this time. */
+  synchronized boolean wasUpgradedBefore(PairName pair, long timeMillis) {
+    return activatedMillis.getOrDefault(pair, Long.MAX_VALUE) < timeMillis;
   }
 
   /** Returns a validator's newest final transaction of this kind during the present operation. */

@@ -13,6 +13,7 @@ import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -109,8 +110,14 @@ final class Life {
     run.say(number + "/" + run.scenario().life().size() + " " + operation.describe());
     run.terminal().comment(operation.describe());
     crew.record(new Event.OperationStarted(number));
+    Stage before = crew.stage();
     perform(operation, number);
     crew.enter(run.scenario().stageAfter(number));
+    if (crew.stage().pair() != before.pair()) {
+      crew.stage().signing().stream()
+          .filter(before.signing()::contains)
+          .forEach(node -> maintenance(node).recoverIfBarred(before.pair(), crew.stage().pair()));
+    }
     new Sentries(run).handOver(crew);
     if (operation.kind() != Operation.Kind.PROPOSE
         && operation.kind() != Operation.Kind.BACKUP
@@ -182,7 +189,10 @@ final class Life {
       }
       case LOSE_DISK -> maintenance(node).loseDisk();
       case LOSE_SIGNER -> maintenance(node).loseSigner();
-      case FOLLOW -> maintenance(node).follow(crew.stage().after(operation));
+      case FOLLOW -> {
+        maintenance(node).recoverIfBarred(crew.stage().place(node), crew.stage().pair());
+        maintenance(node).follow(crew.stage().after(operation));
+      }
       case HIJACK -> {
         new HostileNode(run, crew, run.homes().node(node))
             .attack(new Draws(run.scenario().seed()).of(number));

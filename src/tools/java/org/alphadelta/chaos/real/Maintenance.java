@@ -1,18 +1,24 @@
 package org.alphadelta.chaos.real;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * The operations on one node's machines. Each follows its page in docs/runbooks, and returns once
@@ -251,23 +257,69 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   void recover() {
+    recover(this::place);
+  }
+
+  private PairName place() {
+    return crew.place(run.scenario().nodeOf(node.name()));
+  }
+
+  /** An upgrade may activate between two attempts, so each one asks for the chains. */
+  private void recover(Supplier<PairName> pair) {
     crew.insist(
         "the recovery of " + node.name(),
-        () -> build().type("signer recover --home %s %s --yes", node.path(), evidence()));
+        () -> build().type("signer recover --home %s %s --yes", node.path(), evidence(pair.get())));
   }
 
   private void recover(SignerHost host) {
     host.loseDisk();
+    recover(host, this::place);
+  }
+
+  private void recover(SignerHost host, Supplier<PairName> pair) {
     crew.insist(
-        "the recovery of the signer of " + node.name(), () -> host.recover(pins(), evidence()));
+        "the recovery of the signer of " + node.name(),
+        () -> host.recover(pins(), evidence(pair.get())));
+  }
+
+  /**
+   * Follows "If the new chains are barred" in docs/runbooks/lost-disk.md, if the validator's last
+   * recovery did not come before the upgrade of {@code source}.
+   */
+  void recoverIfBarred(PairName source, PairName target) {
+    GenesisPairId id = requireNonNull(run.homes().pairs().get(target)).id();
+    if (signer()
+        .map(SignerHost::origin)
+        .or(
+            () ->
+                node.layout()
+                    .validatorId()
+                    .map(own -> new SigningOrigin(new FileDisk(), node.layout(), own)))
+        .filter(origin -> crew.chains().wasUpgradedBefore(source, origin.sinceMillis()))
+        .filter(origin -> !origin.hasStates(id))
+        .isEmpty()) {
+      return;
+    }
+    if (signer().isPresent()) {
+      signer().get().stop();
+      recover(signer().get(), () -> target);
+      signer().get().serve();
+      return;
+    }
+    List<NodeHome> machines = crew.machines(node.name());
+    machines.reversed().forEach(crew::stop);
+    if (isClustered()) {
+      build().type("cluster recover --restored --home %s", node.path());
+    }
+    recover(() -> target);
+    machines.forEach(crew::start);
   }
 
   /**
    * Names another validator. If the chains wait for this one, no position is provably safe, and the
    * operator accepts the risk.
    */
-  private List<String> evidence() {
-    PairName pair = crew.place(run.scenario().nodeOf(node.name()));
+  private List<String> evidence(PairName pair) {
     List<String> options =
         new ArrayList<>(
             crew.canDecide(pair, run.scenario().nodeOf(node.name()))

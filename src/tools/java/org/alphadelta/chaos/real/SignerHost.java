@@ -18,6 +18,8 @@ import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * The signer of one validator, with its SoftHSM tokens if it has any. It follows
@@ -220,12 +222,21 @@ final class SignerHost {
 
   /** Destroys the signer's directory, and puts the saved keys into a new one. Tokens survive. */
   synchronized void loseDisk() {
-    serving = false;
-    kill();
+    stop();
     run.terminal()
         .shell(
             "rm -r %s; mkdir -m 700 %<s; cp -pR %s %s %s",
             home, saved.resolve("keys"), saved.resolve("signer.conf"), home);
+  }
+
+  SigningOrigin origin() {
+    return SignerHome.of(home).origin();
+  }
+
+  /** Stops the signer until {@link #serve}. */
+  synchronized void stop() {
+    serving = false;
+    kill();
   }
 
   Terminal.Outcome recover(Path pins, List<String> options) {

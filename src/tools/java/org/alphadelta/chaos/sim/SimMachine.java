@@ -18,6 +18,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.signing.Recovery;
 
 /**
  * One of the machines on which a simulated clustered validator runs. The machine has its own disk
@@ -155,7 +156,7 @@ final class SimMachine {
         case SeatWatch.Doubted doubted when hasSigner -> shared.resumeWithSigner();
         case SeatWatch.Remind remind -> shared.remind();
         case SeatWatch.Doubted doubted -> {
-          shared.recover(new ValidatorId(node.key()), last.get());
+          shared.recover(new ValidatorId(node.key()), Recovery.beforeAnyUpgrade(last.get()));
           session.trust();
         }
       }

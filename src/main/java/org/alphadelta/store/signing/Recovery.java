@@ -1,0 +1,40 @@
+package org.alphadelta.store.signing;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.chain.ChainId;
+
+/**
+ * What a recovery has found out about the signatures that a validator has forgotten (ADR 131).
+ *
+ * @param watermarks the chains that the recovery covers; at least one
+ * @param sinceMillis the validator cannot have signed on the chains of an upgrade whose activation
+ *     block has this time or a later one, in milliseconds since the Unix epoch
+ */
+public record Recovery(Map<ChainId, Position> watermarks, long sinceMillis) {
+  /** A position that no chain reaches. */
+  public static final Position FOR_EVER =
+      new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
+
+  public Recovery {
+    watermarks = Collections.unmodifiableMap(new LinkedHashMap<>(watermarks));
+  }
+
+  /** For a recovery during which the newest Alpha has made a block, and had not split yet. */
+  public static Recovery beforeAnyUpgrade(Map<ChainId, Position> watermarks) {
+    return new Recovery(watermarks, 0);
+  }
+
+  /** Returns whether all later generations are known to be unsigned. */
+  public boolean precedesAnyUpgrade() {
+    return sinceMillis == 0;
+  }
+
+  /** Returns a chain of the newest generation that the recovery covers. */
+  public ChainId newest() {
+    return Collections.max(watermarks.keySet(), ChainId.BY_SUCCESSION);
+  }
+}
