@@ -296,6 +296,14 @@ groups:
           next_step: "Run 'adn genesis pin' against a node that you trust, and restart with that pin file."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/joining.md"
 
+      - alert: AdnAttestationsMissing
+        expr: adn_condition{code="attestations-missing"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has too few genesis attestations, so no new node can join."
+          next_step: "Ask the governors that are named to start their nodes. A node attests the genesis by itself."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/joining.md"
+
       - alert: AdnHistoryContested
         expr: adn_condition{code="history-contested"} == 1
         for: 15s

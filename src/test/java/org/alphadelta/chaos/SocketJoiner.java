@@ -38,7 +38,8 @@ import org.alphadelta.wire.ListenAddress;
 public final class SocketJoiner implements AutoCloseable {
   private final ActorTestKit kit;
   private final TestProbe<GenesisFetcher.Notification> node;
-  private GenesisFetcher.Progress last = new GenesisFetcher.Progress(0, 0, "", false, List.of());
+  private GenesisFetcher.Progress last =
+      new GenesisFetcher.Progress(0, 0, "", false, List.of(), List.of());
 
   public SocketJoiner(Path home, Pins pins, List<ListenAddress> peers) {
     this(home, pins, peers, false);

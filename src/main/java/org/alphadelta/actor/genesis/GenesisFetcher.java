@@ -118,12 +118,19 @@ public final class GenesisFetcher
    *
    * @param unpinned governors outside the pin file whose attestations peers have offered. Their
    *     signatures are not verified, because they only serve to explain a wrong pin file.
+   * @param unattested while too few agree, the trusted governors that do not attest the most
+   *     attested genesis
    */
   public record Progress(
-      long have, long needed, String sentence, boolean agreed, List<PublicKey> unpinned)
+      long have,
+      long needed,
+      String sentence,
+      boolean agreed,
+      List<PublicKey> unpinned,
+      List<PublicKey> unattested)
       implements Notification {
     Progress noting(String more) {
-      return new Progress(have, needed, sentence + "; " + more, agreed, unpinned);
+      return new Progress(have, needed, sentence + "; " + more, agreed, unpinned, unattested);
     }
   }
 

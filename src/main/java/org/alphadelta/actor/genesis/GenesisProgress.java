@@ -22,7 +22,8 @@ final class GenesisProgress {
     return switch (result) {
       case AttestationTally.Result.Agreed agreed -> {
         int have = agreed.attestations().size();
-        yield new GenesisFetcher.Progress(have, needed, count(have, needed), true, unpinned);
+        yield new GenesisFetcher.Progress(
+            have, needed, count(have, needed), true, unpinned, List.of());
       }
       case AttestationTally.Result.Short few ->
           new GenesisFetcher.Progress(
@@ -33,14 +34,25 @@ final class GenesisProgress {
                   ? differing(few, pins)
                   : few.words(),
               false,
-              unpinned);
+              unpinned,
+              unattested(few, pins));
       case AttestationTally.Result.Disputed disputed -> blocked(pins, disputed.words());
     };
   }
 
   /** Reports that the attestations so far lead to no genesis, although there are enough. */
   static GenesisFetcher.Progress blocked(Pins pins, String why) {
-    return new GenesisFetcher.Progress(0, pins.needed(), why, false, List.of());
+    return new GenesisFetcher.Progress(0, pins.needed(), why, false, List.of(), List.of());
+  }
+
+  private static List<PublicKey> unattested(AttestationTally.Result.Short few, Pins pins) {
+    List<PublicKey> attested =
+        few.answers().stream()
+            .filter(one -> pins.admits(one.pair()))
+            .findFirst()
+            .map(AttestationTally.Answer::governors)
+            .orElse(List.of());
+    return pins.governors().stream().filter(key -> !attested.contains(key)).toList();
   }
 
   private static String count(long have, long needed) {

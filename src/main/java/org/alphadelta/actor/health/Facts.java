@@ -59,11 +59,15 @@ public record Facts(
    * @param missing what the node needs from its peers, other than the attestations of {@link
    *     Search}
    * @param contested how a valid certificate differs from the one that this node has followed
+   * @param unattested the governors whose attestations the search for a genesis still lacks
    */
   public record Joining(
-      Optional<String> missing, Optional<Dispute> dispute, Optional<Rejection> contested) {
+      Optional<String> missing,
+      Optional<Dispute> dispute,
+      Optional<Rejection> contested,
+      List<PublicKey> unattested) {
     public static final Joining DONE =
-        new Joining(Optional.empty(), Optional.empty(), Optional.empty());
+        new Joining(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
   }
 
   /**
@@ -151,7 +155,8 @@ public record Facts(
    * @param stale whether only other validators know of that upgrade
    * @param obstacles why this machine could not carry out open proposals
    * @param blocked why an upgrade that this validator voted for cannot continue
-   * @param unattested present while too few founders' attestations are stored for a certificate
+   * @param unattested present while too few founders' attestations are stored for a certificate or
+   *     a joiner
    * @param pending the next step of an approved upgrade that is not complete on this node
    * @param missed the activated upgrade whose committee waits for this validator, which has stayed
    */

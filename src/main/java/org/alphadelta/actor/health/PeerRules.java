@@ -35,6 +35,7 @@ final class PeerRules {
             alone(facts),
             search,
             joining(facts),
+            unattested(facts),
             contested(facts),
             withoutQuorum(facts).or(() -> unlinked(facts)),
             sentries(facts),
@@ -61,9 +62,19 @@ final class PeerRules {
                     .map(
                         what ->
                             ofNode(
-                                facts,
-                                ConditionCode.JOIN_INCOMPLETE,
-                                "this node cannot join yet: it waits for " + what)));
+                                    facts,
+                                    ConditionCode.JOIN_INCOMPLETE,
+                                    "this node cannot join yet: it waits for "
+                                        + what
+                                        + absent(facts))
+                                .naming(facts.joining().unattested())));
+  }
+
+  private static String absent(Facts facts) {
+    List<PublicKey> governors = facts.joining().unattested();
+    return governors.isEmpty()
+        ? ""
+        : "; not attested by " + ConditionRules.addresses(facts, governors);
   }
 
   /**
@@ -75,6 +86,27 @@ final class PeerRules {
         .signer()
         .filter(signer -> !signer.connected() || !signer.awaitingApproval().isEmpty())
         .isPresent();
+  }
+
+  /** Until the first block, the founders are still starting, and other conditions name them. */
+  private static Optional<Condition> unattested(Facts facts) {
+    return facts
+        .upgrades()
+        .unattested()
+        .filter(few -> facts.upgrades().height() > 0)
+        .map(
+            few ->
+                ofNode(
+                        facts,
+                        ConditionCode.ATTESTATIONS_MISSING,
+                        lenientFormat(
+                            "no new node can join: the genesis needs the attestations of %s more of these %s founding governors: %s",
+                            few.needed(),
+                            few.founders().size(),
+                            ConditionRules.addresses(facts, few.founders())))
+                    .with("needed", few.needed())
+                    .with("missing", few.founders().size())
+                    .naming(few.founders()));
   }
 
   private static Optional<Condition> contested(Facts facts) {
@@ -163,7 +195,12 @@ final class PeerRules {
             : "";
     Condition found =
         search.unpinned().isEmpty()
-            ? Condition.of(GENESIS_MISSING, Condition.NODE, facts.nowMillis(), pinned + own)
+            ? Condition.of(
+                    GENESIS_MISSING,
+                    Condition.NODE,
+                    facts.nowMillis(),
+                    pinned + absent(facts) + own)
+                .naming(facts.joining().unattested())
             : Condition.of(
                     OTHER_GOVERNORS,
                     Condition.NODE,

@@ -65,6 +65,7 @@ final class StatusBoard {
   private Optional<String> missing = Optional.empty();
   private Optional<Rejection> contested = Optional.empty();
   private List<PublicKey> unpinned = List.of();
+  private List<PublicKey> unattested = List.of();
   private List<String> aboutProposals = List.of();
   private NodePhase phase = NodePhase.UNKNOWN;
   private List<UpgradeProgress> upgrades = List.of();
@@ -96,6 +97,7 @@ final class StatusBoard {
             progress.sentence(),
             Optional.empty());
     unpinned = progress.unpinned();
+    unattested = progress.unattested();
     searching = true;
     phase = progress.agreed() ? NodePhase.FETCHING : NodePhase.UNKNOWN;
   }
@@ -270,7 +272,8 @@ final class StatusBoard {
     return new Facts.Joining(
         missing.or(() -> ofGenesis.filter(any -> searching)),
         setup.environment().trust().get().dispute(),
-        contested);
+        contested,
+        searching && missing.isEmpty() ? unattested : List.of());
   }
 
   private Facts.Upgrades upgrades(

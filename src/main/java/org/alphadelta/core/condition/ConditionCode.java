@@ -188,6 +188,13 @@ public enum ConditionCode implements Labeled {
       "joining",
       "The node lacks a genesis, a history or a state that its peers must supply.",
       "Wait if a large download is under way. Otherwise add a peer that has it, and check the pin file."),
+  ATTESTATIONS_MISSING(
+      WARNING,
+      30,
+      0,
+      "joining",
+      "The chains make blocks, but this node has the genesis attestations of fewer than 67 % of their founding governors. Nobody can join, and no upgrade can be certified.",
+      "Ask the governors that are named to start their nodes. A node attests the genesis by itself."),
   HISTORY_CONTESTED(
       WARNING,
       0,

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.FakePeer;
@@ -180,7 +181,14 @@ class GenesisFetcherTest extends RestartedActorTest {
     assertThat(peer.hears(AttestationsRequest.class).generation()).isZero();
     GenesisFetcher.Progress four = says(peer, Pairs.attestations(RIGHT, 1, 4));
     assertThat(four)
-        .isEqualTo(new GenesisFetcher.Progress(4, 5, "4 of 5 needed", false, List.of()));
+        .isEqualTo(
+            new GenesisFetcher.Progress(
+                4,
+                5,
+                "4 of 5 needed",
+                false,
+                List.of(),
+                Stream.of(5, 6, 7).map(Actors::v).sorted().toList()));
     timePasses(5);
     peer.hears(AttestationsRequest.class);
     says(peer, Pairs.attestations(RIGHT, 1, 4));
@@ -256,7 +264,8 @@ class GenesisFetcherTest extends RestartedActorTest {
       GenesisFetcher.Progress progress = says(peer("sybil-" + i), own);
       assertThat(progress)
           .isEqualTo(
-              new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false, progress.unpinned()));
+              new GenesisFetcher.Progress(
+                  0, 5, "0 of 5 needed", false, progress.unpinned(), progress.unattested()));
       assertThat(progress.unpinned()).isNotEmpty();
     }
     FakePeer honest = peer("honest");

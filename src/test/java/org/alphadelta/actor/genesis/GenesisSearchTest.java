@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
@@ -105,15 +106,17 @@ class GenesisSearchTest {
   @Test
   void countsTheMostAttestedAnswerWhileMoreIsNeeded() {
     assertThat(after(List.of(), List.of()))
-        .isEqualTo(new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false, List.of()));
+        .isEqualTo(
+            new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false, List.of(), governorsFrom(1)));
     assertThat(after(Pairs.attestations(RIGHT, 1, 3), List.of()))
-        .isEqualTo(new GenesisFetcher.Progress(3, 5, "3 of 5 needed", false, List.of()));
+        .isEqualTo(
+            new GenesisFetcher.Progress(3, 5, "3 of 5 needed", false, List.of(), governorsFrom(4)));
   }
 
   @Test
   void fetchesOnceEnoughAgreeWhateverTheOthersSay() {
     assertThat(after(Pairs.attestations(RIGHT, 1, 5), Pairs.attestations(WRONG, 6, 7)))
-        .isEqualTo(new GenesisFetcher.Progress(5, 5, "5 of 5 needed", true, List.of()));
+        .isEqualTo(new GenesisFetcher.Progress(5, 5, "5 of 5 needed", true, List.of(), List.of()));
   }
 
   @Test
@@ -126,5 +129,9 @@ class GenesisSearchTest {
         .contains("; " + wrongSide);
     assertThat(after(Pairs.attestations(RIGHT, 1, 4), Pairs.attestations(WRONG, 5, 7)).sentence())
         .startsWith("4 of 5 needed, governors disagree: ");
+  }
+
+  private static List<PublicKey> governorsFrom(int first) {
+    return IntStream.rangeClosed(first, 7).mapToObj(Actors::v).sorted().toList();
   }
 }

@@ -19,8 +19,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
@@ -241,5 +243,25 @@ class ConditionRulesTest {
     Facts stalled = SampleFacts.stalled(List.of(), List.of());
     Facts slow = with(stalled, "peers", with(stalled.peers(), "slow", Set.of(v(3))));
     assertThat(found(slow).getFirst().sentence()).contains(address(3)).doesNotContain(address(2));
+  }
+
+  @Test
+  void foundersAndJoinersLearnWhoHasNotAttested() {
+    Facts founder = SampleFacts.causing(ConditionCode.ATTESTATIONS_MISSING);
+    List<PublicKey> absent = List.of(v(3), v(4));
+    Stream<Facts> joiners =
+        Stream.of(ConditionCode.GENESIS_MISSING, ConditionCode.JOIN_INCOMPLETE)
+            .map(SampleFacts::causing)
+            .map(facts -> with(facts, "joining", with(facts.joining(), "unattested", absent)));
+
+    assertThat(Stream.concat(Stream.of(founder), joiners).map(facts -> found(facts).getFirst()))
+        .allSatisfy(
+            one -> {
+              assertThat(one.validators()).isEqualTo(absent);
+              assertThat(one.sentence()).contains(address(3), address(4));
+            });
+    assertThat(codes(with(founder, "upgrades", with(founder.upgrades(), "height", 0L))))
+        .as("before the first block")
+        .isEmpty();
   }
 }

@@ -218,6 +218,8 @@ public final class SampleFacts {
       case JOIN_INCOMPLETE -> joining("missing", "a peer's offer of a snapshot");
       case HISTORIES_DIFFER -> joining("dispute", dispute());
       case HISTORY_CONTESTED -> joining("contested", dispute());
+      case ATTESTATIONS_MISSING ->
+          upgrades("unattested", Optional.of(new Facts.Unattested(1, List.of(v(3), v(4)))));
       case GENESIS_MISSING -> joiner(List.of());
       case INHERITANCE_AWAITED -> with(HEALTHY, "awaited", Optional.of(AWAITED));
       case NODE_BEHIND -> chain("freshness", new Freshness(Freshness.State.OLD, 60_000));

@@ -34,7 +34,11 @@ final class HonestHealth extends NamedProperty {
 
   /** A working node has these conditions too. */
   private static final Set<ConditionCode> NO_EXCUSES =
-      Set.of(ConditionCode.EVIDENCE_FOUND, ConditionCode.MARGIN_LOST, ConditionCode.LEFT_BEHIND);
+      Set.of(
+          ConditionCode.EVIDENCE_FOUND,
+          ConditionCode.MARGIN_LOST,
+          ConditionCode.LEFT_BEHIND,
+          ConditionCode.ATTESTATIONS_MISSING);
 
   /** A report of good health, with the node's heights and the chains' heights at that time. */
   private record Report(
