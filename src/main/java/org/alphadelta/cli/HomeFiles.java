@@ -241,6 +241,19 @@ public final class HomeFiles {
     return PublicKeyFile.read(config.validatorFile());
   }
 
+  /**
+   * Returns all known public keys of the validator, oldest first, wherever its private keys are. It
+   * needs no passphrase.
+   *
+   * @throws KeyFileException if a home with a remote signer has no readable list of keys
+   */
+  public static List<PublicKey> publicKeys(NodeConfig config) throws KeyFileException {
+    List<PublicKey> known = new ValidatorKeyFiles(config.home().validatorKey()).publicKeys();
+    return known.isEmpty() && config.hasRemoteSigner()
+        ? PublicKeyFile.read(config.validatorFile())
+        : known;
+  }
+
   /** Returns the validator's identity, wherever its private key is. Fails like the above. */
   public static ValidatorId validatorIdentity(NodeConfig config) throws KeyFileException {
     return config.hasRemoteSigner()

@@ -92,8 +92,22 @@ public record ValidatorKeyFiles(Path first) {
    * signer. It needs no passphrase. Unreadable files are left out.
    */
   public List<PublicKey> publicKeys() {
-    return withListed(
-        present().stream().flatMap(file -> KeyFile.publicKey(file).stream()).toList());
+    List<Path> files = present();
+    List<PublicKey> own =
+        withListed(files.stream().flatMap(file -> KeyFile.publicKey(file).stream()).toList());
+    List<PublicKey> remote = files.isEmpty() ? listedIn(signerList()) : List.of();
+    return own.stream().anyMatch(remote::contains)
+        ? Stream.concat(remote.stream(), own.stream()).distinct().toList()
+        : own;
+  }
+
+  /**
+   * Returns the file in which the node notes all keys of its remote signer. A rebuilt home starts
+   * with only one of them. Earlier keys cannot go into {@link #listFile}, whose first key names the
+   * home's files.
+   */
+  public Path signerList() {
+    return directory().resolveSibling("state").resolve("signer-keys.pub");
   }
 
   /** Adds the listed keys, unless the list is that of an earlier validator of this home. */

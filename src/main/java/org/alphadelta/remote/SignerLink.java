@@ -22,6 +22,7 @@ import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.SignerChannels;
@@ -142,6 +143,7 @@ public final class SignerLink implements AutoCloseable {
     }
     if (!newer.isEmpty()) {
       remember(
+          PublicKeyFile.of(home.validatorKey()),
           Stream.concat(
                   keys.all().stream()
                       .map(Signer::publicKey)
@@ -150,18 +152,22 @@ public final class SignerLink implements AutoCloseable {
               .toList());
       newer.forEach(key -> keys.add(new RemoteKey(key, this)));
     }
-    // These are not stored, because the first key in the file names the home's stubs.
+
     hello.keys().stream()
         .takeWhile(key -> !keys.holds(key))
         .limit(PublicKeyFile.MAX_KEYS - keys.all().size())
         .toList()
         .reversed()
         .forEach(key -> keys.addEarlier(new RemoteKey(key, this)));
+    ValidatorKeyFiles stored = new ValidatorKeyFiles(home.validatorKey());
+    List<PublicKey> all = keys.all().stream().map(Signer::publicKey).toList();
+    if (all.size() > 1 && !stored.publicKeys().containsAll(all)) {
+      remember(stored.signerList(), all);
+    }
   }
 
   /** The keys may be mounted read-only. The signer then names them again after each start. */
-  private void remember(List<PublicKey> all) {
-    Path file = PublicKeyFile.of(home.validatorKey());
+  private static void remember(Path file, List<PublicKey> all) {
     try {
       new AtomicFile(new FileDisk(), file).replace(Bytes.utf8(PublicKeyFile.text(all)));
     } catch (DiskFailure failure) {

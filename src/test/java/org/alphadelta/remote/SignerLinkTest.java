@@ -19,9 +19,11 @@ import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
@@ -148,5 +150,23 @@ class SignerLinkTest {
     }
     assertThat(PublicKeyFile.read(PublicKeyFile.of(home.validatorKey())))
         .containsExactly(validator.publicKey(), next);
+  }
+
+  @Test
+  void aRebuiltHomeLearnsTheEarlierKeysAndKeepsItsIdentity() throws IOException {
+    Path list = PublicKeyFile.of(home.validatorKey());
+    Files.writeString(list, PublicKeyFile.text(List.of(validator.publicKey())));
+    PublicKey earlier = newKey().publicKey();
+    ValidatorKeyFiles files = new ValidatorKeyFiles(home.validatorKey());
+
+    try (SignerConnection signer = hello(earlier, validator.publicKey())) {
+      next(signer, SignerMessage.Ping.class);
+    }
+    assertThat(files.publicKeys()).containsExactly(earlier, validator.publicKey());
+    assertThat(home.validatorId()).contains(new ValidatorId(validator.publicKey()));
+
+    PublicKey other = newKey().publicKey();
+    Files.writeString(list, PublicKeyFile.text(List.of(other)));
+    assertThat(files.publicKeys()).as("the home of another validator").containsExactly(other);
   }
 }

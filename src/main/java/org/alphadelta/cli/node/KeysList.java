@@ -27,7 +27,6 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,6 +85,7 @@ final class KeysList extends ContextCommand {
               new ArrayList<>(
                   Json.list(verdicts.getOrDefault(key, List.of()), need -> filled(need, config)));
           if (files.size() > 1
+              && !config.hasRemoteSigner()
               && !new ValidatorKeyFiles(config.home().validatorKey()).listed().contains(key)) {
             needs.add(
                 new KeyNeedJson(
@@ -112,7 +112,7 @@ final class KeysList extends ContextCommand {
       throws KeyFileException {
     Map<PublicKey, Optional<Path>> found = new LinkedHashMap<>();
     if (config.hasRemoteSigner()) {
-      PublicKeyFile.read(config.validatorFile())
+      HomeFiles.publicKeys(config)
           .forEach(key -> found.put(key, Optional.of(config.validatorFile())));
       return found;
     }

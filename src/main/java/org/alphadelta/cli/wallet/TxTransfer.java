@@ -23,8 +23,6 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.PublicKeyFile;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import picocli.CommandLine.Command;
@@ -103,7 +101,8 @@ final class TxTransfer extends ContextCommand {
         from.map(text -> parsed(text, status.network()))
             .or(() -> status.validator().map(KeyJson::key));
     NodeConfig config = HomeFiles.config(HomeFiles.existing(node.home().orElseThrow()), context);
-    List<PublicKey> own = named.isEmpty() || payload.idempotent() ? ownKeys(config) : List.of();
+    List<PublicKey> own =
+        named.isEmpty() || payload.idempotent() ? HomeFiles.publicKeys(config) : List.of();
     return chains -> {
       PublicKey sender = named.orElseGet(() -> current(own, chains.node()));
       return new Payer.Validator(
@@ -127,14 +126,6 @@ final class TxTransfer extends ContextCommand {
               + network
               + " address nor a public key. See 'adn keys list'.");
     }
-  }
-
-  /** Returns the validator's keys, oldest first. */
-  private static List<PublicKey> ownKeys(NodeConfig config) throws KeyFileException {
-    return List.copyOf(
-        config.hasRemoteSigner()
-            ? PublicKeyFile.read(config.validatorFile())
-            : new ValidatorKeyFiles(config.validatorFile()).publicKeys());
   }
 
   /** A standby machine of a cluster signs nothing itself, so its status names no key. */
