@@ -35,6 +35,7 @@ tests:
       - {series: 'adn_condition{code="join-incomplete", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="histories-differ", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="attestations-missing", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="cannot-take-over", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="history-contested", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="genesis-missing", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="inheritance-awaited", severity="warning"}', values: 0x11 1x5 0x5}
@@ -83,6 +84,7 @@ tests:
           - {labels: '{alertname="AdnJoinIncomplete", code="join-incomplete"}', value: 1}
           - {labels: '{alertname="AdnHistoriesDiffer", code="histories-differ"}', value: 1}
           - {labels: '{alertname="AdnAttestationsMissing", code="attestations-missing"}', value: 1}
+          - {labels: '{alertname="AdnCannotTakeOver", code="cannot-take-over"}', value: 1}
           - {labels: '{alertname="AdnHistoryContested", code="history-contested"}', value: 1}
           - {labels: '{alertname="AdnGenesisMissing", code="genesis-missing"}', value: 1}
           - {labels: '{alertname="AdnInheritanceAwaited", code="inheritance-awaited"}', value: 1}

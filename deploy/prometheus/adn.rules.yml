@@ -328,6 +328,14 @@ groups:
           next_step: "Wait while the height in 'adn status' rises. If it does not, check this node's peers and clock."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/node-behind.md"
 
+      - alert: AdnCannotTakeOver
+        expr: adn_condition{code="cannot-take-over"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is a standby machine that could not sign."
+          next_step: "Copy the key to this machine and restart it, or repair the signer. 'adn cluster status' shows which machines are ready."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
+
       - alert: AdnDatabaseAsynchronous
         expr: adn_condition{code="database-asynchronous"} == 1
         for: 15s

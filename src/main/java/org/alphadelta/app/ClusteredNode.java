@@ -37,7 +37,6 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -127,7 +126,7 @@ final class ClusteredNode {
         new MachinePoller.Identity(
             keys.node().publicKey(), keys.validator().orElseThrow(), clusterKey.publicKey());
     database.requireUsable(home, identity);
-    this.machines = new MachinePoller(database, home, identity, this::isSignerAway, LogCode::log);
+    this.machines = new MachinePoller(database, home, identity, LogCode::log);
 
     this.membership =
         new Membership(
@@ -150,11 +149,6 @@ final class ClusteredNode {
       CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, NodeWiring wiring)
       throws IOException, ConfigException, KeyFileException {
     return new ClusteredNode(context, config, pins, keys, wiring).run();
-  }
-
-  private boolean isSignerAway() {
-    return keys.validator().orElseThrow().current() instanceof RemoteSigner remote
-        && !remote.isConnected();
   }
 
   private void stop() {
@@ -352,7 +346,7 @@ final class ClusteredNode {
 
   /**
    * Watches the seat while this machine signs. Returns the next holder when it is time to hand the
-   * seat over, because of a move, a shutdown signal or a signer that is away.
+   * seat over, because of a move, a shutdown signal or a key that cannot sign.
    */
   private String awaitHandoff(HeldSeat seat, MemberHeights heights) throws InterruptedException {
     SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
@@ -364,14 +358,14 @@ final class ClusteredNode {
       }
       boolean stop = stopping;
       boolean leaving = seat.check() || stop;
-      boolean signerAway = isSignerAway();
-      List<SeatHandoff.Standby> standbys = leaving || signerAway ? seat.standbys() : List.of();
-      Optional<String> connected = handoff.withSigner(signerAway, standbys);
-      if (connected.isPresent()) {
+      Optional<String> obstacle = machines.obstacle();
+      List<SeatHandoff.Standby> standbys =
+          leaving || obstacle.isPresent() ? seat.standbys() : List.of();
+      Optional<String> able = handoff.rescuer(obstacle.isPresent(), standbys);
+      if (able.isPresent()) {
         LogCode.SEAT_MOVED.log(
-            "moving the seat to machine {}, because this one is not connected to the remote signer",
-            connected.get());
-        return connected.get();
+            "moving the seat to machine {}, because {}", able.get(), obstacle.orElseThrow());
+        return able.get();
       }
       Optional<String> successor = handoff.successor(stop, standbys, heights.isLull(validator));
       if (successor.isPresent()) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.machine.MachineView;
@@ -92,7 +91,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private final Identity identity;
   private final HomeLayout home;
   private final SeatWatch watch;
-  private final BooleanSupplier signerAway;
+
   private final BiConsumer<LogCode, String> log;
   private final String process = UUID.randomUUID().toString();
   private final MonotonicClock clock = MonotonicClock.system();
@@ -126,16 +125,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   /**
    * Starts the thread that polls the validator's database. {@code log} receives a line when signing
    * becomes impossible, and another when it is possible again.
-   *
-   * @param signerAway whether the validator has a remote signer that is not connected to this
-   *     machine
    */
   public MachinePoller(
-      Database database,
-      HomeLayout home,
-      Identity identity,
-      BooleanSupplier signerAway,
-      BiConsumer<LogCode, String> log) {
+      Database database, HomeLayout home, Identity identity, BiConsumer<LogCode, String> log) {
+
     this.database = database;
     this.name = database.machine();
     this.identity = identity;
@@ -144,7 +137,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         new SeatWatch(
             name, new FileDisk(), home, clock, line -> log.accept(LogCode.CLUSTER_DATABASE, line));
     this.log = log;
-    this.signerAway = signerAway;
+
     this.named = clock.millis();
     this.status =
         new SeatStatus(
@@ -156,7 +149,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             0,
             Optional.of("waiting for the first response from the database"),
             false,
-            SeatStatus.Roster.UNKNOWN);
+            SeatStatus.Roster.UNKNOWN,
+            Optional.empty());
     this.thread = Thread.ofPlatform().daemon().name("machines").start(this::run);
   }
 
@@ -186,12 +180,21 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     leaving = true;
   }
 
+  /**
+   * Returns why this machine's keys cannot sign the next blocks, whether or not it holds the seat.
+   */
+  public Optional<String> obstacle() {
+    return identity
+        .keys()
+        .obstacle(heights.committees())
+        .map(why -> name + " cannot sign: " + why.message().replaceFirst("[.]$", ""));
+  }
+
   /** Returns why this machine cannot sign or, as a standby, should not be handed the seat. */
   private Optional<String> whyNotReady(Seat seat) {
-    if (signerAway.getAsBoolean()) {
-      return Optional.of(name + " is not connected to the remote signer");
-    } else if (seat.holder().equals(name)) {
-      return Optional.empty();
+    Optional<String> obstacle = obstacle();
+    if (obstacle.isPresent() || seat.holder().equals(name)) {
+      return obstacle;
     }
     Optional<String> why =
         leaving || !warm
@@ -333,17 +336,16 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         doHousekeeping(session);
       }
       found(
-          seen.call().filter(any -> own && !contradicted && !leavesSeatToOthers()),
+          seen.call().filter(next -> own && !contradicted && !leavesSeatToOthers(next)),
           Optional.empty());
       session.awaitChange(POLL_INTERVAL);
     }
     session.leave();
   }
 
-  private boolean leavesSeatToOthers() {
+  private boolean leavesSeatToOthers(SeatWatch.Call next) {
     return loss.filter(last -> clock.millis() < last.retryAtMillis()).isPresent()
-        || (signerAway.getAsBoolean()
-            && roster.members().stream().anyMatch(SeatStatus.Member::ready));
+        || (obstacle().isPresent() && SeatHandoff.leavesToOthers(next, roster.members()));
   }
 
   private synchronized void found(
@@ -368,7 +370,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             last.answerMillis(),
             Optional.of(reason),
             last.asynchronous(),
-            roster));
+            roster,
+            obstacle()));
   }
 
   private void show(SeatPoll look, long answerMillis, Optional<String> second) {
@@ -388,7 +391,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             answerMillis,
             second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty())),
             database.failsOverSynchronously() && !look.synchronous(),
-            roster));
+            roster,
+            obstacle()));
   }
 
   /** Publishes the status, and logs each reason once until the database has settled again. */
@@ -439,13 +443,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   @Override
   public MachineView view() {
     SeatStatus now = status;
-    // However many validators it hears, a machine without its signer must not attract the seat.
+    // However many validators it hears, a machine that cannot sign must not attract the seat.
     return new MachineView(
         name,
         server,
         now.epoch(),
         now.held(),
-        heights.hears(identity.keys()).filter(any -> !signerAway.getAsBoolean()));
+        heights.hears(identity.keys()).filter(any -> obstacle().isEmpty()));
   }
 
   @Override

@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.core.MonotonicClock;
 
 /**
  * Decides when the signing machine gives up the seat (the right to sign) for planned maintenance,
  * and to which machine. It waits for a pause between two heights and for a machine that is ready,
- * so that the validator misses no vote. A holder whose remote signer is away also gives the seat to
- * a ready machine.
+ * so that the validator misses no vote. A holder that cannot sign also gives the seat to a ready
+ * machine.
  *
  * <p>Safety does not depend on this class. The next machine takes the seat with a new epoch, as it
  * does after a failure.
@@ -23,10 +24,10 @@ public final class SeatHandoff {
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * How long a standby must reach the remote signer while the holder does not. A signer that stops
-   * or starts does so for all machines within this time, and moves no seat.
+   * How long a standby must be ready while the holder cannot sign. A signer that stops, starts or
+   * loses its token does so for all machines within this time, and moves no seat.
    */
-  static final Duration SIGNER_PATIENCE = Duration.ofSeconds(3);
+  static final Duration PATIENCE = Duration.ofSeconds(3);
 
   /** In place of a machine's name, lets the first machine that asks take the seat. */
   public static final String ANY = "";
@@ -48,17 +49,26 @@ public final class SeatHandoff {
   }
 
   /**
-   * Returns the machine that should get the seat because it reaches the signer, unlike this one.
+   * Returns whether a machine that cannot sign leaves the seat alone. It still takes it if no other
+   * is ready, so that the validator signs as soon as it can. It also does its part after a change
+   * of the database server, for which no other machine can stand in.
    */
-  public Optional<String> withSigner(boolean signerAway, List<Standby> standbys) {
+  static boolean leavesToOthers(SeatWatch.Call call, List<SeatStatus.Member> machines) {
+    return call instanceof SeatWatch.Free
+        && call.look().isChecked()
+        && machines.stream().anyMatch(SeatStatus.Member::ready);
+  }
+
+  /** Returns the machine that should get the seat because it can sign, unlike this one. */
+  public Optional<String> rescuer(boolean cannotSign, List<Standby> standbys) {
     Optional<String> ready =
         standbys.stream()
-            .filter(standby -> signerAway && standby.ready())
+            .filter(standby -> cannotSign && standby.ready())
             .map(Standby::name)
             .findFirst();
     long since = outdoneMillis.orElseGet(clock::millis);
     outdoneMillis = ready.map(any -> since);
-    return ready.filter(any -> clock.millis() - since >= SIGNER_PATIENCE.toMillis());
+    return ready.filter(any -> clock.millis() - since >= PATIENCE.toMillis());
   }
 
   /**

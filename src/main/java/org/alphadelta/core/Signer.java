@@ -1,5 +1,7 @@
 package org.alphadelta.core;
 
+import java.util.Optional;
+
 /**
  * Signs with one private key. Signing is deterministic (RFC 8032): the same message always gives
  * the same signature.
@@ -8,4 +10,9 @@ public interface Signer {
   PublicKey publicKey();
 
   Signature sign(Bytes message);
+
+  /** Returns why this key is known to be unable to sign now, as a sentence. It does not block. */
+  default Optional<Rejection> obstacle() {
+    return Optional.empty();
+  }
 }

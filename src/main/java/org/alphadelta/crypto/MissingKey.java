@@ -1,5 +1,6 @@
 package org.alphadelta.crypto;
 
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -15,7 +16,12 @@ import org.alphadelta.core.SignerRefused;
 public record MissingKey(PublicKey publicKey) implements Signer {
   @Override
   public Signature sign(Bytes message) {
-    throw new SignerRefused(
+    throw new SignerRefused(obstacle().orElseThrow());
+  }
+
+  @Override
+  public Optional<Rejection> obstacle() {
+    return Optional.of(
         Rejection.of(
             SignerRefused.UNKNOWN_KEY,
             "The file of the validator key "

@@ -77,6 +77,33 @@ public final class ValidatorKeys {
     return in(committee).map(Signer::publicKey).or(() -> committee.key(identity()));
   }
 
+  /**
+   * Returns why this machine cannot sign for these committees now, as a sentence. A committee
+   * without this validator needs no key. Readiness, the conditions and the seat of a clustered
+   * validator all use this test.
+   */
+  public Optional<Rejection> obstacle(List<Committee> committees) {
+    if (current instanceof RemoteSigner remote && !remote.isConnected()) {
+      return remote.obstacle();
+    }
+    return committees.stream()
+        .flatMap(committee -> keyIn(committee).stream())
+        .flatMap(
+            key ->
+                get(key).map(Signer::obstacle).orElseGet(() -> Optional.of(unknown(key))).stream())
+        .findFirst();
+  }
+
+  private Rejection unknown(PublicKey key) {
+    return Rejection.of(
+        SignerRefused.UNKNOWN_KEY,
+        "The committee names the validator key "
+            + key.brief()
+            + (areRemote()
+                ? ", which the remote signer lacks."
+                : ", which this machine lacks. Copy its file into keys/, and restart the node."));
+  }
+
   /** Returns the key that Alpha named last, or the oldest key if Alpha has named none. */
   public Signer current() {
     return current;

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
@@ -52,6 +53,11 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
   @Override
   public List<String> awaitingApproval() {
     return link.awaitingApproval();
+  }
+
+  @Override
+  public Optional<Rejection> obstacle() {
+    return link.obstacle(publicKey);
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Printable;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
@@ -54,7 +55,7 @@ public final class SignerLink implements AutoCloseable {
   private final AtomicReference<@Nullable SignerSession> current = new AtomicReference<>();
   private final SignerChannels channels =
       new SignerChannels(this::session, MonotonicClock.system());
-  private volatile List<String> awaitingApproval = List.of();
+  private volatile SignerMessage.Pong lastPong = new SignerMessage.Pong(List.of(), List.of());
 
   /**
    * Prepares the link without opening its port.
@@ -94,7 +95,19 @@ public final class SignerLink implements AutoCloseable {
   }
 
   List<String> awaitingApproval() {
-    return awaitingApproval;
+    return lastPong.awaiting();
+  }
+
+  /** Returns why the signer cannot sign with a key, as of its last answer to a ping. */
+  Optional<Rejection> obstacle(PublicKey key) {
+    if (session().isEmpty()) {
+      return Optional.of(
+          Rejection.of("signer-away", "This machine is not connected to the remote signer."));
+    }
+    return lastPong.unusable().stream()
+        .filter(one -> one.key().equals(key))
+        .findFirst()
+        .map(one -> Rejection.of(one.code(), Printable.line(one.text())));
   }
 
   private void connected(SSLSocket secure, Socket plain) throws IOException {
@@ -203,8 +216,8 @@ public final class SignerLink implements AutoCloseable {
                 .ask(new SignerMessage.Ping(), SignerSession.MAX_OPEN)
                 .thenAccept(
                     answer -> {
-                      if (answer instanceof SignerMessage.Pong(List<String> awaiting)) {
-                        awaitingApproval = awaiting;
+                      if (answer instanceof SignerMessage.Pong pong) {
+                        lastPong = pong;
                       }
                     });
         unused = channels.showDepartures();

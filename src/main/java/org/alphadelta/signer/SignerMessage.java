@@ -190,14 +190,34 @@ public sealed interface SignerMessage
     }
   }
 
-  /** Shows that the signer is alive, with one sentence for each request that awaits approval. */
-  record Pong(@Field(value = 1, max = MAX_AWAITING) List<String> awaiting)
+  /** A key with which the signer cannot sign now, and the reason. */
+  record UnusableKey(@Field(1) PublicKey key, @Field(2) String code, @Field(3) String text)
+      implements Canonical {
+    public static final Codec<UnusableKey> CODEC =
+        Codec.of(UnusableKey.class, "signer unusable key", SignerFrame.MAX_BYTES);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /**
+   * Shows that the signer is alive.
+   *
+   * @param awaiting one sentence for each request that awaits approval
+   * @param unusable lets a standby machine, which asks for no vote, know that it would get none
+   */
+  record Pong(
+      @Field(value = 1, max = MAX_AWAITING) List<String> awaiting,
+      @Field(value = 2, max = MAX_KEYS) List<UnusableKey> unusable)
       implements SignerMessage, Canonical {
     public static final Codec<Pong> CODEC =
         Codec.of(Pong.class, "signer pong", SignerFrame.MAX_BYTES);
 
     public Pong {
       awaiting = List.copyOf(awaiting);
+      unusable = List.copyOf(unusable);
     }
 
     @Override

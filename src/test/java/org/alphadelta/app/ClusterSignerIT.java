@@ -79,7 +79,7 @@ class ClusterSignerIT extends OnPostgres {
     JsonNode away = awaitStatus(home(1), status -> status.path("signed_seconds_ago").asInt() > 12);
     assertThat(away.path("epoch").asLong()).as("no machine reaches the signer").isEqualTo(epoch);
     assertThat(away.path("not_signing").asText())
-        .contains("m1 is not connected to the remote signer");
+        .contains("m1 cannot sign", "not connected to the remote signer");
 
     second.heal();
     awaitSigning(home(1), epoch);

@@ -123,7 +123,6 @@ final class Machine {
             PublicKey.ofHex(nodeKey.repeat(32)),
             ValidatorKeys.of(new MissingKey(VALIDATOR.firstKey())),
             VALIDATOR.firstKey()),
-        () -> false,
         (code, line) -> log.accept(line));
   }
 

@@ -36,16 +36,16 @@ class SeatHandoffTest {
 
   @Test
   void aHolderWithoutItsSignerYieldsOnlyToAMachineThatHasBeenReadyForAWhile() {
-    long patience = SeatHandoff.SIGNER_PATIENCE.toNanos();
-    assertThat(handoff.withSigner(true, List.of(COLD))).isEmpty();
+    long patience = SeatHandoff.PATIENCE.toNanos();
+    assertThat(handoff.rescuer(true, List.of(COLD))).isEmpty();
     nanos += patience;
-    assertThat(handoff.withSigner(true, List.of(COLD))).as("away for all").isEmpty();
-    assertThat(handoff.withSigner(true, List.of(READY))).as("back there first").isEmpty();
+    assertThat(handoff.rescuer(true, List.of(COLD))).as("away for all").isEmpty();
+    assertThat(handoff.rescuer(true, List.of(READY))).as("back there first").isEmpty();
     nanos += patience;
-    assertThat(handoff.withSigner(false, List.of(READY))).as("back here too").isEmpty();
-    assertThat(handoff.withSigner(true, List.of(READY))).as("a new wait").isEmpty();
+    assertThat(handoff.rescuer(false, List.of(READY))).as("back here too").isEmpty();
+    assertThat(handoff.rescuer(true, List.of(READY))).as("a new wait").isEmpty();
     nanos += patience;
-    assertThat(handoff.withSigner(true, List.of(COLD, READY))).hasValue("ready");
+    assertThat(handoff.rescuer(true, List.of(COLD, READY))).hasValue("ready");
   }
 
   @Test

@@ -288,6 +288,11 @@ public final class MemberHeights {
     return Optional.empty();
   }
 
+  /** Returns the committees of the next heights of the newest chains. */
+  public synchronized List<Committee> committees() {
+    return newest().values().stream().map(chain -> chain.committee).toList();
+  }
+
   /** Returns the open chains that no other open chain has replaced in an upgrade. */
   private Map<ChainId, ChainHeights> newest() {
 

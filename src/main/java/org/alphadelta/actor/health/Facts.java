@@ -242,6 +242,13 @@ public record Facts(
    *
    * @param asynchronous a sentence if the database contradicts a declaration of synchronous
    *     failovers
+   * @param heldHere whether this machine holds the seat
+   * @param obstacle why this machine's keys cannot sign
    */
-  public record Seat(boolean held, Optional<String> trouble, Optional<String> asynchronous) {}
+  public record Seat(
+      boolean held,
+      Optional<String> trouble,
+      Optional<String> asynchronous,
+      boolean heldHere,
+      Optional<String> obstacle) {}
 }

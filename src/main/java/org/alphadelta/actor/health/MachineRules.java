@@ -50,6 +50,7 @@ public final class MachineRules {
     }
     clock(facts).ifPresent(found::add);
     facts.seat().flatMap(seat -> seat(seat, now)).ifPresent(found::add);
+    facts.seat().flatMap(seat -> unable(seat, now)).ifPresent(found::add);
     facts
         .seat()
         .flatMap(Facts.Seat::asynchronous)
@@ -144,5 +145,10 @@ public final class MachineRules {
     return seat.held()
         ? Optional.empty()
         : Optional.of(Condition.of(NOT_SIGNING, NODE, now, vacant));
+  }
+
+  private static Optional<Condition> unable(Facts.Seat seat, long now) {
+    ConditionCode code = seat.heldHere() ? NOT_SIGNING : ConditionCode.CANNOT_TAKE_OVER;
+    return seat.obstacle().map(why -> Condition.of(code, NODE, now, why));
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param epoch a counter on that server, which increases whenever the seat is taken or released
  * @param holds whether the machine holds the seat
  * @param hears the number of other validators that the machine receives messages from; empty until
- *     its chains are open, and while its remote signer is away
+ *     its chains are open, and while it cannot sign
  */
 public record MachineView(
     String name, Optional<String> server, long epoch, boolean holds, Optional<Integer> hears) {

@@ -73,7 +73,9 @@ final class NodeFacts {
                 new Facts.Seat(
                     seat.holder().isPresent(),
                     seat.trouble(),
-                    Optional.of(SeatStatus.ASYNCHRONOUS).filter(any -> seat.asynchronous())));
+                    Optional.of(SeatStatus.ASYNCHRONOUS).filter(any -> seat.asynchronous()),
+                    seat.held(),
+                    seat.obstacle()));
   }
 
   Facts.Peers peers(Peers.Connections connections, Optional<GenesisPairId> current) {

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param trouble why the database is not responding, or why no machine may sign
  * @param asynchronous whether failovers are declared synchronous, but commits wait for no standby
  * @param roster the machines and the last signature, at most about a second old
+ * @param obstacle why this machine's keys cannot sign, whether or not it holds the seat
  */
 public record SeatStatus(
     String machine,
@@ -25,7 +26,8 @@ public record SeatStatus(
     long answerMillis,
     Optional<String> trouble,
     boolean asynchronous,
-    Roster roster) {
+    Roster roster,
+    Optional<String> obstacle) {
   /** The warning for {@link #asynchronous}. */
   public static final String ASYNCHRONOUS =
       "synchronous-failover is true, but the database's synchronous_standby_names is empty, so a failover may lose signatures";

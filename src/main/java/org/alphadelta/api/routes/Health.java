@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.NodeStatus.ChainProgress;
+import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.Json;
@@ -37,9 +38,7 @@ final class Health {
                 upgrade(status),
                 mempool(status),
                 new CheckJson("journal", journalAnswered, journalAnswered ? "ok" : "no response")));
-    status
-        .seat()
-        .ifPresent(seat -> checks.add(new CheckJson("seat", seat.inOrder(), seat.sentence())));
+    status.seat().map(Health::seat).ifPresent(checks::add);
     boolean ready = checks.stream().allMatch(CheckJson::ok);
     ReadyJson json =
         new ReadyJson(
@@ -47,6 +46,13 @@ final class Health {
             Optional.of(checks).filter(all -> verbose),
             Optional.of(NodeResponses.conditions(status).conditions()).filter(all -> verbose));
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
+  }
+
+  private static CheckJson seat(SeatStatus seat) {
+    return new CheckJson(
+        "seat",
+        seat.inOrder() && seat.obstacle().isEmpty(),
+        seat.sentence() + seat.obstacle().map(why -> "; " + why).orElse(""));
   }
 
   /**

@@ -33,7 +33,7 @@ final class ReopeningKey implements Signer {
   private final Opener opener;
   private final MonotonicClock clock;
   private Optional<Signer> session = Optional.empty();
-  private Optional<Outage> outage = Optional.empty();
+  private volatile Optional<Outage> outage = Optional.empty();
 
   /** Tries the token once. Fails for a wrong PIN or key, but not for a token that is away. */
   ReopeningKey(PublicKey publicKey, Opener opener, MonotonicClock clock) throws KeyFileException {
@@ -72,6 +72,11 @@ final class ReopeningKey implements Signer {
       }
     }
     throw new SignerRefused(outage.orElseThrow().reason());
+  }
+
+  @Override
+  public Optional<Rejection> obstacle() {
+    return outage.map(Outage::reason);
   }
 
   private Signature reopenAndSign(Bytes message) throws KeyFileException {

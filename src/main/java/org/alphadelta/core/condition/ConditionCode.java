@@ -239,6 +239,13 @@ public enum ConditionCode implements Labeled {
       "stuck-mempool",
       "A mempool is at least three quarters full or has no room for clients, but the blocks are nearly empty.",
       "Contact the operator of the validator that is named. If none is, check that this node's peers lead to the validators."),
+  CANNOT_TAKE_OVER(
+      WARNING,
+      5,
+      3,
+      "not-signing",
+      "This standby machine of a clustered validator lacks the key that the committee names, or cannot use the remote signer.",
+      "Copy the key to this machine and restart it, or repair the signer. 'adn cluster status' shows which machines are ready."),
   DATABASE_ASYNCHRONOUS(
       WARNING,
       3,

@@ -162,7 +162,22 @@ public final class SigningService implements AutoCloseable {
         requests.all().stream()
             .limit(SignerMessage.MAX_AWAITING)
             .map(Permission::sentence)
+            .toList(),
+        keys.stream()
+            .flatMap(
+                key ->
+                    obstacle(key)
+                        .map(why -> new SignerMessage.UnusableKey(key, why.code(), why.message()))
+                        .stream())
             .toList());
+  }
+
+  private Optional<Rejection> obstacle(PublicKey key) {
+    Signer held = signers.get(key);
+    if (held == null) {
+      return Optional.of(SignerRejections.unknownKey(key));
+    }
+    return isRecovered ? held.obstacle() : Optional.of(SignerRejections.notRecovered());
   }
 
   /** Acts on the operator's new approvals, and returns the files that a node should send. */

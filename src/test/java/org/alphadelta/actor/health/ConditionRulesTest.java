@@ -264,4 +264,13 @@ class ConditionRulesTest {
         .as("before the first block")
         .isEmpty();
   }
+
+  @Test
+  void aMachineThatCannotSignIsCriticalOnlyWhileItHoldsTheSeat() {
+    Facts standby = SampleFacts.causing(ConditionCode.CANNOT_TAKE_OVER);
+    Facts holder = with(standby, "seat", standby.seat().map(seat -> with(seat, "heldHere", true)));
+
+    assertThat(codes(standby)).containsExactly(ConditionCode.CANNOT_TAKE_OVER);
+    assertThat(codes(holder)).containsExactly(NOT_SIGNING);
+  }
 }

@@ -88,7 +88,8 @@ public final class SampleFacts {
               new Usage(80, 100),
               new Usage(80, 100),
               Optional.of(new Facts.Signer(true, List.of(), Optional.empty()))),
-          Optional.of(new Facts.Seat(true, Optional.empty(), Optional.empty())));
+          Optional.of(
+              new Facts.Seat(true, Optional.empty(), Optional.empty(), false, Optional.empty())));
 
   static final Facts.Proposal UNVOTED =
       new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
@@ -134,11 +135,8 @@ public final class SampleFacts {
   /** Returns facts that cause this condition. Only a proposal's conditions come with another. */
   public static Facts causing(ConditionCode code) {
     return switch (code) {
-      case DATABASE_ASYNCHRONOUS ->
-          with(
-              HEALTHY,
-              "seat",
-              Optional.of(new Facts.Seat(true, Optional.empty(), Optional.of("no standby"))));
+      case DATABASE_ASYNCHRONOUS -> seatWith("asynchronous", "no standby");
+      case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
       case NEW_QUORUM_MISSING ->
@@ -247,7 +245,15 @@ public final class SampleFacts {
   }
 
   static Facts seat(boolean held, Optional<String> trouble) {
-    return with(HEALTHY, "seat", Optional.of(new Facts.Seat(held, trouble, Optional.empty())));
+    return with(
+        HEALTHY,
+        "seat",
+        Optional.of(new Facts.Seat(held, trouble, Optional.empty(), false, Optional.empty())));
+  }
+
+  private static Facts seatWith(String component, String sentence) {
+    return with(
+        HEALTHY, "seat", HEALTHY.seat().map(seat -> with(seat, component, Optional.of(sentence))));
   }
 
   public static Facts disk(long freeMib) {

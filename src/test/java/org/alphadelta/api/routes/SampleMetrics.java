@@ -35,7 +35,8 @@ public final class SampleMetrics {
                 4,
                 Optional.empty(),
                 false,
-                SeatStatus.Roster.UNKNOWN));
+                SeatStatus.Roster.UNKNOWN,
+                Optional.empty()));
     NodeMetrics metrics = node.metrics();
     metrics.disk().watch(Path.of("/"), List.of(Path.of("/")));
     metrics.mempool().opened(ChainKind.ALPHA, 1).set(1);
