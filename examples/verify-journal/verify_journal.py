@@ -704,6 +704,7 @@ governor.status-recorded.1 chain:hash proposal:hash height:u64 status:1-5
 governor.parameters-pinned.1 chain:hash cid:cid size:u64
 governor.genesis-rebuilt.1 chain:hash proposal:hash alpha:hash delta:hash matches:0-1
 governor.vote-cast.1 chain:hash proposal:hash ballot:1-3
+governor.yes-dismissed.1 chain:hash proposal:hash
 governor.readiness-attested.1 chain:hash proposal:hash alpha:hash delta:hash
 governor.stream-pruned.1 size:u64 kept:u64 first:hash subtrees:hash* deleted_at:u64
 

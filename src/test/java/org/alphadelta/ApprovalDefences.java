@@ -49,6 +49,30 @@ final class ApprovalDefences {
               "signer.serve.ChainAdmissionTest#aSignedYesOutlastsTimeAWithdrawalAndItsOwnSplit",
               edit("signer.serve.Approvals", "isUsed && file.permission().isYes()", "false")),
           row(
+              "DISMISSAL_DURABLE",
+              "signer.serve.DismissalsTest#aDismissedYesStaysRefusedUntilItIsApproved",
+              edit("signer.serve.Approvals", "dismissed.write(id, request);", "")),
+          row(
+              "DISMISSAL_LOSES_TO_APPROVAL",
+              "signer.serve.DismissalsTest#anApprovalThatRacesTheDismissalWins",
+              edit("signer.serve.Approvals", "&& !isApprovedOrSigned(id)", "")),
+          row(
+              "DISMISSAL_NOT_AFTER_SIGNATURE",
+              "signer.serve.DismissalsTest#aSignedYesStaysFinalAfterItsApprovalHasExpired",
+              edit("signer.serve.Approvals", "|| signed.has(id)", "")),
+          row(
+              "DISMISSAL_NOT_AFTER_RECOVERY",
+              "signer.serve.DismissalsTest#aRecoveredSignerVouchesOnlyForLaterProposals",
+              edit("signer.serve.Dismissals", "!state.isRaised()", "true")),
+          row(
+              "DISMISSAL_NEEDED_FOR_UPGRADE",
+              "actor.governance.GovernorTest#aYesBarsANoUntilTheSignerHasDismissedIt",
+              edit("actor.governance.Governor", "answered.whyYesStands().isPresent()", "false")),
+          row(
+              "DISMISSAL_NEEDED_FOR_CHANGE",
+              "actor.governance.ChangeVoterTest#aYesBarsANoUntilTheSignerHasDismissedIt",
+              edit("actor.governance.ChangeVoter", "answered.whyYesStands().isPresent()", "false")),
+          row(
               "APPROVAL_EXPIRY",
               "signer.serve.SigningServiceTest#anApprovalExpiresAndCanBeWithdrawn",
               edit("signer.serve.Approvals", "clock.instant()::isBefore", "time -> true")),

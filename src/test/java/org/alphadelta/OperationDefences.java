@@ -93,7 +93,7 @@ final class OperationDefences {
           row(
               "SEAT_STAYS_WITHOUT_SIGNER",
               "cluster.SeatHandoffTest#aHolderWithoutItsSignerYieldsOnlyToAMachineThatHasBeenReadyForAWhile",
-              edit("cluster.SeatHandoff", "signerAway && standby.ready()", "signerAway")),
+              edit("cluster.SeatHandoff", "cannotSign && standby.ready()", "cannotSign")),
           row(
               "OLD_KEY_KEPT_FOR_PROPOSAL",
               "api.routes.KeyNeedsTest#keepsAKeyThatAnOpenProposalNames",

@@ -144,6 +144,11 @@ public record ChangeVoterState(
         .anyMatch(own -> own.chain().equals(asked.chain()) && own.change().equals(asked.change()));
   }
 
+  /** Returns whether this validator is sending a Yes on a change. */
+  public boolean isSendingYes(Hash change) {
+    return ballot(change).filter(own -> own.ballot() == Ballot.YES).isPresent();
+  }
+
   /** Returns whether the same vote is already being sent. */
   public boolean isSending(BallotCast vote) {
     return ballot(vote.id()).equals(Optional.of(vote));

@@ -39,6 +39,11 @@ public sealed interface GovernorCommand {
       implements GovernorCommand {}
 
   /**
+   * Reports that the remote signer has durably refused this validator's Yes, and never signed it.
+   */
+  record DismissYes(Hash chain, PublicKey self, Hash proposal) implements GovernorCommand {}
+
+  /**
    * Asks this validator to report on chain that it is ready for an upgrade, by publishing the
    * genesis hashes that it computed. {@code context} is the earliest block that can include the
    * report.

@@ -126,6 +126,15 @@ public sealed interface GovernorEvent extends Canonical {
   }
 
   /**
+   * The remote signer has confirmed that its operator dismissed this validator's Yes, and that it
+   * never signed it. The Yes no longer bars another vote.
+   */
+  record YesDismissed(@Field(1) Hash chain, @Field(2) Hash proposal) implements Own {
+    public static final Codec<YesDismissed> CODEC =
+        Codec.of(YesDismissed.class, "yes dismissed", Codec.SMALL_BYTES);
+  }
+
+  /**
    * This validator decided to report that it is ready for an upgrade, with the genesis hashes that
    * it computed. The report is sent as a transaction only after this event is in the journal.
    */
@@ -147,6 +156,7 @@ public sealed interface GovernorEvent extends Canonical {
       case ParametersPinned e -> ParametersPinned.CODEC.encode(e);
       case GenesisRebuilt e -> GenesisRebuilt.CODEC.encode(e);
       case VoteCast e -> VoteCast.CODEC.encode(e);
+      case YesDismissed e -> YesDismissed.CODEC.encode(e);
       case ReadinessAttested e -> ReadinessAttested.CODEC.encode(e);
     };
   }

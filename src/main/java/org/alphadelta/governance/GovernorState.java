@@ -17,6 +17,7 @@ import org.alphadelta.governance.GovernorEvent.GenesisRebuilt;
 import org.alphadelta.governance.GovernorEvent.ParametersPinned;
 import org.alphadelta.governance.GovernorEvent.ReadinessAttested;
 import org.alphadelta.governance.GovernorEvent.VoteCast;
+import org.alphadelta.governance.GovernorEvent.YesDismissed;
 import org.pcollections.TreePMap;
 
 /**
@@ -33,6 +34,8 @@ import org.pcollections.TreePMap;
  *   <li>Vote, or change a No or Abstain as often as the chain allows, until voting ends.
  *   <li>Vote Yes, which is final. The node must first have generated the new Alpha and Delta
  *       genesis blocks from local parameter files, with the expected hashes.
+ *   <li>Give up a Yes that is not on chain, if the remote signer has dismissed it without signing
+ *       it.
  *   <li>Report readiness, once. Its Yes must be on chain, and the deadline (the freeze height) must
  *       not have passed.
  * </ul>
@@ -115,6 +118,7 @@ public final class GovernorState {
       case GovernorCommand.Observe observe ->
           new Decided(GovernanceDiff.since(journaled(observe.chain()), observe));
       case GovernorCommand.CastVote vote -> castVote(vote);
+      case GovernorCommand.DismissYes dismiss -> dismissYes(dismiss);
       case GovernorCommand.AttestReadiness attest -> attestReadiness(attest);
       case GovernorCommand.PinParameters pin -> pin(pin);
       case GovernorCommand.RecordRebuild rebuild -> recordRebuild(rebuild);
@@ -144,6 +148,8 @@ public final class GovernorState {
           new GovernorState(chains, pinned, rebuilt.plus(e.proposal(), e), votes, attested);
       case VoteCast e ->
           new GovernorState(chains, pinned, rebuilt, votes.plus(e.proposal(), e), attested);
+      case YesDismissed e ->
+          new GovernorState(chains, pinned, rebuilt, votes.minus(e.proposal()), attested);
       case ReadinessAttested e ->
           new GovernorState(chains, pinned, rebuilt, votes, attested.plus(e.proposal(), e));
     };
@@ -231,6 +237,18 @@ public final class GovernorState {
     }
     events.add(new VoteCast(chain, c.proposal(), c.ballot()));
     return new Decided(events);
+  }
+
+  private GovernorDecision dismissYes(GovernorCommand.DismissYes c) {
+    if (journaled(c.chain())
+        .vote(c.proposal(), c.self())
+        .filter(counted -> counted.ballot() == Ballot.YES)
+        .isPresent()) {
+      return new Refused(GovernanceRejections.yesStands("A block holds it."));
+    }
+    return ownVote(c.proposal()).filter(own -> own.ballot() == Ballot.YES).isPresent()
+        ? decided(new YesDismissed(c.chain(), c.proposal()))
+        : new Decided(List.of());
   }
 
   private GovernorDecision attestReadiness(GovernorCommand.AttestReadiness c) {

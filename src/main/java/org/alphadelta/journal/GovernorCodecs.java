@@ -15,6 +15,7 @@ import org.alphadelta.governance.GovernorEvent.StatusRecorded;
 import org.alphadelta.governance.GovernorEvent.TallyRecorded;
 import org.alphadelta.governance.GovernorEvent.VoteCast;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
+import org.alphadelta.governance.GovernorEvent.YesDismissed;
 
 /**
  * The codecs for the journal stream {@code governor}, which records upgrade proposals, the votes on
@@ -106,6 +107,14 @@ final class GovernorCodecs {
                           "This validator voted %s on proposal %s.",
                           e.ballot(), e.proposal().brief())),
               new EventCodec<>(
+                  "governor.yes-dismissed.1",
+                  YesDismissed.class,
+                  YesDismissed.CODEC,
+                  e ->
+                      "The signer's operator dismissed this validator's Yes on proposal "
+                          + e.proposal().brief()
+                          + ", which was never signed."),
+              new EventCodec<>(
                   "governor.readiness-attested.1",
                   ReadinessAttested.class,
                   ReadinessAttested.CODEC,
@@ -130,6 +139,7 @@ final class GovernorCodecs {
       case StatusRecorded e -> Correlation.proposal(e.proposal());
       case GenesisRebuilt e -> Correlation.proposal(e.proposal());
       case VoteCast e -> Correlation.proposal(e.proposal());
+      case YesDismissed e -> Correlation.proposal(e.proposal());
       case ReadinessAttested e -> Correlation.proposal(e.proposal());
       case ParametersPinned e -> Optional.empty();
     };

@@ -118,6 +118,8 @@ public enum LogCode {
   GOVERNANCE_GENESIS_REBUILT(INFO, ALL, "The node has rebuilt a proposal's genesis."),
   GOVERNANCE_GENESIS_FAILED(WARN, FEW, "A proposal's genesis cannot be built, so Yes is refused."),
   GOVERNANCE_VOTE_CAST(INFO, ALL, "This validator has voted."),
+  GOVERNANCE_YES_DISMISSED(
+      INFO, ALL, "This validator has given up a Yes that its signer has dismissed."),
   GOVERNANCE_VOTE_RECORDED(INFO, ALL, "A block holds a validator's vote."),
   GOVERNANCE_TALLY_RECORDED(INFO, ALL, "A proposal's tally has changed."),
   GOVERNANCE_READINESS_ATTESTED(INFO, ALL, "This validator has attested that it is ready."),

@@ -7,8 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Printable;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.ChainOrigin;
@@ -62,6 +65,35 @@ public final class SignerChannels {
   /** Returns why the signer refuses to sign on some chain, if it does. */
   public Optional<Rejection> refusal() {
     return channels.values().stream().flatMap(channel -> channel.refusal().stream()).findFirst();
+  }
+
+  /**
+   * Asks the signer whether its operator has dismissed a Yes that was never signed. The result is
+   * empty if so, and otherwise says why the Yes stands. It never fails.
+   *
+   * @param createdAtHeight the height of the block that holds the proposal or validator change
+   */
+  public CompletableFuture<Optional<String>> whyYesStands(
+      ChainId chain, Hash proposal, long createdAtHeight) {
+    Optional<String> away =
+        Optional.of(
+            "The remote signer does not say whether it has signed it. Check that 'adn signer serve' runs.");
+    try {
+      return session
+          .get()
+          .map(
+              open ->
+                  open.ask(new SignerMessage.AskDismissal(chain, proposal, createdAtHeight))
+                      .handle(
+                          (answer, lost) ->
+                              answer instanceof SignerMessage.Refused(String code, String text)
+                                  ? Optional.of(Printable.line(text))
+                                      .filter(any -> !code.equals(SignerMessage.Refused.DISMISSED))
+                                  : away))
+          .orElseGet(() -> CompletableFuture.completedFuture(away));
+    } catch (SignerUnavailable overloaded) {
+      return CompletableFuture.completedFuture(away);
+    }
   }
 
   /** Shows the signer the blocks with which the validator has left chains, unless it has them. */

@@ -6,6 +6,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
@@ -21,8 +22,8 @@ import org.alphadelta.ledger.CommitteeChange;
 
 /**
  * A message between a node and its remote signer. The node sends {@link Sign}, {@link
- * SignConsensus}, {@link Recall} and {@link Ping}. The signer answers each of them once, and may
- * answer any with {@link Refused}. Every request may safely be repeated.
+ * SignConsensus}, {@link Recall}, {@link AskDismissal} and {@link Ping}. The signer answers each of
+ * them once, and may answer any with {@link Refused}. Every request may safely be repeated.
  */
 public sealed interface SignerMessage
     permits FileMessage,
@@ -32,6 +33,7 @@ public sealed interface SignerMessage
         SignerMessage.SignConsensus,
         SignerMessage.Recall,
         SignerMessage.State,
+        SignerMessage.AskDismissal,
         SignerMessage.Ping,
         SignerMessage.Pong,
         SignerMessage.Refused {
@@ -55,6 +57,7 @@ public sealed interface SignerMessage
           .with(8, "ping", Ping.class, Ping.CODEC)
           .with(9, "pong", Pong.class, Pong.CODEC)
           .with(10, "refused", Refused.class, Refused.CODEC)
+          .with(12, "ask_dismissal", AskDismissal.class, AskDismissal.CODEC)
           .with(20, "poll", FileMessage.Poll.class, FileMessage.Poll.CODEC)
           .with(21, "inventory", FileMessage.Inventory.class, FileMessage.Inventory.CODEC)
           .with(22, "piece", FileMessage.Piece.class, FileMessage.Piece.CODEC)
@@ -178,6 +181,25 @@ public sealed interface SignerMessage
   }
 
   /**
+   * Asks whether the operator has dismissed a Yes that was never signed. The answer is {@link
+   * Refused}, with the code {@link Refused#DISMISSED} if so.
+   *
+   * @param proposal the id of an upgrade proposal or of a validator change
+   * @param createdAtHeight the height of the block that holds the proposal. No Yes is older.
+   */
+  record AskDismissal(
+      @Field(1) ChainId chain, @Field(2) Hash proposal, @Field(3) long createdAtHeight)
+      implements SignerMessage, Canonical {
+    public static final Codec<AskDismissal> CODEC =
+        Codec.of(AskDismissal.class, "signer ask dismissal", Codec.SMALL_BYTES);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /**
    * Shows that the node is alive. The answer is {@link Pong}. A node sends it about once a second;
    * see {@link SignerConnection#SILENCE}.
    */
@@ -230,6 +252,9 @@ public sealed interface SignerMessage
   record Refused(@Field(1) String code, @Field(2) String text) implements SignerMessage, Canonical {
     /** The code of a request that succeeds once the signer's operator has approved it. */
     public static final String NEEDS_APPROVAL = SignerRefused.NEEDS_APPROVAL;
+
+    /** The code of a Yes that the signer's operator has dismissed. */
+    public static final String DISMISSED = "signer-dismissed";
 
     /** The code of a request that may succeed later: a queue is full. */
     public static final String BUSY = "signer-busy";

@@ -148,6 +148,9 @@ class SignerRunbooksIT {
     startSigner();
     network.start(own);
     bothChainsGoOn();
+    String listed = cli.type("keys list --home %s", own.home()).exitsWith(0).out();
+    assertThat(signer.run("status").path("keys")).allMatch(one -> listed.contains(one.asText()));
+    assertThat(listed).contains("it has credits");
   }
 
   private void recoverSigner() throws IOException {

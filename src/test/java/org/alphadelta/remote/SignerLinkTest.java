@@ -15,11 +15,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PublicKeyFile;
@@ -168,5 +172,24 @@ class SignerLinkTest {
     PublicKey other = newKey().publicKey();
     Files.writeString(list, PublicKeyFile.text(List.of(other)));
     assertThat(files.publicKeys()).as("the home of another validator").containsExactly(other);
+  }
+
+  @Test
+  void aStandbyLearnsFromAPongThatTheTokenIsGone() throws IOException {
+    List<Committee> own =
+        List.of(Committee.of(List.of(new Member(validator.publicKey(), Role.GOVERNOR))));
+    var gone =
+        new SignerMessage.UnusableKey(validator.publicKey(), SignerRefused.TOKEN_AWAY, "No token.");
+    assertThat(link.keys().obstacle(List.of())).as("not connected").isPresent();
+
+    try (SignerConnection signer = hello(validator.publicKey())) {
+      long ping = next(signer, SignerMessage.Ping.class).id();
+      assertThat(link.keys().obstacle(own)).isEmpty();
+      signer.write(new SignerFrame(ping, new SignerMessage.Pong(List.of(), List.of(gone))));
+
+      assertThat(Waiting.until(PATIENCE, () -> link.keys().obstacle(own).isPresent())).isTrue();
+      assertThat(link.keys().obstacle(own).map(Rejection::code)).contains(SignerRefused.TOKEN_AWAY);
+      assertThat(link.keys().obstacle(List.of())).as("no member").isEmpty();
+    }
   }
 }

@@ -39,6 +39,7 @@ import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeVoterState;
 import org.alphadelta.governance.GovernanceContext;
+import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
@@ -46,6 +47,7 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.signer.SignerChannels;
 
 /**
  * Takes part in validator changes for this node. It journals each step of every change once. It
@@ -78,6 +80,14 @@ public final class ChangeVoter
   /** The mempool or the signer has refused an operator's command, so it must not be resent. */
   private record Refused(
       Payload payload, Own abandoned, CommandResult result, ActorRef<CommandResult> replyTo)
+      implements Command {}
+
+  /**
+   * The remote signer has answered for the unsent Yes that bars the operator's vote.
+   *
+   * @param whyYesStands empty if the signer has dismissed the Yes
+   */
+  private record SignerAnswered(Vote vote, Hash chain, Optional<String> whyYesStands)
       implements Command {}
 
   /** The first attempt needs nothing further from this actor. */
@@ -148,6 +158,7 @@ public final class ChangeVoter
       case Observe observe -> observeAlpha(journal, observe);
       case Propose propose -> propose(journal, propose);
       case Vote vote -> vote(journal, vote);
+      case SignerAnswered answered -> signerAnswered(journal, answered);
       case Refused refused -> {
         unanswered.remove(refused.payload());
         yield persist(
@@ -236,6 +247,16 @@ public final class ChangeVoter
         new BallotCast(alpha.chain(), vote.change(), self().orElseThrow(), vote.ballot());
     Optional<Rejection> refused =
         journal.state().check(cast, nextBlock(alpha.head()), alpha.state());
+    Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
+    if (signer.isPresent()
+        && journal.state().isSendingYes(vote.change())
+        && refused.filter(why -> why.code().equals(ChangeVoterState.STILL_SENDING)).isPresent()) {
+      long created = alpha.state().changes().get(vote.change()).orElseThrow().createdAtHeight();
+      context.pipeToSelf(
+          signer.get().whyYesStands(alpha.head().chain(), vote.change(), created),
+          (why, failure) -> new SignerAnswered(vote, alpha.chain(), why));
+      return Effect().none();
+    }
     if (refused.isPresent()) {
       return reply(vote.replyTo(), new CommandResult.Refused(refused.get()));
     }
@@ -251,6 +272,26 @@ public final class ChangeVoter
                     payload,
                     why -> new BallotAbandoned(alpha.chain(), cast.id(), why),
                     vote.replyTo()));
+  }
+
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> signerAnswered(
+      Journaled<ChangeEvent, ChangeVoterState> journal, SignerAnswered answered) {
+    Vote vote = answered.vote();
+    if (answered.whyYesStands().isPresent()) {
+      return reply(
+          vote.replyTo(),
+          new CommandResult.Refused(GovernanceRejections.yesStands(answered.whyYesStands().get())));
+    }
+    List<ChangeEvent> events =
+        journal.state().isSendingYes(vote.change())
+            ? List.of(
+                new BallotAbandoned(
+                    answered.chain(),
+                    vote.change(),
+                    "The signer's operator has dismissed this Yes."))
+            : List.of();
+    ActorRef<Command> self = context.getSelf();
+    return persist(journal, events, after -> self.tell(vote));
   }
 
   /** An operator who is told of a refusal must be able to rely on it, so it is journaled first. */

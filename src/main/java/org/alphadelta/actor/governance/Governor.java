@@ -31,6 +31,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.CastBallot;
@@ -43,6 +44,7 @@ import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.Linked;
+import org.alphadelta.signer.SignerChannels;
 
 /**
  * Takes part in on-chain governance for this node. It journals proposals and votes, fetches and
@@ -69,6 +71,15 @@ public final class Governor extends GovernorJournal<Governor.Command> {
 
   /** The genesis pairs that this node serves, with their attestations. Sent after each change. */
   public record Served(Map<GenesisPairId, ServedGenesis> pairs) implements Command {}
+
+  /**
+   * The remote signer has answered for the unsent Yes that bars the operator's vote.
+   *
+   * @param whyYesStands empty if the signer has dismissed the Yes
+   */
+  private record SignerAnswered(
+      Cast cast, GovernorCommand.DismissYes dismiss, Optional<String> whyYesStands)
+      implements Command {}
 
   /** The genesis store has reported why the accounts of some open proposals are not stored. */
   private record Obstructed(Map<Hash, Rejection> byProposal) implements Command {}
@@ -118,6 +129,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
 
   private final TimerScheduler<Command> timers;
   private final ActorRef<Command> selfRef;
+  private final ActorContext<Command> context;
   private Optional<EarlyYes> early = Optional.empty();
   private Map<Hash, Rejection> obstructed = Map.of();
   private StoredAttestations attestations = new StoredAttestations(Map.of());
@@ -154,6 +166,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     super(context, journaling);
     this.timers = timers;
     this.selfRef = context.getSelf();
+    this.context = context;
     this.links = links;
     this.forgotten = new ForgottenVotes(environment);
     this.duties =
@@ -191,6 +204,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         takeEarly().ifPresent(yes -> refuse(yes.cast(), yes.missing()));
         yield cast(journal, cast, refused -> waitOrRefuse(cast, refused));
       }
+      case SignerAnswered answered -> signerAnswered(journal, answered);
       case YesDue due ->
           takeEarly()
               .map(EarlyYes::cast)
@@ -258,7 +272,8 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         after -> duties.sendVote(chain.get(), cast),
         refused -> {
           if (self.get() instanceof RemoteSigner
-              && answerRepeat(journal.state(), chain.get(), voter, cast)) {
+              && (answerRepeat(journal.state(), chain.get(), voter, cast)
+                  || askSigner(journal.state(), snapshot, voter, cast))) {
             return;
           }
           Rejection reason = cause(cast.proposal(), refused);
@@ -276,7 +291,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
    * @return false if the vote is no repeat
    */
   private boolean answerRepeat(GovernorState state, Observe chain, PublicKey voter, Cast cast) {
-    if (isUnsent(state, chain.snapshot(), voter, cast)) {
+    if (isUnsent(state, chain.snapshot(), voter, cast.proposal(), cast.ballot())) {
       duties.sendVote(chain, cast);
       return true;
     }
@@ -294,14 +309,47 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     return counted.isPresent();
   }
 
+  /**
+   * Asks the remote signer whether it has dismissed the Yes that bars a vote.
+   *
+   * @return false if there is no unsent Yes
+   */
+  private boolean askSigner(
+      GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Cast cast) {
+    Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
+    if (signer.isEmpty() || !isUnsent(state, snapshot, voter, cast.proposal(), Ballot.YES)) {
+      return false;
+    }
+    var dismiss = new GovernorCommand.DismissYes(snapshot.chain(), voter, cast.proposal());
+    long created = snapshot.state().proposal(cast.proposal()).orElseThrow().createdAtHeight();
+    context.pipeToSelf(
+        signer.get().whyYesStands(snapshot.pair().chain(ChainKind.ALPHA), cast.proposal(), created),
+        (why, failure) -> new SignerAnswered(cast, dismiss, why));
+    return true;
+  }
+
+  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> signerAnswered(
+      Journaled<GovernorEvent, GovernorState> journal, SignerAnswered answered) {
+    Cast cast = answered.cast();
+    if (answered.whyYesStands().isPresent()) {
+      refuse(cast, GovernanceRejections.yesStands(answered.whyYesStands().get()));
+      return Effect().none();
+    }
+    return decided(
+        journal, answered.dismiss(), after -> selfRef.tell(cast), refused -> refuse(cast, refused));
+  }
+
   /** Returns whether this very vote is in the journal, but not on the chain yet. */
   private static boolean isUnsent(
-      GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Cast cast) {
+      GovernorState state,
+      GovernanceSnapshot snapshot,
+      PublicKey voter,
+      Hash proposal,
+      Ballot ballot) {
     return state
         .votesToSend(snapshot.chain(), snapshot.state(), voter, snapshot.height() + 1)
         .stream()
-        .anyMatch(
-            vote -> vote.proposal().equals(cast.proposal()) && vote.ballot() == cast.ballot());
+        .anyMatch(vote -> vote.proposal().equals(proposal) && vote.ballot() == ballot);
   }
 
   /** Replaces a refusal for lack of files or of a genesis with its cause, if that is known. */

@@ -93,11 +93,13 @@ public final class SignerApprove extends ContextCommand {
         certificateFile.isPresent()
             ? Optional.of(certificate(home, certificateFile.get()))
             : Optional.empty();
+    Optional<Permission> dismissed = id.map(SignerApprovals::id).flatMap(approvals::dismissed);
     Permission permission =
         genesis.isPresent()
             ? ofGenesis(home, genesis.get())
             : certificate
                 .map(Permission::certificate)
+                .or(() -> dismissed)
                 .orElseGet(() -> SignerApprovals.find(approvals, id.orElseThrow()));
     // The signer has checked this for its own requests, with the certificate that the node showed.
     if (permission.chains().isPresent() && id.isEmpty()) {
@@ -111,6 +113,10 @@ public final class SignerApprove extends ContextCommand {
                 UpgradeReview.lines(home, upgrade)
                     .forEach(line -> shell().say(known.inFull(line))));
     confirmation.require(shell(), "You are approving: " + known.inFull(permission.sentence()));
+    if (dismissed.isEmpty() && approvals.dismissed(permission.id()).isPresent()) {
+      throw OperatorError.no(
+          "Somebody has dismissed this Yes meanwhile. To approve it anyway, repeat the command.");
+    }
     String expires = SignerApprovals.time(approvals.approve(permission, validity));
     certificate.ifPresent(approvals::attach);
     print(

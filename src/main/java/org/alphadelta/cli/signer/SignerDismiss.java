@@ -12,7 +12,8 @@ import picocli.CommandLine.Parameters;
 /** {@code adn signer dismiss}: drops a request that the signer's operator will not approve. */
 @Command(
     name = "dismiss",
-    description = "Drop a request from a remote signer's list. It returns if the node asks again.",
+    description =
+        "Drop a request from a remote signer's list. It returns if the node asks again. A Yes stays refused until you approve it, and the validator may vote No instead.",
     footer = "  adn signer dismiss ID --home signer1")
 public final class SignerDismiss extends ContextCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();

@@ -198,6 +198,10 @@ public final class ProposalStory {
         own = Optional.of(new Vote(e.chain(), e.ballot(), Role.GOVERNOR, record.id()));
         draft.say(record);
       }
+      case GovernorEvent.YesDismissed e -> {
+        own = Optional.empty();
+        draft.say(record);
+      }
       case GovernorEvent.Own e -> draft.say(record);
       case GovernorEvent.ReadinessRecorded e -> attested(record, e);
       case GovernorEvent.TallyRecorded e -> {}

@@ -156,6 +156,8 @@ public final class DecidedFacts {
       ownKeys.add(rotate.application().key());
     } else if (event instanceof GovernorEvent.VoteCast e) {
       ownVotes.put(e.proposal(), new OwnVote(e.ballot(), record.id()));
+    } else if (event instanceof GovernorEvent.YesDismissed e) {
+      ownVotes.remove(e.proposal());
     } else if (event instanceof GovernorEvent.VoteRecorded e && ownKeys.contains(e.voter())) {
       ownVotes.put(e.proposal(), new OwnVote(e.cast().ballot(), record.id()));
     }

@@ -24,6 +24,7 @@ import org.alphadelta.governance.GovernorEvent.StatusRecorded;
 import org.alphadelta.governance.GovernorEvent.TallyRecorded;
 import org.alphadelta.governance.GovernorEvent.VoteCast;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
+import org.alphadelta.governance.GovernorEvent.YesDismissed;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.VoteKey;
@@ -74,6 +75,13 @@ final class GovernorCheck implements SemanticCheck {
         case TallyRecorded e -> tally(e, wrong);
         case StatusRecorded e -> status(e, wrong);
         case VoteCast e -> ownVote(e, wrong);
+        case YesDismissed e -> {
+          requireKnown(e, e.proposal(), wrong);
+          require(
+              cast.remove(e.proposal()) == Ballot.YES,
+              wrong,
+              "a Yes is dismissed that this validator had not cast");
+        }
         case ReadinessAttested e -> ownReadiness(e, wrong);
         case GenesisRebuilt e -> rebuilt(e, wrong);
         case ParametersPinned e -> {

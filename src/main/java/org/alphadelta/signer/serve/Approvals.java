@@ -19,6 +19,8 @@ import org.alphadelta.genesis.UpgradeCertificate;
  *   <li>{@code approved/ID} is an approval that can still be withdrawn.
  *   <li>{@code used/ID} is the same file after its first signature. The signer renames it before it
  *       answers, and a withdrawal deletes it, so only one of the two succeeds.
+ *   <li>{@code dismissed/ID} is a Yes that the operator has refused. Only an approval removes it.
+ *   <li>{@code signed/ID} is a Yes that may have been signed. It outlasts the approval.
  *   <li>{@code certificates/ID} is an upgrade certificate that the operator has brought in a file.
  * </ul>
  */
@@ -26,6 +28,8 @@ public final class Approvals {
   private final InstantSource clock;
   private final SignerLog log;
   private final HashedFiles<Permission> requests;
+  private final HashedFiles<Permission> dismissed;
+  private final HashedFiles<Permission> signed;
   private final HashedFiles<ApprovalFile> unused;
   private final HashedFiles<ApprovalFile> used;
   private final HashedFiles<UpgradeCertificate> certificates;
@@ -41,6 +45,8 @@ public final class Approvals {
     this.clock = home.clock();
     this.log = new SignerLog(home);
     this.requests = new HashedFiles<>(home, "requests", Permission.CODEC);
+    this.dismissed = new HashedFiles<>(home, "dismissed", Permission.CODEC);
+    this.signed = new HashedFiles<>(home, "signed", Permission.CODEC);
     this.unused = new HashedFiles<>(home, "approved", ApprovalFile.CODEC);
     this.used = new HashedFiles<>(home, "used", ApprovalFile.CODEC);
     this.certificates = new HashedFiles<>(home, "certificates", UpgradeCertificate.CODEC);
@@ -60,10 +66,44 @@ public final class Approvals {
     return requests.read(id);
   }
 
-  /** Forgets a request. A node may ask again. */
+  /** Returns the Yes with this id, if the operator has dismissed it and not approved it since. */
+  public Optional<Permission> dismissed(Hash id) {
+    return dismissed.read(id);
+  }
+
+  /**
+   * Forgets a request, and a node may ask again. A Yes stays refused until it is approved. Fails
+   * with exit code 3 for a Yes that has been approved meanwhile, or signed earlier.
+   */
   public void dismiss(Permission request) {
+    Hash id = request.id();
+    if (request.isAnyYes()) {
+      if (isApprovedOrSigned(id)) {
+        requests.delete(id);
+        throw OperatorError.no(
+            "This Yes is approved or signed. If 'adn signer approvals' lists it as unused, run 'adn signer withdraw' first.");
+      }
+      dismissed.write(id, request);
+    }
     log.decided(SignerLog.Event.DISMISSED, request);
-    requests.delete(request.id());
+    requests.delete(id);
+  }
+
+  /**
+   * Returns whether a Yes is dismissed and unsigned. An approval that has raced the dismissal wins.
+   */
+  synchronized boolean isDismissed(Hash id) {
+    return dismissed.has(id) && !isApprovedOrSigned(id);
+  }
+
+  /** Returns whether the signer may have signed a Yes. A damaged file counts here. */
+  boolean isSigned(Hash id) {
+    return used.has(id) || signed.has(id);
+  }
+
+  /** Looks in the order in which the signer moves an approval. */
+  private boolean isApprovedOrSigned(Hash id) {
+    return read(unused, id).filter(this::isInForce).isPresent() || isSigned(id);
   }
 
   /** Returns the approvals in force. */
@@ -82,6 +122,7 @@ public final class Approvals {
   public Instant approve(Permission permission, Duration lifetime) {
     Instant expires = clock.instant().plus(lifetime);
     log.decided(SignerLog.Event.APPROVED, permission);
+    dismissed.delete(permission.id());
     unused.write(permission.id(), new ApprovalFile(permission, expires.toEpochMilli()));
     requests.delete(permission.id());
     return expires;
@@ -128,6 +169,10 @@ public final class Approvals {
       }
       log.decided(SignerLog.Event.USED, approval.get().permission());
     }
+    approval
+        .map(Approved::permission)
+        .filter(one -> one.isAnyYes() && !signed.has(id))
+        .ifPresent(yes -> signed.write(id, yes));
     return approval.isPresent();
   }
 

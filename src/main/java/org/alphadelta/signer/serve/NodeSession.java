@@ -139,6 +139,8 @@ final class NodeSession {
             enqueue(queue(sign.chain().kind()), id, () -> service.sign(sign));
         case SignerMessage.Recall recall ->
             enqueue(queue(recall.genesis().kind()), id, () -> service.recall(recall));
+        case SignerMessage.AskDismissal ask ->
+            enqueue(operations, id, () -> service.dismissal(ask));
         case FileMessage request -> enqueue(operations, id, () -> files.answer(request));
         case SignerMessage.Hello answer -> unexpected();
         case SignerMessage.Signed answer -> unexpected();

@@ -27,16 +27,23 @@ import org.alphadelta.signer.SignerFrame;
  * @param id a hash of everything that the approval allows
  * @param sentence says what is allowed
  * @param chains for a genesis or a certificate: the chains on which the signer may begin to sign
- * @param upgrade for a Yes or a certificate: its proposal
+ * @param upgrade for a Yes on an upgrade, or a certificate: its proposal
+ * @param forChange whether it allows a Yes on a validator change
  */
 public record Permission(
     @Field(1) Hash id,
     @Field(2) String sentence,
     @Field(3) Optional<GenesisPairId> chains,
-    @Field(4) Optional<ShownUpgrade> upgrade)
+    @Field(4) Optional<ShownUpgrade> upgrade,
+    @Field(5) boolean forChange)
     implements Canonical {
   static final Codec<Permission> CODEC =
       Codec.of(Permission.class, "signer permission", SignerFrame.MAX_BYTES);
+
+  private Permission(
+      Hash id, String sentence, Optional<GenesisPairId> chains, Optional<ShownUpgrade> upgrade) {
+    this(id, sentence, chains, upgrade, false);
+  }
 
   /** Allows the attestation of a genesis, and votes and block proposals on its two chains. */
   public static Permission genesis(GenesisPairId pair) {
@@ -99,6 +106,11 @@ public record Permission(
         Optional.of(upgrade));
   }
 
+  /** Allows a Yes on a validator change with any sequence number. A chain counts it only once. */
+  static Permission yesOnChange(ChainId chain, Hash change, String sentence) {
+    return new Permission(yesId(chain, change), sentence, Optional.empty(), Optional.empty(), true);
+  }
+
   static Permission readiness(ChainId source, Payload.AttestReadiness ready) {
     return new Permission(
         Sha256.tagged("adn/permission/readiness", source.canonical(), ready.canonical()),
@@ -111,6 +123,11 @@ public record Permission(
 
   static Hash yesId(ChainId source, Hash proposal) {
     return Sha256.tagged("adn/permission/upgrade", source.canonical(), proposal.bytes());
+  }
+
+  /** Returns whether this allows a Yes on an upgrade or on a validator change. */
+  public boolean isAnyYes() {
+    return isYes() || forChange;
   }
 
   boolean isYes() {

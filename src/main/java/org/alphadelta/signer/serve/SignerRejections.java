@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Attestation;
+import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.signer.SignerMessage;
 
 /** The reasons for which the signer refuses a request, apart from those of the signing state. */
@@ -75,6 +76,34 @@ final class SignerRejections {
         "The signer's operator must approve this. On the signer's host, run 'adn signer approve "
             + permission.id().hex()
             + "'. Then try again.");
+  }
+
+  static Rejection dismissed(Hash yes) {
+    return Rejection.of(
+        SignerMessage.Refused.DISMISSED,
+        "The signer's operator has dismissed this Yes. Vote No, or run 'adn signer approve "
+            + yes.hex()
+            + "' on the signer's host.");
+  }
+
+  static Rejection yesOpen(Hash yes) {
+    return Rejection.of(
+        "signer-yes-open",
+        "The signer has not refused that Yes. On its host, withdraw any approval, and run 'adn signer dismiss "
+            + yes.hex()
+            + "'. Then try again.");
+  }
+
+  static Rejection yesSigned() {
+    return Rejection.of(
+        GovernanceRejections.YES_IS_FINAL,
+        "The signer has signed a Yes on this proposal, which is final.");
+  }
+
+  static Rejection yesForgotten() {
+    return Rejection.of(
+        GovernanceRejections.YES_IS_FINAL,
+        "The signer was set up or recovered after this proposal was made, so it cannot rule out that the Yes was signed.");
   }
 
   static Rejection busy() {

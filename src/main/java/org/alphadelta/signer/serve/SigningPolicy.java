@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -38,9 +39,13 @@ import org.alphadelta.wire.Transcript;
  * @param network the network for which the signer was created
  * @param served returns the chains on which the signer signs blocks
  * @param approved returns the permission with this id, if its approval is in force
+ * @param isSigned tests whether the signer may have signed the Yes with this id
  */
 record SigningPolicy(
-    NetworkId network, Supplier<ChainList> served, Function<Hash, Optional<Permission>> approved) {
+    NetworkId network,
+    Supplier<ChainList> served,
+    Function<Hash, Optional<Permission>> approved,
+    Predicate<Hash> isSigned) {
 
   private static final Ruling MALFORMED = new Ruling.Never(SignerRejections.malformed());
 
@@ -143,7 +148,10 @@ record SigningPolicy(
       case Payload.CastVote vote ->
           vote.ballot() == Ballot.YES
               ? yes(tx.chain(), vote.proposal(), shown)
-              : once(tx, "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
+              : unlessYes(
+                  tx,
+                  vote.proposal(),
+                  "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
       case Payload.ProposeChange(ValidatorChange.Rotate rotate) ->
           rotate.validator().equals(tx.sender())
               ? new Ruling.Rotation(tx.chain(), tx.sender(), rotate.application().key())
@@ -151,17 +159,7 @@ record SigningPolicy(
       case Payload.AttestReadiness ready -> readiness(tx.chain(), ready);
       case Payload.ProposeChange propose ->
           once(tx, "Propose to " + describe(tx.chain(), propose.change()));
-      case Payload.VoteOnChange vote ->
-          once(
-              tx,
-              lenientFormat(
-                  "Vote %s on validator change %s (%s)",
-                  vote.ballot(),
-                  vote.change().hex(),
-                  shown
-                      .flatMap(submitted -> change(tx.chain(), vote.change(), submitted))
-                      .map(change -> describe(tx.chain(), change))
-                      .orElse("the node has not shown it; look it up on another node")));
+      case Payload.VoteOnChange vote -> voteOnChange(tx, vote, shown);
       case Payload.ConfirmSync confirm -> ifServed(tx.chain(), new Ruling.Unattended());
     };
   }
@@ -209,6 +207,33 @@ record SigningPolicy(
             "%s, on %s, as transaction %s of %s.",
             action, tx.chain(), tx.sequence(), new Address(tx.chain().network(), tx.sender()));
     return new Ruling.Attended(Permission.exactly(tx.signingBytes(), sentence));
+  }
+
+  private Ruling unlessYes(Transaction tx, Hash proposal, String action) {
+    return isSigned.test(Permission.yesId(tx.chain(), proposal))
+        ? new Ruling.Never(SignerRejections.yesSigned())
+        : once(tx, action);
+  }
+
+  /** The proposer's No withdraws a change, and may follow its Yes. */
+  private Ruling voteOnChange(
+      Transaction tx, Payload.VoteOnChange vote, Optional<Transaction> shown) {
+    Optional<ValidatorChange> change =
+        shown.flatMap(submitted -> change(tx.chain(), vote.change(), submitted));
+    String action =
+        lenientFormat(
+            "Vote %s on validator change %s (%s)",
+            vote.ballot(),
+            vote.change().hex(),
+            change
+                .map(one -> describe(tx.chain(), one))
+                .orElse("the node has not shown it; look it up on another node"));
+    if (vote.ballot() == Ballot.YES) {
+      return new Ruling.Attended(
+          Permission.yesOnChange(tx.chain(), vote.change(), action + ", on " + tx.chain() + "."));
+    }
+    boolean withdraws = change.isPresent() && shown.orElseThrow().sender().equals(tx.sender());
+    return withdraws ? once(tx, action) : unlessYes(tx, vote.change(), action);
   }
 
   /** The proposal's id is a hash of its terms, so the node cannot show others than it votes for. */

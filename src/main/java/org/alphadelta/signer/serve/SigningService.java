@@ -39,6 +39,7 @@ public final class SigningService implements AutoCloseable {
   private final RefusalLog refusals;
   private final OpenRequests requests;
   private final ServedChains chains;
+  private final Dismissals dismissals;
   private final ChainAdmission admission;
   private final Attester attester;
   private final GenesisCopies copies;
@@ -60,6 +61,7 @@ public final class SigningService implements AutoCloseable {
     this.approvals = new Approvals(home);
     this.refusals = new RefusalLog(home, MonotonicClock.system());
     this.requests = new OpenRequests(approvals, refusals);
+    this.dismissals = new Dismissals(home, approvals, chains);
     this.admission = new ChainAdmission(chains, approvals, requests, refusals, () -> keys);
     this.attester = new Attester(home, admission);
     this.copies = new GenesisCopies(home);
@@ -67,7 +69,8 @@ public final class SigningService implements AutoCloseable {
         new SigningPolicy(
             chains.network(),
             chains::list,
-            id -> approvals.approved(id).map(Approvals.Approved::permission));
+            id -> approvals.approved(id).map(Approvals.Approved::permission),
+            approvals::isSigned);
   }
 
   /**
@@ -133,7 +136,14 @@ public final class SigningService implements AutoCloseable {
         return new SignerMessage.Signed(signature);
       }
     }
-    return SignerMessage.Refused.of(requests.ask(permission));
+    return SignerMessage.Refused.of(
+        approvals.isDismissed(permission.id())
+            ? SignerRejections.dismissed(permission.id())
+            : requests.ask(permission));
+  }
+
+  SignerMessage dismissal(SignerMessage.AskDismissal asked) {
+    return SignerMessage.Refused.of(chains.suspension().orElseGet(() -> dismissals.answer(asked)));
   }
 
   SignerMessage sign(SignerMessage.SignConsensus asked) throws IOException {
@@ -177,12 +187,13 @@ public final class SigningService implements AutoCloseable {
     if (held == null) {
       return Optional.of(SignerRejections.unknownKey(key));
     }
-    return isRecovered ? held.obstacle() : Optional.of(SignerRejections.notRecovered());
+    return chains.suspension().or(held::obstacle);
   }
 
   /** Acts on the operator's new approvals, and returns the files that a node should send. */
   FileMessage.Inventory inventory() throws IOException {
     admission.update();
+    dismissals.update();
     refusals.flushIfDue();
     List<ChainId> served = chains.list().chains();
     return new FileMessage.Inventory(

@@ -59,6 +59,26 @@ class MemberHeightsTest {
   }
 
   @Test
+  void aMachineNeedsTheKeyThatEachChainNames() {
+    ValidatorKeys old = ValidatorKeys.of(Actors.pair(1));
+    ValidatorKeys destroyed =
+        new ValidatorKeys(List.of(new MissingKey(Actors.v(1)), Actors.pair(5)));
+    Committee rotated = Actors.rotated(Actors.committee(4, 0), 1, 5);
+    heights.stored(DELTA, Actors.committee(4, 0), 10);
+    assertThat(old.obstacle(heights.committees())).isEmpty();
+
+    heights.stored(CHAIN, rotated, 10);
+    assertThat(old.obstacle(heights.committees())).isPresent();
+    assertThat(destroyed.obstacle(heights.committees())).isPresent();
+
+    heights.stored(DELTA, rotated, 11);
+    assertThat(destroyed.obstacle(heights.committees())).isEmpty();
+    assertThat(ValidatorKeys.of(new MissingKey(Actors.v(9))).obstacle(heights.committees()))
+        .as("no member")
+        .isEmpty();
+  }
+
+  @Test
   void countsAPeerOnceWhileDeltaHasItsOldKey() {
     heights.stored(CHAIN, Actors.rotated(Actors.committee(4, 0), 2, 5), 10);
     heights.stored(DELTA, Actors.committee(4, 0), 10);

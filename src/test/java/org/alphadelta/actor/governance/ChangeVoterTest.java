@@ -16,6 +16,7 @@ import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -40,7 +41,7 @@ class ChangeVoterTest extends RestartedActorTest {
   private static final boolean BEHIND = true;
   private static final boolean CAUGHT_UP = false;
   private final TestChains chains = Pairs.chains(PAIR);
-  private int self = 1;
+  private Signer self = Actors.pair(1);
   private TestProbe<ChainPair.Command> pair;
   private TestProbe<CommandResult> operator;
   private ActorRef<ChangeVoter.Command> changeVoter;
@@ -51,8 +52,7 @@ class ChangeVoterTest extends RestartedActorTest {
     life = new ActorSystemRun(home);
     pair = life.probe();
     operator = life.probe();
-    NodeEnvironment environment =
-        Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(self)));
+    NodeEnvironment environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self));
     changeVoter = life.kit.spawn(ChangeVoter.create(environment, ActorSystemRun.JOURNALING));
   }
 
@@ -111,8 +111,32 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   @Test
+  void aYesBarsANoUntilTheSignerHasDismissedIt() {
+    ChangeProposal open = proposed(2, REMOVE);
+    observe(CAUGHT_UP);
+    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, operator.getRef()));
+    submitted();
+    DismissingKey key = new DismissingKey(v(1));
+    self = key;
+    restart();
+    observe(BEHIND);
+    ChangeVoter.Vote no = new ChangeVoter.Vote(open.id(), Ballot.NO, operator.getRef());
+    changeVoter.tell(no);
+    assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
+        .isEqualTo("yes-is-final");
+
+    key.dismiss();
+    changeVoter.tell(no);
+
+    assertThat(submitted().draft().payload())
+        .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.NO));
+    assertThat(kinds())
+        .containsExactly("ChangeProposed", "BallotCast", "BallotAbandoned", "BallotCast");
+  }
+
+  @Test
   void confirmsOnlyItsOwnApplicationAndOnlyWhenCaughtUp() {
-    self = 8;
+    self = Actors.pair(8);
     restart();
     proposed(1, add(7));
     ChangeProposal own = proposed(2, add(8));

@@ -36,6 +36,7 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -475,6 +476,25 @@ class GovernorTest extends RestartedActorTest {
     observe();
 
     assertThat(tracked().open()).isEmpty();
+  }
+
+  @Test
+  void aYesBarsANoUntilTheSignerHasDismissedIt() {
+    decideYes();
+    DismissingKey key = new DismissingKey(Actors.v(SELF));
+    environment = environment.withKeys(Optional.of(ValidatorKeys.of(key)));
+    restart();
+    observe();
+    assertThat(refusal(proposal, Ballot.NO).code()).isEqualTo("yes-is-final");
+
+    key.dismiss();
+    cast(proposal, Ballot.NO);
+
+    assertThat(ActorSystemRun.awaitMessage(told, Submission.class::isInstance))
+        .isEqualTo(
+            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+    assertThat(life.journal(Streams.GOVERNOR))
+        .contains(new GovernorEvent.YesDismissed(SOURCE.alpha().hash(), proposal));
   }
 
   @Test

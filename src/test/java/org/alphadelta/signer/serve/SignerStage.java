@@ -84,7 +84,7 @@ final class SignerStage implements AutoCloseable {
     return stage;
   }
 
-  private static SigningService open(SignerHome home) throws IOException {
+  static SigningService open(SignerHome home) throws IOException {
     SigningService opened = new SigningService(home);
     Stream.of(FIRST, SECOND).forEach(key -> opened.hold(Actors.pair(key)));
     return opened;

@@ -57,7 +57,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SigningPolicyTest {
   private final SigningPolicy policy =
       new SigningPolicy(
-          NetworkId.TESTNET, () -> new ChainList(List.of(ALPHA)), id -> Optional.empty());
+          NetworkId.TESTNET,
+          () -> new ChainList(List.of(ALPHA)),
+          id -> Optional.empty(),
+          id -> false);
 
   static Stream<Arguments> requests() {
     PublicKey own = KEY.publicKey();
@@ -185,7 +188,7 @@ class SigningPolicyTest {
   void joinsNoCommitteeOfAChainThatItDoesNotServe() {
     SigningPolicy unapproved =
         new SigningPolicy(
-            NetworkId.TESTNET, () -> new ChainList(List.of()), id -> Optional.empty());
+            NetworkId.TESTNET, () -> new ChainList(List.of()), id -> Optional.empty(), id -> false);
     assertThat(
             Stream.of(
                     sign(Application.signingBytes(ALPHA, KEY.publicKey(), Optional.empty())),

@@ -28,6 +28,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
@@ -218,6 +219,10 @@ final class GovernanceOperations {
     voters.removeAll(upgrade.arguments().list("absent"));
     Collections.shuffle(voters, new Random(run.scenario().seed()));
     for (String node : voters) {
+      if (!yes.contains(node) && changesItsMind(node)) {
+        voteNoAfterDismissedYes(node, id);
+        continue;
+      }
       crew.send(
           node,
           Payload.CastVote.class,
@@ -233,6 +238,36 @@ final class GovernanceOperations {
                     () -> crew.chains().included(node, Payload.AttestReadiness.class).isPresent()));
     crew.enter(voted);
     new Sentries(run).holdBack(crew);
+  }
+
+  /** Half of the No voters with a remote signer first try a Yes. */
+  private boolean changesItsMind(String node) {
+    return crew.services().signer(node).isPresent()
+        && run.homes().roster().isHonest(node)
+        && (run.scenario().seed() + node.hashCode()) % 2 == 0;
+  }
+
+  /** Both votes are typed again until the No is in a block, because the signer may be away. */
+  private void voteNoAfterDismissedYes(String node, String proposal) {
+    SignerHost signer = crew.services().signer(node).orElseThrow();
+    Runnable dismissYes =
+        () -> {
+          Terminal.Outcome yes =
+              run.terminal()
+                  .type("proposal vote %s yes --yes --home %s", proposal, crew.holder(node).path());
+          SignerSetup.request(yes.out() + yes.err()).ifPresent(signer::dismiss);
+        };
+    dismissYes.run();
+    crew.send(
+        node,
+        Payload.CastVote.class,
+        () -> {
+          Terminal.Outcome no = crew.type(node, "proposal vote %s no --yes", proposal);
+          if ((no.out() + no.err()).contains("adn signer dismiss")) {
+            dismissYes.run();
+          }
+          return no;
+        });
   }
 
   /** Returns the options of {@code adn genesis create --from} for an upgrade. */

@@ -213,6 +213,10 @@ final class SignerHost {
     run.terminal().type("signer approve %s --home %s --yes", request, home);
   }
 
+  void dismiss(String request) {
+    run.terminal().type("signer dismiss %s --home %s", request, home);
+  }
+
   void approveAll() {
     run.terminal()
         .adn("signer approvals --home %s", home)
