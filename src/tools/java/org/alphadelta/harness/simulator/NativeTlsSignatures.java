@@ -26,7 +26,7 @@ final class NativeTlsSignatures extends Provider {
   public @Nullable Service getService(String type, String algorithm) {
     return type.equals("Signature")
             && algorithm.equalsIgnoreCase("Ed25519")
-            && Thread.currentThread().getContextClassLoader() instanceof Sandbox
+            && Sandbox.runs(Thread.currentThread())
         ? Ed25519.nativeProvider().getService(type, algorithm)
         : null;
   }

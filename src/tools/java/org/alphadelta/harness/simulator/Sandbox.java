@@ -88,6 +88,16 @@ public final class Sandbox extends URLClassLoader {
     return sandbox;
   }
 
+  /**
+   * Returns whether a thread is simulated. A node gives its threads a class loader below the
+   * sandbox.
+   */
+  static boolean runs(Thread thread) {
+    return thread.isVirtual()
+        && Stream.iterate(thread.getContextClassLoader(), Objects::nonNull, ClassLoader::getParent)
+            .anyMatch(loader -> loader.getClass().getName().equals(Sandbox.class.getName()));
+  }
+
   private static URL url(Path jar) {
     try {
       return jar.toUri().toURL();

@@ -179,8 +179,7 @@ final class SimulatedThread {
     Object blocker = LockSupport.getBlocker(thread);
     if (blocker != null && blocker.getClass().getName().endsWith("ReentrantLock$NonfairSync")) {
       Thread owner = (Thread) invoke(LOCK_OWNER, blocker);
-      if (owner != null
-          && (!owner.isVirtual() || owner.getContextClassLoader() != getClass().getClassLoader())) {
+      if (owner != null && !Sandbox.runs(owner)) {
         return true;
       }
       // A lock without an owner has just been released, most likely by a real thread.
