@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.actor.AnchorWriter;
 import org.alphadelta.actor.JournalLog;
 import org.alphadelta.actor.Journaling;
@@ -64,6 +65,7 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
@@ -361,7 +363,12 @@ final class NodeProcess {
             () -> network,
             services,
             states,
-            new LiveNode.Stores(new ParameterStore(disk, home), archive));
+            new LiveNode.Stores(
+                new ParameterStore(disk, home),
+                archive,
+                Stream.of(home, home.archive())
+                    .flatMap(place -> ChainDirectory.dropped(disk, place).stream())
+                    .toList()));
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown, wiring.http())
             .open(system, node, storage.others().commands().apply(node), restSettings);

@@ -284,6 +284,10 @@ final class StartCommand extends AdnCommand {
       Takeover takeover = takeover(layout);
       Optional<GenesisPairId> served = takeover.archived();
       served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context.build()));
+      if (served.filter(pair -> disk.exists(layout.dropped(pair))).isPresent()) {
+        throw OperatorError.usage(
+            "The chains of this archive were dropped, so it has nothing to serve. Disable its service.");
+      }
       List<String> recovered = check(layout);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       Pins proven = served.map(pair -> takeover.pins(pinned, pair)).orElse(pinned);

@@ -41,7 +41,7 @@ final class Contents {
               + "config/([^/]+\\.conf|pins\\.json|database-ca\\.pem)"
               + "|signing/(journal\\.anchor|origin|[^/]+\\.(state|slot)|certificates/[^/]+)"
               + "|(journal|mempool|params|state)/[^/]+"
-              + "|chains/(current|[^/]+/(genesis\\.pair|attestations))"
+              + "|chains/(current|[^/]+/(genesis\\.pair|attestations|dropped))"
               + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/[^/]+)"
               + "|genesis\\.cache|upgrade-info\\.json|format)");
 

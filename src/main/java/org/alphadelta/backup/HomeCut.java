@@ -83,7 +83,7 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
         new FileTree(new FileDisk(), target.chains().resolve(pair)).delete(); // archived meanwhile
       }
     }
-    for (String pair : source.pairNames(new FileDisk())) {
+    for (String pair : source.pairNamesWithBlocks(new FileDisk())) {
       for (ChainKind kind : List.of(ChainKind.DELTA, ChainKind.ALPHA)) {
         copyDatabase(source.blocks(pair, kind), target.blocks(pair, kind));
       }

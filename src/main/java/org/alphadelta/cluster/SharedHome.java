@@ -22,6 +22,7 @@ import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.AtomicFile;
@@ -250,7 +251,7 @@ public final class SharedHome {
     for (Path copy : copies.signStates()) {
       SignRecord signed = copies.record(copy);
       Optional<Path> log = copies.log(signed.chain());
-      if (log.isEmpty()) {
+      if (log.isEmpty() || isDropped(signed.chain())) {
         continue;
       }
       long needed =
@@ -262,6 +263,11 @@ public final class SharedHome {
       }
     }
     return true;
+  }
+
+  private boolean isDropped(ChainId chain) {
+    return ChainDirectory.dropped(local, home).stream()
+        .anyMatch(pair -> pair.chain(chain.kind()).equals(chain));
   }
 
   /**

@@ -26,7 +26,8 @@ import org.alphadelta.store.leveldb.OtherPrograms;
  * <p>If irreplaceable data is damaged, the check throws {@link StoreDamage} and changes nothing.
  * Otherwise the check makes three kinds of repair. It moves writes that a crash left incomplete to
  * the quarantine directory. It restores damaged genesis files from their second copy. It renames
- * the tables that another LevelDB program has written ({@link OtherPrograms}).
+ * the tables that another LevelDB program has written ({@link OtherPrograms}). It also finishes
+ * dropping chains ({@link LeftChains}).
  */
 public final class StartCheck {
   private StartCheck() {}
@@ -70,6 +71,7 @@ public final class StartCheck {
     databases.forEach(OtherPrograms::requireClosed);
     FileCheck files = checked(home, journal, shared);
     List<String> lines = new ArrayList<>(files.genesis().restore(disk));
+    new LeftChains(disk, home).finish();
     Quarantine quarantine = new Quarantine(disk, home);
     for (LevelFiles.Torn torn : files.torn()) {
       Path kept = quarantine.takeEnd(torn.file(), torn.offset());
@@ -92,7 +94,7 @@ public final class StartCheck {
   }
 
   private static List<Path> blockStores(Disk disk, HomeLayout home) {
-    return home.pairNames(disk).stream()
+    return home.pairNamesWithBlocks(disk).stream()
         .flatMap(pair -> Stream.of(ChainKind.values()).map(kind -> home.blocks(pair, kind)))
         .toList();
   }

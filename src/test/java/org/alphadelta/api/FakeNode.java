@@ -321,6 +321,11 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
+  public boolean isDropped(PairSelector pair) {
+    return false;
+  }
+
+  @Override
   public NodeFeed feed() {
     return feed;
   }

@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
@@ -68,7 +71,34 @@ class LeftChainsIT {
       await("the old blocks", () -> historian.height(ChainKind.ALPHA) == upgrade.activation());
       awaitRest(validator, network.pair());
       assertThat(validator.status().orElseThrow().conditions()).isEmpty();
+
+      stayDroppedBesideAPeerThatHasThem(network, validator);
     }
+  }
+
+  private static void stayDroppedBesideAPeerThatHasThem(LiveNetwork network, LiveMember node) {
+    String drop = "block drop --home %s";
+    Cli cli = new Cli();
+    cli.type(drop + " --yes", node.home()).exitsWith(ExitCode.SAFETY_STOP);
+    network.stop(List.of(node));
+    cli.type(drop + " devnet-g7 --yes", node.home()).exitsWith(ExitCode.USAGE);
+    cli.type(drop + " devnet-g0 devnet-g1 --yes", node.home()).exitsWith(ExitCode.NO);
+    cli.type(drop, node.home()).exitsWith(ExitCode.NOT_CONFIRMED);
+    Path blocks = new HomeLayout(node.home()).blocks(network.pair(), ChainKind.ALPHA);
+    assertThat(blocks).isNotEmptyDirectory();
+    cli.type(drop + " --yes", node.home()).exitsWith(ExitCode.DONE);
+
+    network.start(node);
+    await("restart", () -> node.hasUpgraded() && node.newestHeight() > 0);
+    assertThat(cli.type("block show 1 --generation 0 --home %s", node.home()).err())
+        .contains("chains-not-kept");
+    assertThat(
+            OperatorCommands.json(List.of("journal", "verify", "--home", node.home().toString()))
+                .path("findings")
+                .findValuesAsText("kind"))
+        .contains("unchecked");
+    assertThat(node.status().orElseThrow().conditions()).isEmpty();
+    assertThat(blocks).doesNotExist();
   }
 
   private static void awaitRest(LiveMember node, GenesisPairId pair) {

@@ -112,6 +112,21 @@ class SwapCodecsTest {
     }
   }
 
+  @Test
+  void aSourceIsUnclosedFromTheActivationUntilItsClosingBlock() {
+    SuccessionCheck check = new SuccessionCheck(Ed25519.verifier());
+    boolean isLeaving = false;
+    for (ChainSwapEvent event : ChainSwapStateTest.events(WORLD, SwapWorld.MIN_ALPHA_BLOCKS)) {
+      check.see(
+          LinkChain.start(ChainSwap.STREAM).next(event, CODECS, 1).record(), event, any -> {});
+      isLeaving =
+          event instanceof ChainSwapEvent.Activated
+              || (isLeaving && !(event instanceof ChainSwapEvent.SourceClosed));
+
+      assertThat(check.unclosed()).hasSize(isLeaving ? 1 : 0);
+    }
+  }
+
   private static List<String> verdicts(List<ChainSwapEvent> story) {
     List<String> wrong = new ArrayList<>();
     SuccessionCheck check = new SuccessionCheck(Ed25519.verifier());

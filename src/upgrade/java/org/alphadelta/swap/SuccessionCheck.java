@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -102,6 +103,14 @@ public final class SuccessionCheck implements SemanticCheck {
   @Override
   public Set<GenesisPairId> running() {
     return running;
+  }
+
+  @Override
+  public Set<Hash> unclosed() {
+    return activations.values().stream()
+        .filter(upgrade -> !closed.contains(upgrade.proposal()))
+        .map(upgrade -> upgrade.source().alpha())
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -54,6 +54,7 @@ public final class ArchivedChains implements AutoCloseable {
     return all.stream()
         .filter(pair -> last.equals(Optional.of(pair.id())))
         .flatMap(pair -> Stream.concat(Stream.of(pair), StartGate.predecessors(pair, all).stream()))
+        .filter(pair -> !disk.exists(archive.dropped(pair.id())))
         .toList();
   }
 

@@ -59,9 +59,11 @@ public final class LiveNode implements NodePort {
   private final JournalQueries journal;
   private final ParameterStore parameters;
   private final ArchivedChains archive;
+  private final List<GenesisPairId> dropped;
 
   /** The files that requests read without an actor. */
-  public record Stores(ParameterStore parameters, ArchivedChains archive) {}
+  public record Stores(
+      ParameterStore parameters, ArchivedChains archive, List<GenesisPairId> dropped) {}
 
   public LiveNode(
       ActorSystem<Node.Command> system,
@@ -70,6 +72,7 @@ public final class LiveNode implements NodePort {
       StreamStates states,
       Stores stores) {
     this.archive = stores.archive();
+    this.dropped = stores.dropped();
     this.parameters = stores.parameters();
     this.system = system;
     this.network = network;
@@ -125,6 +128,17 @@ public final class LiveNode implements NodePort {
                         own.stream(), archive.pairs().stream().filter(own.getLast()::isLaterThan))
                     .toList(),
         blocking());
+  }
+
+  @Override
+  public boolean isDropped(PairSelector pair) {
+    return dropped.stream()
+        .filter(id -> id.network() == pair.network().orElse(network()))
+        .anyMatch(
+            id ->
+                pair.generation()
+                    .map(wanted -> wanted == id.generation())
+                    .orElse(id.network() != network()));
   }
 
   private Executor blocking() {

@@ -58,6 +58,9 @@ public interface NodePort extends ValidatorPort {
   /** Returns the pairs that {@link #read} can find: the running one, and then ever earlier ones. */
   CompletionStage<List<GenesisPairId>> pairs();
 
+  /** Returns whether the operator has dropped the chains that {@code pair} selects. */
+  boolean isDropped(PairSelector pair);
+
   /** Returns the running genesis pair with its attestations, or empty if none is accepted yet. */
   CompletionStage<Optional<ServedGenesis>> genesis();
 

@@ -132,7 +132,12 @@ public final class NodeClient {
         .withHint("GET /v1/node/status shows what the node is waiting for.");
   }
 
-  private static Problem notHere(PairSelector pair) {
+  private Problem notHere(PairSelector pair) {
+    if (node.isDropped(pair)) {
+      return Problem.of(Status.NOT_FOUND, "chains-not-kept", pair.toString(), "a later generation")
+          .withDetail("This node has left the chains of " + pair + ", and has dropped them.")
+          .withHint("Ask a node that keeps more history.");
+    }
     return Problem.of(Status.NOT_FOUND, "other-network", pair.toString(), "a stored chain pair")
         .withDetail("This node does not store the chains of " + pair + ".")
         .withHint("GET /v1/node/status lists the node's chains.");

@@ -27,6 +27,7 @@ import org.alphadelta.cli.cluster.ClusterCommand;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.cli.genesis.GenesisCommandGroup;
 import org.alphadelta.cli.journal.JournalCommand;
+import org.alphadelta.cli.node.BlockDrop;
 import org.alphadelta.cli.node.ConfigCommand;
 import org.alphadelta.cli.node.InitCommand;
 import org.alphadelta.cli.node.KeysCommand;
@@ -163,7 +164,7 @@ public final class Commands {
     all.put("proof", () -> ProofCommand.tree(context));
     all.put("account", () -> AccountCommand.tree(context));
     all.put("tx", () -> TxCommand.tree(context));
-    all.put("block", () -> BlockCommand.tree(context));
+    all.put("block", () -> BlockCommand.tree(context).addSubcommand(new BlockDrop(context)));
     all.put("journal", () -> JournalCommand.tree(context));
     all.put("signer", () -> SignerCommand.tree(context));
     all.put("backup", () -> BackupCommand.tree(context));

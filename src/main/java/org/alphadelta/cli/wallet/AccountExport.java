@@ -3,6 +3,7 @@ package org.alphadelta.cli.wallet;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
@@ -95,6 +96,10 @@ final class AccountExport extends AdnCommand {
     HomeLayout layout = HomeFiles.layout(home.existing());
     GenesisPair pair = pair(layout);
     Path blocks = layout.blocks(pair.id(), chain);
+    if (Files.exists(layout.dropped(pair.id()))) {
+      throw OperatorError.no(
+          "This node has dropped the chains of " + pair.id() + ". Use a node that keeps them.");
+    }
     if (!LevelCopy.isDatabase(blocks)) {
       throw notStarted();
     }

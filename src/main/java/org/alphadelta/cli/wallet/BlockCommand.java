@@ -37,8 +37,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn block}: reads blocks from a node. */
-@Command(name = "block", description = "Show blocks.", footer = "  adn block show" + Examples.NODE)
+/** {@code adn block}: reads blocks from a node, and drops old ones. */
+@Command(
+    name = "block",
+    description = "Show blocks, and drop those of chains that the node has left.",
+    footer = "  adn block show" + Examples.NODE)
 public final class BlockCommand extends CommandGroup {
   private BlockCommand() {}
 

@@ -94,7 +94,7 @@ public final class FileCheck {
    * the certificates.
    */
   public void chains(Function<Path, LevelFiles.Report> look, SharedBlocks shared) {
-    for (String pair : home.pairNames(disk)) {
+    for (String pair : home.pairNamesWithBlocks(disk)) {
       for (ChainKind kind : ChainKind.values()) {
         LevelFiles.Report files = look.apply(home.blocks(pair, kind));
         files.damages().forEach(this::damaged);

@@ -26,13 +26,13 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Standing;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.GovernanceState;
@@ -180,7 +180,7 @@ final class HomeComparison implements SemanticCheck {
     return pairs.keySet().stream()
         .map(GenesisSummary::pair)
         .filter(pair -> pair.alpha().equals(alpha))
-        .anyMatch(pair -> current.filter(now -> now.isLaterThan(pair)).isPresent());
+        .anyMatch(pair -> Standing.of(pair, current) == Standing.LEFT);
   }
 
   private static void accepted(
@@ -270,7 +270,9 @@ final class HomeComparison implements SemanticCheck {
         && new SigningFolder(home).entries().isEmpty()
         && new CertificateStore(new ReadOnlyDisk(), home)
             .all().stream()
-                .anyMatch(upgrade -> upgrade.terms().targetNetwork() == NetworkId.MAINNET);
+                .map(upgrade -> upgrade.terms().targetNetwork())
+                .anyMatch(
+                    next -> current.filter(last -> next.isLaterThan(last.network())).isPresent());
   }
 
   private void withoutPair(EventId at, Hash alpha, boolean wasStored, Objections objections) {

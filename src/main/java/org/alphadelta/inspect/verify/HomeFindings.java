@@ -43,7 +43,7 @@ public final class HomeFindings {
     HomeFindings found = new HomeFindings(home);
     GenesisFiles genesis = GenesisFiles.read(new ReadOnlyDisk(), home);
     SigningCheck.runBesideNode(home, genesis, found::damaged);
-    for (String pair : home.pairNames(new ReadOnlyDisk())) {
+    for (String pair : home.pairNamesWithBlocks(new ReadOnlyDisk())) {
       for (ChainKind kind : ChainKind.values()) {
         LevelFiles.checkTables(home.blocks(pair, kind)).damages().forEach(found::damaged);
       }

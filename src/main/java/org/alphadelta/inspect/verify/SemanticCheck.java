@@ -3,6 +3,7 @@ package org.alphadelta.inspect.verify;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -29,6 +30,14 @@ public interface SemanticCheck {
    * empty if this check has no such information.
    */
   default Set<GenesisPairId> running() {
+    return Set.of();
+  }
+
+  /**
+   * Returns the Alpha genesis hashes of the chains that this validator has begun to leave, and
+   * whose closing block it has not recorded.
+   */
+  default Set<Hash> unclosed() {
     return Set.of();
   }
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -42,7 +43,7 @@ public final class ChainDirectory {
 
   /** Makes {@link #isDropped} true, durably and for good. It deletes nothing. */
   public void markDropped() {
-    new CheckedFile(disk, home.dropped(pair), LIMIT).replace(Bytes.EMPTY);
+    new CheckedFile(disk, home.dropped(pair), LIMIT).replace(pair.canonical());
   }
 
   /** Creates both chain directories and writes the genesis, durably. Existing files are kept. */
@@ -102,6 +103,18 @@ public final class ChainDirectory {
       }
     }
     return pairs;
+  }
+
+  /** Returns the pairs in this home whose blocks were dropped, except those with a damaged mark. */
+  public static List<GenesisPairId> dropped(Disk disk, HomeLayout home) {
+    return home.pairNames(disk).stream()
+        .flatMap(
+            name ->
+                new CheckedFile(disk, home.dropped(name), LIMIT).read()
+                        instanceof CheckedFile.Content(Bytes content)
+                    ? GenesisPairId.CODEC.decode(content).toOptional().stream()
+                    : Stream.empty())
+        .toList();
   }
 
   private static GenesisPair read(Disk disk, Path path) {

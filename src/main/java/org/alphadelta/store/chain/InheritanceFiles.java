@@ -1,17 +1,27 @@
 package org.alphadelta.store.chain;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Stores the proofs of inherited accounts that this node serves to peers, one file for each chain
  * that inherits. {@link StateFiles} stores the trees that they prove. A proof is written after its
- * tree, and neither is ever deleted.
+ * tree, and both stay until the operator drops that chain.
  */
 public final class InheritanceFiles {
   private static final String SUFFIX = ".inheritance";
@@ -33,9 +43,7 @@ public final class InheritanceFiles {
 
   /** Returns the canonical bytes of a chain's proof, or empty if it is missing or damaged. */
   public Optional<Bytes> offered(ChainId heir) {
-    return file(heir).read() instanceof CheckedFile.Content(Bytes content)
-        ? Optional.of(content)
-        : Optional.empty();
+    return content(name(heir));
   }
 
   /** Returns a chain's proof, or empty if it is missing or damaged. It is not verified. */
@@ -54,7 +62,7 @@ public final class InheritanceFiles {
           proof instanceof Inheritance.FromSource
               && held.filter(Inheritance.FromFirstBlock.class::isInstance).isPresent();
       if (!weaker && !held.equals(Optional.of(proof))) {
-        file(heir).replace(proof.canonical());
+        file(name(heir)).replace(proof.canonical());
       }
     }
   }
@@ -70,8 +78,48 @@ public final class InheritanceFiles {
             });
   }
 
-  private CheckedFile file(ChainId heir) {
-    return new CheckedFile(
-        disk, trees.directory().resolve(heir.genesis().hex() + SUFFIX), Inheritance.MAX_BYTES);
+  /**
+   * Lets a clean-up delete the trees that no other pair than this one has inherited, and returns
+   * their roots.
+   */
+  Set<Hash> release(GenesisPairId pair) {
+    List<String> own = Stream.of(ChainKind.values()).map(kind -> name(pair.chain(kind))).toList();
+    Set<Hash> roots = roots(own::contains);
+    roots.removeAll(roots(name -> !own.contains(name)));
+    roots.forEach(trees::releaseInherited);
+    return roots;
+  }
+
+  private Set<Hash> roots(Predicate<String> names) {
+    return disk.list(trees.directory()).stream()
+        .filter(name -> name.endsWith(SUFFIX) && names.test(name))
+        .flatMap(
+            name ->
+                content(name)
+                    .flatMap(content -> Inheritance.CODEC.decode(content).toOptional())
+                    .stream())
+        .map(Inheritance::root)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Deletes a pair's proofs. */
+  void delete(GenesisPairId pair) {
+    for (ChainKind kind : ChainKind.values()) {
+      new FileTree(disk, file(name(pair.chain(kind))).path()).delete();
+    }
+  }
+
+  private static String name(ChainId heir) {
+    return heir.genesis().hex() + SUFFIX;
+  }
+
+  private Optional<Bytes> content(String name) {
+    return file(name).read() instanceof CheckedFile.Content(Bytes content)
+        ? Optional.of(content)
+        : Optional.empty();
+  }
+
+  private CheckedFile file(String name) {
+    return new CheckedFile(disk, trees.directory().resolve(name), Inheritance.MAX_BYTES);
   }
 }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -17,6 +18,7 @@ import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
@@ -120,15 +122,32 @@ public final class SnapshotFiles {
     return unneeded.isEmpty()
         || StateFiles.unlessWriting(
             () -> {
-              Set<Hash> used = treesOfSnapshots();
+              Set<Hash> used = treesOfSnapshots(any -> true);
               unneeded.forEach(root -> trees.discard(root, used.contains(root)));
             });
   }
 
-  private Set<Hash> treesOfSnapshots() {
+  /**
+   * Deletes a pair's snapshots and the accounts that it inherited, except the trees that other
+   * pairs use. No node may run in the home. It can be repeated after a crash.
+   */
+  public void drop(GenesisPairId pair) {
+    List<String> suffixes = List.of(OFFERED, BEGIN, UNFINISHED);
+    InheritanceFiles inherited = new InheritanceFiles(disk, home);
+    Set<Hash> gone = new HashSet<>(inherited.release(pair));
+    suffixes.forEach(
+        suffix -> snapshot(pair, suffix).ifPresent(old -> old.trees().forEach(gone::add)));
+    gone.removeAll(treesOfSnapshots(name -> !name.startsWith(pair.alpha().hex())));
+    trees.remove(gone);
+    inherited.delete(pair);
+    suffixes.forEach(suffix -> new FileTree(disk, file(pair, suffix).path()).delete());
+  }
+
+  private Set<Hash> treesOfSnapshots(Predicate<String> files) {
     Set<Hash> used = new HashSet<>();
     for (String name : disk.list(home.state())) {
       if ((name.endsWith(OFFERED) || name.endsWith(BEGIN))
+          && files.test(name)
           && file(name).read() instanceof CheckedFile.Content(Bytes content)) {
         PairSnapshot.CODEC
             .decode(content)

@@ -123,6 +123,11 @@ public final class StateFiles {
     }
   }
 
+  /** Undoes {@link #keepInherited}. */
+  void releaseInherited(Hash root) {
+    inheritedFile(root).delete();
+  }
+
   private AtomicFile inheritedFile(Hash root) {
     return new AtomicFile(disk, directory.resolve(root.hex() + INHERITED));
   }

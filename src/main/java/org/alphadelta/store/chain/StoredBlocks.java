@@ -91,20 +91,34 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
 
   /** Returns the committees that the stored validator changes prove, without an upgrade's split. */
   public static CommitteeHistory committees(Path directory, Committee founders) {
-    long count = newest(directory, BlockKeys.CHANGES).map(BlockKeys::number).orElse(0L);
-    List<byte[]> keys = LongStream.range(0, count).mapToObj(BlockKeys::change).toList();
-    Map<Bytes, byte[]> values = values(directory, keys);
     CommitteeHistory history = CommitteeHistory.of(founders);
-    for (byte[] key : keys) {
-      CommitteeChange change =
-          Optional.ofNullable(values.get(Bytes.of(key)))
-              .flatMap(value -> CommitteeChange.CODEC.decode(Bytes.of(value)).toOptional())
-              .orElseThrow(
-                  () ->
-                      new StoreDamage(directory, 0, "the proof of a validator change is missing"));
+    for (CommitteeChange change : changes(directory)) {
       history = history.after(change.header().height(), change.next());
     }
     return history;
+  }
+
+  /** Returns the proof of the split of an upgrade, if the chain has reached it. */
+  public static Optional<SplitProof> split(Path directory) {
+    return newest(directory, BlockKeys.SPLIT)
+        .map(value -> SplitProof.CODEC.decode(Bytes.of(value)).orThrow());
+  }
+
+  /** Returns the stored validator changes, oldest first. */
+  public static List<CommitteeChange> changes(Path directory) {
+    long count = newest(directory, BlockKeys.CHANGES).map(BlockKeys::number).orElse(0L);
+    List<byte[]> keys = LongStream.range(0, count).mapToObj(BlockKeys::change).toList();
+    Map<Bytes, byte[]> values = values(directory, keys);
+    return keys.stream()
+        .map(
+            key ->
+                Optional.ofNullable(values.get(Bytes.of(key)))
+                    .flatMap(value -> CommitteeChange.CODEC.decode(Bytes.of(value)).toOptional())
+                    .orElseThrow(
+                        () ->
+                            new StoreDamage(
+                                directory, 0, "the proof of a validator change is missing")))
+        .toList();
   }
 
   /** Returns the governance state after the newest block of an Alpha chain. */
@@ -174,8 +188,8 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
    * Returns the split of an upgrade or else the newest validator change, if the chain has either.
    */
   public static Optional<CommitteeChange> lastChange(Path directory) {
-    return newest(directory, BlockKeys.SPLIT)
-        .map(value -> SplitProof.CODEC.decode(Bytes.of(value)).orThrow().asChange())
+    return split(directory)
+        .map(SplitProof::asChange)
         .or(
             () ->
                 newest(directory, BlockKeys.CHANGES)

@@ -105,13 +105,23 @@ public record HomeLayout(Path home, Path records) {
     return disk.list(chains()).stream().filter(name -> !name.endsWith(STAGING)).toList();
   }
 
+  /** Like {@link #pairNames}, without the pairs whose blocks were dropped. */
+  public List<String> pairNamesWithBlocks(Disk disk) {
+    return pairNames(disk).stream().filter(name -> !disk.exists(dropped(name))).toList();
+  }
+
   public Path pair(GenesisPairId pair) {
     return chains().resolve(pair.directory());
   }
 
   /** Returns the file that says that the operator has dropped a chain pair's blocks and state. */
   public Path dropped(GenesisPairId pair) {
-    return pair(pair).resolve("dropped");
+    return dropped(pair.directory());
+  }
+
+  /** Like {@link #dropped(GenesisPairId)}, given the name of the chain pair's directory. */
+  public Path dropped(String pairDirectory) {
+    return chains().resolve(pairDirectory).resolve("dropped");
   }
 
   /** Returns the directory of one chain. */

@@ -69,7 +69,9 @@ public final class SigningCheck {
       HomeLayout home, GenesisFiles genesis, SharedBlocks shared, Consumer<StoreDamage> found) {
     SigningCheck check = new SigningCheck(home, found);
     List<SignRecord> records = check.running(genesis);
-    genesis.pairs().forEach(pair -> check.logs(pair.pair(), records, shared));
+    genesis.pairs().stream()
+        .filter(pair -> !check.disk.exists(home.dropped(pair.pair())))
+        .forEach(pair -> check.logs(pair.pair(), records, shared));
     return List.copyOf(check.torn);
   }
 

@@ -111,6 +111,7 @@ final class Entries {
         switch (entry.name()) {
           case "activate" -> "{ does = propose }, ";
           case "follow" -> "{ does = upgrade, no = [v3], kept = [v3] }, ";
+          case "drop-chains" -> "{ does = upgrade }, ";
           case "restore" -> "{ does = backup, node = v3 }, ";
           case "lag" -> "{ does = join, node = v3 }, ";
           case "settle" -> "{ does = pay, node = v3 }, ";

@@ -199,6 +199,7 @@ final class Life {
         maintenance(node).rebuild();
       }
       case MOVE -> maintenance(node).move();
+      case DROP_CHAINS -> maintenance(node).drop();
       case FAIL_OVER -> new FailOver(run, crew, node).perform(operation);
       case STOP ->
           crew.machines(node)

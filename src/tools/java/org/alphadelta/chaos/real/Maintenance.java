@@ -26,6 +26,8 @@ import org.alphadelta.store.signing.SigningOrigin;
  */
 record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
+  private static final int DROP_ATTEMPTS = 5;
+
   private Terminal build() {
     return run.terminal().on(node.build());
   }
@@ -211,6 +213,29 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
                         "--set",
                         host.port(node))));
     run.homes().init(node.name(), crew.stage().network(crew.stage().place(node.name())), options);
+  }
+
+  /** Follows docs/runbooks/full-disk.md. A node that still needs its old chains runs on first. */
+  void drop() {
+    for (NodeHome machine : crew.machines(node.name())) {
+      Terminal.Outcome outcome = tryDrop(machine);
+      for (int i = 1; i < DROP_ATTEMPTS && outcome.exitCode() == ExitCode.NO; i++) {
+        outcome = tryDrop(machine);
+      }
+      outcome.orThrow();
+    }
+  }
+
+  private Terminal.Outcome tryDrop(NodeHome machine) {
+    crew.awaitWorking(List.of(node.name()));
+    crew.stop(machine);
+    Terminal.Outcome outcome = build().type("block drop --home %s --yes", machine.path());
+    if (outcome.exitCode() == ExitCode.DONE) {
+      PairName kept = crew.place(node.name());
+      crew.tell(machine, process -> process.record().dropped(kept));
+    }
+    crew.start(machine);
+    return outcome;
   }
 
   void loseSigner() {

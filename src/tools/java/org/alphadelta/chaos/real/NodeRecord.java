@@ -54,6 +54,11 @@ final class NodeRecord {
     run.record(new Event.NodeRebuilt(name));
   }
 
+  /** Stops expecting the chains before {@code kept} on the node's disk. */
+  void dropped(PairName kept) {
+    blocks.keySet().removeIf(chain -> chain.pair().compareTo(kept) < 0);
+  }
+
   void stopped() {
     open.clear();
   }

@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * What runs beside the nodes: signers, the databases of clusters, and archives after a handover.
@@ -83,7 +86,8 @@ final class Services implements AutoCloseable {
     Path home = node.layout().archive().home();
     if (archives.containsKey(node.name())
         || archives.size() >= run.scenario().deployment().archives()
-        || !Files.exists(home.resolve("chains/current"))) {
+        || !Files.exists(home.resolve("chains/current"))
+        || isDropped(node.layout().archive())) {
       return;
     }
     List<Integer> ports = Ports.free(2, node.member().p2pPort());
@@ -106,6 +110,14 @@ final class Services implements AutoCloseable {
             run.log(archive.name()),
             "start --archive --home %s",
             home);
+  }
+
+  private static boolean isDropped(HomeLayout archive) {
+    return new ChainPointer(new FileDisk(), archive)
+        .read()
+        .map(archive::dropped)
+        .filter(Files::exists)
+        .isPresent();
   }
 
   synchronized void killArchive(String node) {

@@ -79,6 +79,7 @@ public record Operation(Kind kind, Arguments arguments) {
         "Lets a hostile node send a validator's remote signer harmful requests and false proofs, and then rebuilds the honest node.",
         node()),
     MOVE("Moves a node that still works to a new machine.", node()),
+    DROP_CHAINS("Stops a node, drops the chains that it has left, and starts it again.", node()),
     FAIL_OVER(
         "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.",
         node(),

@@ -136,7 +136,7 @@ public record Stage(
               .placing(List.of(node), pair, committee, List.of())
               .withSentries(true);
       case BACKUP -> with(stopped, Sets.union(backups, Set.of(backup(operation))), proposed);
-      case TRANSFER, LOSE_SIGNER, HIJACK, FAIL_OVER, WAIT -> this;
+      case DROP_CHAINS, TRANSFER, LOSE_SIGNER, HIJACK, FAIL_OVER, WAIT -> this;
       case LAG, PAY, EXCHANGE, SETTLE -> this;
     };
   }
@@ -378,6 +378,12 @@ public record Stage(
                           || (signing().contains(node) && !hasSigner(node) && !isClustered(node)),
                       node + " has no signing state in its home. Remove 'copy'."));
       case LOSE_DISK, MOVE -> homeless;
+      case DROP_CHAINS ->
+          idle.or(
+              () ->
+                  unless(
+                      place(node) != PairName.SOURCE,
+                      node + " has left no chains. Put an upgrade that it follows before this."));
       case FOLLOW ->
           idle.or(
                   () ->

@@ -60,27 +60,18 @@ public final class LifeGenerator {
 
   /** The weight of an operation is 1 unless it makes others possible, or few of its draws fit. */
   private static final Map<Kind, Integer> WEIGHTS =
-      Map.of(
-          Kind.UPGRADE,
-          8,
-          Kind.PROPOSE,
-          6,
-          Kind.ACTIVATE,
-          12,
-          Kind.STOP,
-          6,
-          Kind.START,
-          4,
-          Kind.FOLLOW,
-          12,
-          Kind.BACKUP,
-          3,
-          Kind.RESTORE,
-          4,
-          Kind.LOSE_DISK,
-          3,
-          Kind.JOIN,
-          3);
+      Map.ofEntries(
+          Map.entry(Kind.UPGRADE, 8),
+          Map.entry(Kind.PROPOSE, 6),
+          Map.entry(Kind.ACTIVATE, 12),
+          Map.entry(Kind.STOP, 6),
+          Map.entry(Kind.START, 4),
+          Map.entry(Kind.FOLLOW, 12),
+          Map.entry(Kind.BACKUP, 3),
+          Map.entry(Kind.RESTORE, 4),
+          Map.entry(Kind.LOSE_DISK, 3),
+          Map.entry(Kind.JOIN, 3),
+          Map.entry(Kind.DROP_CHAINS, 4));
 
   private static final List<Kind> KINDS =
       Stream.of(Kind.values())

@@ -17,7 +17,7 @@ import org.alphadelta.core.chain.NetworkId;
  */
 record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
   private static final Set<Kind> WIPING =
-      Set.of(Kind.RESTORE, Kind.LOSE_DISK, Kind.HIJACK, Kind.FOLLOW);
+      Set.of(Kind.RESTORE, Kind.LOSE_DISK, Kind.HIJACK, Kind.FOLLOW, Kind.DROP_CHAINS);
 
   static LifeTolerance of(Stage first, Set<String> faulty) {
     return new LifeTolerance(first, faulty, first.signing());
@@ -83,6 +83,9 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
               && !stage.stopped().contains(node)
               && (!stage.deployment().tokens().contains(node)
                   || decides(stage, stage.place(node), node));
+      // A node on chains that have halted may never get their first blocks.
+      case DROP_CHAINS ->
+          honest && decides(stage, stage.place(node), "") && hasSource(node, stage.pair());
       case STOP -> honest || stage.stayers().contains(node);
       case LEAVE, TRANSFER, BACKUP, FAIL_OVER, LAG, PAY, EXCHANGE -> honest;
       case ROTATE, ACTIVATE, SETTLE, WAIT -> true;

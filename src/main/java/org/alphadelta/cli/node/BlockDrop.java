@@ -1,0 +1,147 @@
+package org.alphadelta.cli.node;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.journal.UnclosedSources;
+import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.genesis.Standing;
+import org.alphadelta.home.LeftChains;
+import org.alphadelta.home.LeftChains.Stored;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn block drop}: deletes the blocks and state of the chains that a node has left. */
+@Command(
+    name = "drop",
+    description =
+        "Delete the blocks and state of the chains that a stopped node has left. Genesis files, "
+            + "certificates, validator changes and signing state are kept. Exits with 3 if the "
+            + "node still needs the chains.",
+    footer = {"  adn block drop --home node1 --yes"})
+public final class BlockDrop extends ContextCommand {
+  private static final String USERS =
+      """
+      Make sure that another node keeps the old chains if any of these still need them:
+        - validators that voted Yes or follow late, and have not reached the new chains yet
+        - joiners that stay on these chains, or need the accounts that these chains inherited
+        - exchanges whose account feed has not passed the upgrade
+        - anybody who wants the proof of a payment on these chains
+      Joiners with an old pin file still get the certificates and validator changes from this node.""";
+
+  @Parameters(
+      paramLabel = "CHAINS",
+      description =
+          "Network and generation, such as testnet-g0 (default: all chains that the node has "
+              + "left, also those in its archive).")
+  private List<String> names = new ArrayList<>();
+
+  @Mixin private final HomeOption home = new HomeOption();
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  public BlockDrop(CliContext context) {
+    super(context);
+  }
+
+  private record Report(List<String> dropped, long freedBytes) {}
+
+  @Override
+  protected int run() throws IOException {
+    Home existing = home.existing();
+    HomeLayout layout = HomeFiles.layout(existing);
+    LeftChains chains = new LeftChains(new FileDisk(), layout);
+    HomeFiles.lock(existing).close(); // a running node is refused before anything else
+    // The journal cannot be read under the lock. A source that has closed stays closed.
+    List<Stored> chosen = chosen(chains);
+    Set<Hash> unclosed = chosen.isEmpty() ? Set.of() : UnclosedSources.of(existing.root(), context);
+    try (HomeLock lock = HomeFiles.lock(existing)) {
+      for (Stored pair : chosen) {
+        Optional<String> obstacle = chains.obstacle(pair, unclosed);
+        if (obstacle.isPresent()) {
+          throw OperatorError.no(
+              lenientFormat("Cannot drop %s, because %s.", name(pair), obstacle.get()));
+        }
+      }
+      if (chosen.stream().allMatch(pair -> pair.place().equals(layout))) {
+        return drop(chains, chosen);
+      }
+      try (HomeLock archive = HomeLock.require(layout.archive())) {
+        return drop(chains, chosen);
+      }
+    }
+  }
+
+  private List<Stored> chosen(LeftChains chains) {
+    List<Stored> all = chains.all();
+    List<String> known = all.stream().map(BlockDrop::name).toList();
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw OperatorError.usage(
+            lenientFormat(
+                "This home has no chains named '%s'. It has %s.",
+                name, known.isEmpty() ? "none" : String.join(", ", known)));
+      }
+    }
+    return all.stream()
+        .filter(
+            pair ->
+                names.isEmpty()
+                    ? chains.standing(pair) == Standing.LEFT
+                    : names.contains(name(pair)))
+        .filter(pair -> !chains.isGone(pair))
+        .toList();
+  }
+
+  private int drop(LeftChains chains, List<Stored> chosen) {
+    List<String> dropped = chosen.stream().map(BlockDrop::name).toList();
+    if (chosen.isEmpty()) {
+      print("nothing to drop: the node has no blocks of such chains", new Report(dropped, 0));
+      return ExitCode.DONE;
+    }
+    long blocks = chosen.stream().mapToLong(chains::bytes).sum();
+    USERS.lines().forEach(shell()::say);
+    confirmation.require(
+        shell(),
+        lenientFormat(
+            "the blocks and state of %s will be deleted for good, which frees at least %s.",
+            String.join(", ", dropped), Quantities.bytes(blocks)));
+    long before = bytes(chains.home());
+    chosen.forEach(chains::drop);
+    long freed = Math.max(0, before - bytes(chains.home()));
+    print(
+        lenientFormat("dropped %s, freed %s", String.join(", ", dropped), Quantities.bytes(freed)),
+        new Report(dropped, freed));
+    return ExitCode.DONE;
+  }
+
+  private static long bytes(HomeLayout home) {
+    return Stream.of(home, home.archive())
+        .flatMap(place -> Stream.of(place.chains(), place.state()))
+        .mapToLong(folder -> new FileTree(new FileDisk(), folder).bytes())
+        .sum();
+  }
+
+  private static String name(Stored pair) {
+    return pair.id().network().label() + "-g" + pair.id().generation();
+  }
+}

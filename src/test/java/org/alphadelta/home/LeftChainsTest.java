@@ -1,0 +1,194 @@
+package org.alphadelta.home;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.reflect.Reflection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.home.LeftChains.Stored;
+import org.alphadelta.inspect.verify.HomeFindings;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.ChangeFiles;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.GenesisCache;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LeftChainsTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1000);
+  private static final Disk DISK = new FileDisk();
+
+  private final TestChains source = Pairs.chains(SOURCE);
+  private final TestChains target = Pairs.chains(TARGET);
+
+  @TempDir private Path folder;
+  private HomeLayout home;
+
+  @BeforeEach
+  void anUpgradedHome() {
+    home = new HomeLayout(folder.resolve("home"));
+    new ChainDirectory(DISK, home, SOURCE.id()).ensure(SOURCE);
+    new ChainDirectory(DISK, home, TARGET.id()).ensure(TARGET);
+    new GenesisCache(DISK, home, any -> Optional.empty())
+        .write(new CachedGenesis(SOURCE, List.of()));
+    new ChainPointer(DISK, home).pointAt(TARGET.id());
+    source.alphaTo(10);
+    source.deltaBlock();
+    snapshot(SOURCE, source);
+    source.upgrade(
+        Records.with(Pairs.terms(SOURCE, TARGET, 40), "readinessRequired", false),
+        List.of(1, 2, 3));
+    target.alphaTo(10);
+    storeAlpha(SOURCE, source);
+    storeAlpha(TARGET, target);
+  }
+
+  @Test
+  void refusesChainsThatAreNotLeftOrAreStillNeeded() {
+    assertThat(obstacle(SOURCE)).get().asString().contains("delta chain may still need");
+
+    startDelta();
+    assertThat(obstacle(SOURCE)).isEmpty();
+    assertThat(obstacle(TARGET)).get().asString().contains("runs these chains");
+    assertThat(
+            new LeftChains(DISK, home)
+                .obstacle(new Stored(SOURCE.id(), home), Set.of(SOURCE.id().alpha())))
+        .get()
+        .asString()
+        .contains("closing block");
+
+    new ChainPointer(DISK, home).pointAt(SOURCE.id());
+    assertThat(obstacle(TARGET)).get().asString().contains("yet to move");
+  }
+
+  @Test
+  void keepsTheGenesisTheSplitAndTheTreesOfOtherChains() {
+    startDelta();
+    PairSnapshot current = snapshot(TARGET, target);
+
+    new LeftChains(DISK, home).drop(new Stored(SOURCE.id(), home));
+
+    SnapshotFiles snapshots = new SnapshotFiles(DISK, home);
+    assertThat(home.blocks(SOURCE.id(), ChainKind.ALPHA)).doesNotExist();
+    assertThat(snapshots.offered(SOURCE.id())).isEmpty();
+    assertThat(current.trees()).allMatch(snapshots.trees()::holds);
+    assertThat(new ChainDirectory(DISK, home, SOURCE.id()).genesis()).hasValue(SOURCE);
+    assertThat(new ChangeFiles(DISK, home).encoded(SOURCE.id().chain(ChainKind.ALPHA), 0))
+        .isPresent();
+  }
+
+  @Test
+  @Tag("slow")
+  void aCrashAtAnyStepLeavesASoundHomeWithAllBlocksOrNone() throws IOException {
+    startDelta();
+    new JournalRepair(DISK, home).accept();
+    HomeLayout whole = copy("whole");
+    new LeftChains(DISK, whole).drop(new Stored(SOURCE.id(), whole));
+    int step = 0;
+    boolean hasCrashed = true;
+    while (hasCrashed) {
+      HomeLayout crashed = copy("crash" + ++step);
+      hasCrashed = dropUntil(step, crashed);
+
+      assertThat(HomeFindings.ofStopped(crashed)).as("step %s", step).isEmpty();
+      if (new ChainDirectory(DISK, crashed, SOURCE.id()).isDropped()) {
+        StartCheck.run(DISK, crashed);
+        assertThat(files(crashed)).as("step %s", step).isEqualTo(files(whole));
+      } else {
+        assertThat(files(crashed)).as("step %s", step).containsAll(files(home));
+      }
+    }
+    assertThat(step).isGreaterThan(5);
+  }
+
+  /**
+   * Returns whether the drop reached the renaming or deletion with this number, and ended there.
+   */
+  private static boolean dropUntil(int step, HomeLayout copy) {
+    AtomicInteger left = new AtomicInteger(step);
+    Disk failing =
+        Reflection.newProxy(
+            Disk.class,
+            (proxy, method, arguments) -> {
+              if (Set.of("delete", "rename").contains(method.getName())
+                  && left.decrementAndGet() <= 0) {
+                throw new CancellationException();
+              }
+              return method.invoke(DISK, arguments);
+            });
+    try {
+      new LeftChains(failing, copy).drop(new Stored(SOURCE.id(), copy));
+      return false;
+    } catch (CancellationException crash) {
+      return true;
+    }
+  }
+
+  private Optional<String> obstacle(GenesisPair pair) {
+    return new LeftChains(DISK, home).obstacle(new Stored(pair.id(), home), Set.of());
+  }
+
+  private void storeAlpha(GenesisPair pair, TestChains chains) {
+    try (LevelBlockStore store = LevelBlockStore.open(home.blocks(pair.id(), ChainKind.ALPHA))) {
+      chains.storeAlpha(store);
+    }
+  }
+
+  private void startDelta() {
+    try (LevelBlockStore store = LevelBlockStore.open(home.blocks(TARGET.id(), ChainKind.DELTA))) {
+      store.initialize(target.delta.origin());
+      CertifiedBlock first = target.deltaBlock();
+      store.append(first, target.delta.committee(), target.delta.state());
+    }
+  }
+
+  private PairSnapshot snapshot(GenesisPair pair, TestChains chains) {
+    SnapshotFiles files = new SnapshotFiles(DISK, home);
+    DISK.mkdirs(home.state());
+    Stream.of(chains.alpha, chains.delta)
+        .flatMap(head -> head.state().trees().stream())
+        .forEach(tree -> files.trees().write(tree, () -> {}));
+    PairSnapshot snapshot =
+        new PairSnapshot(
+            StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty()),
+            StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty()));
+    files.offer(pair.id(), snapshot);
+    return snapshot;
+  }
+
+  private HomeLayout copy(String name) {
+    new FileTree(DISK, home.home()).copyTo(folder.resolve(name));
+    return new HomeLayout(folder.resolve(name));
+  }
+
+  private static List<Path> files(HomeLayout of) throws IOException {
+    try (Stream<Path> all = Files.walk(of.home())) {
+      return all.filter(Files::isRegularFile).map(of.home()::relativize).sorted().toList();
+    }
+  }
+}
