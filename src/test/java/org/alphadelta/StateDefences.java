@@ -40,6 +40,41 @@ final class StateDefences {
               "log.LogQueueTest#aBlockedStreamStallsNobodyAndItsLossIsReported",
               edit("log.LogQueue", "chars + line.length() > CAPACITY_CHARS", "false")),
           row(
+              "LOST_BLOCKS_ARE_DAMAGE",
+              "inspect.verify.HomeComparisonTest#reportsALostStoreOrPair",
+              edit("inspect.verify.HeldChain", "wasStored && !isShared", "false")),
+          row(
+              "LOST_PAIR_IS_DAMAGE",
+              "inspect.verify.HomeComparisonTest#reportsALostStoreOrPair",
+              edit("inspect.verify.HomeComparison", "wasStored && !isShared", "false")),
+          row(
+              "LOST_STORE_IS_DAMAGE",
+              "inspect.verify.HomeComparisonTest#reportsTheLostStoreOfAChainThatNoEventMentions",
+              edit("inspect.verify.HomeComparison", "if (hasRun && ", "if (false && ")),
+          row(
+              "DROP_WAITS_FOR_THE_CLOSING_BLOCK",
+              "home.LeftChainsTest#refusesChainsThatAreNotLeftOrAreStillNeeded",
+              edit("home.LeftChains", "unclosed.contains(pair.id().alpha())", "false")),
+          row(
+              "DROP_WAITS_FOR_THE_NEW_CHAINS",
+              "home.LeftChainsTest#refusesChainsThatAreNotLeftOrAreStillNeeded",
+              edit(
+                  "home.LeftChains",
+                  "home.blocks(current, kind)) == 0",
+                  "home.blocks(current, kind)) < 0")),
+          row(
+              "DROP_KEEPS_THE_CHANGES",
+              "home.LeftChainsTest#keepsTheGenesisTheSplitAndTheTreesOfOtherChains",
+              edit("home.LeftChains", "files.write(chain, changes, split);", "")),
+          row(
+              "DROP_KEEPS_SHARED_TREES",
+              "home.LeftChainsTest#keepsTheGenesisTheSplitAndTheTreesOfOtherChains",
+              edit("store.chain.SnapshotFiles", "!name.startsWith(pair.alpha().hex())", "false")),
+          row(
+              "DROP_IS_FINISHED_AT_START",
+              "home.LeftChainsTest#aCrashAtAnyStepLeavesASoundHomeWithAllBlocksOrNone",
+              edit("home.StartCheck", "new LeftChains(disk, home).finish();", "")),
+          row(
               "CHUNK_HASH",
               "ledger.tree.StatePartitionerTest#aPartRefusesEveryOtherChunk",
               edit("ledger.tree.StatePart", "return node.hash().equals(hash)", "return true")),

@@ -48,6 +48,7 @@ class LeftChainsTest {
 
   @TempDir private Path folder;
   private HomeLayout home;
+  private PairSnapshot old;
 
   @BeforeEach
   void anUpgradedHome() {
@@ -59,7 +60,7 @@ class LeftChainsTest {
     new ChainPointer(DISK, home).pointAt(TARGET.id());
     source.alphaTo(10);
     source.deltaBlock();
-    snapshot(SOURCE, source);
+    old = snapshot(SOURCE, source);
     source.upgrade(
         Records.with(Pairs.terms(SOURCE, TARGET, 40), "readinessRequired", false),
         List.of(1, 2, 3));
@@ -89,14 +90,14 @@ class LeftChainsTest {
   @Test
   void keepsTheGenesisTheSplitAndTheTreesOfOtherChains() {
     startDelta();
-    PairSnapshot current = snapshot(TARGET, target);
+    new SnapshotFiles(DISK, home).offer(TARGET.id(), old); // unchanged accounts have the same tree
 
     new LeftChains(DISK, home).drop(new Stored(SOURCE.id(), home));
 
     SnapshotFiles snapshots = new SnapshotFiles(DISK, home);
     assertThat(home.blocks(SOURCE.id(), ChainKind.ALPHA)).doesNotExist();
     assertThat(snapshots.offered(SOURCE.id())).isEmpty();
-    assertThat(current.trees()).allMatch(snapshots.trees()::holds);
+    assertThat(old.trees()).isNotEmpty().allMatch(snapshots.trees()::holds);
     assertThat(new ChainDirectory(DISK, home, SOURCE.id()).genesis()).hasValue(SOURCE);
     assertThat(new ChangeFiles(DISK, home).encoded(SOURCE.id().chain(ChainKind.ALPHA), 0))
         .isPresent();
@@ -109,6 +110,7 @@ class LeftChainsTest {
     new JournalRepair(DISK, home).accept();
     HomeLayout whole = copy("whole");
     new LeftChains(DISK, whole).drop(new Stored(SOURCE.id(), whole));
+    assertThat(old.trees()).noneMatch(new SnapshotFiles(DISK, whole).trees()::holds);
     int step = 0;
     boolean hasCrashed = true;
     while (hasCrashed) {
