@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +18,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.journal.NodeEvent.AccountsInherited;
 import org.alphadelta.journal.NodeEvent.InheritanceProof;
 import org.alphadelta.ledger.Mappings;
@@ -29,11 +29,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades real nodes to chains that inherit their accounts. Nobody stays on the old chains. */
+/** Upgrades whole nodes to chains that inherit their accounts. Nobody stays on the old chains. */
 @NotInMainnetBuild
 @Tag("full")
+@Simulated
 class InheritedAccountsIT {
-  private static final Map<String, String> PRUNING =
+  static final Map<String, String> PRUNING =
       Map.of("ADN_LEDGER_KEEP_BLOCKS", "200", "ADN_STATE_SNAPSHOT_HEIGHTS", "5");
 
   private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
@@ -148,12 +149,13 @@ class InheritedAccountsIT {
   }
 
   /** Prunes all but the newest Alpha block. Running nodes could lag by more than that. */
-  private static void prune(LiveMember stopped, GenesisPairId pair) {
+  static void prune(LiveMember stopped, GenesisPairId pair) {
     Path blocks = new HomeLayout(stopped.home()).blocks(pair, ChainKind.ALPHA);
     try (LevelBlockStore store = LevelBlockStore.open(blocks, new Retention(1_000, 1, 0))) {
       CompletableFuture<Boolean> pruned = new CompletableFuture<>();
       store.pruneBacklog(() -> pruned.complete(true), pruned::completeExceptionally);
-      assertThat(pruned).succeedsWithin(Duration.ofMinutes(1));
+      await("the pruning", pruned::isDone);
+      assertThat(pruned).isCompletedWithValue(true);
     }
   }
 

@@ -121,14 +121,19 @@ final class GenesisGossip {
 
   /**
    * Asks a peer for the certificate of any upgrade that has replaced the chain pair that this
-   * connection is for. Only peers that this node dialed are asked. Otherwise anyone could connect
-   * and make this node verify certificates at will.
+   * connection is for. Only members and peers that this node dialed are asked. Otherwise anyone
+   * could connect and make this node verify certificates at will.
    */
-  private static void askSuccessor(PeerConnection of) {
+  private void askSuccessor(PeerConnection of) {
     of.pair()
-        .filter(pair -> !of.inbound())
+        .filter(pair -> !of.inbound() || members(pair).flatMap(of::keyIn).isPresent())
         .map(pair -> new GenesisMessage.CertificatesRequest(pair.network(), pair.generation()))
         .ifPresent(of::send);
+  }
+
+  private Optional<Committee> members(GenesisPairId pair) {
+    return Optional.ofNullable(committees.get(pair))
+        .or(() -> pool.ofAlpha(pair.alpha()).map(GenesisPair::committee));
   }
 
   private static void askAttestations(PeerConnection of, GenesisPairId id) {
