@@ -203,7 +203,7 @@ final class GenesisImport extends ContextCommand {
             disk,
             layout,
             cached ->
-                isOfUpgrade(cached.pair())
+                isOfUpgrade(cached.pair()) || !pins.areOf(cached.pair().id())
                     ? Optional.empty()
                     : GenesisGenerator.check(
                         cached.pair(),
@@ -226,6 +226,12 @@ final class GenesisImport extends ContextCommand {
         };
     Optional<GenesisPairId> other =
         current.or(() -> cached).filter(found -> !found.equals(pair.id()));
+    if (other.filter(found -> isOfUpgrade(pair) && pair.id().isLaterThan(found)).isPresent()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "%s has the earlier genesis %s. To follow the upgrade to %s, keep the home's old pin file, start the node, and run 'adn upgrade follow'.",
+              layout.home(), other.get(), pair.id()));
+    }
     if (other.isPresent()) {
       throw OperatorError.no(
           lenientFormat(

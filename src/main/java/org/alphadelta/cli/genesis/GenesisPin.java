@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
@@ -78,14 +79,16 @@ final class GenesisPin extends AdnCommand {
     progress().busy("Asking the node");
     LightClient known =
         pins.isPresent()
-            ? RemoteGenesis.verified(client, pins.get())
+            ? RemoteGenesis.certified(client, pins.get())
             : RemoteGenesis.trusting(client, RemoteGenesis.pair(client, pins, shell()));
     GenesisPair pair = known.pair();
     RemoteProofs proofs = new RemoteProofs(client, known);
     // Neither chain may be behind, or the pin would leave it to keys that have left the other.
     List<ProvenEntry> heads =
-        known.settled(
-            () -> Stream.of(ChainKind.values()).map(kind -> latest(proofs, kind)).toList());
+        awaitsFirstBlock(client, pair)
+            ? List.of()
+            : known.settled(
+                () -> Stream.of(ChainKind.values()).map(kind -> latest(proofs, kind)).toList());
     Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
     List<PinnedJson> shown = new ArrayList<>();
     for (ProvenEntry latest : heads) {
@@ -98,9 +101,20 @@ final class GenesisPin extends AdnCommand {
     Pins recent = Pins.of(pair).withBlocks(blocks);
     HomeFiles.write(file, PinFile.text(recent), false);
     List<String> lines = new ArrayList<>(Json.list(shown, GenesisPin::line));
+    if (shown.isEmpty()) {
+      lines.add("pinned the genesis of " + pair.id() + ", which has no block yet");
+      shell()
+          .say("note: to take a validator to these chains, run 'adn upgrade follow' on its home.");
+    }
     lines.add("wrote " + file);
     print(lines, new Report(file.toString(), shown));
     return ExitCode.DONE;
+  }
+
+  /** The chains of an upgrade can prove no state, and have no Delta, before they have blocks. */
+  private static boolean awaitsFirstBlock(NodeHttpClient client, GenesisPair pair) {
+    return pair.alpha().header().predecessor().isPresent()
+        && client.get("/network/alpha/height/latest", HeadJson.class).height() == 0;
   }
 
   /** Any state proof brings the latest certified header, and the changes that lead to it. */
