@@ -253,7 +253,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} has stayed behind, but is in the new committee."
-          next_step: "To follow, run 'adn genesis pin' against a node of the new chains, and restart with that pin file as the runbook says. To stay, set adn.genesis.follow to chain."
+          next_step: "To move to the new chains, run 'adn upgrade follow'. To stay, set adn.genesis.follow to chain."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/left-behind.md"
 
       - alert: AdnMarginLost

@@ -755,6 +755,7 @@ node.condition-ended.1 code:text subject:text lasted_millis:u64?
 Obstacle kind:1-11 subject:text found:text expected:text
 succession.preflighted.1 proposal:hash source:GenesisPairId target:GenesisPairId activation_height:u64
 succession.activated.1 proposal:hash source:GenesisPairId height:u64 block:hash certificate:UpgradeCertificate
+    chosen:0-1
 succession.alpha-genesis-verified.1 proposal:hash alpha:hash
 succession.alpha-started.1 proposal:hash target:GenesisPairId
 succession.alpha-stable.1 proposal:hash height:u64 head:hash

@@ -24,6 +24,21 @@ final class InheritanceNodeDefences {
                   "links.node().tell(new Inherited(pair.id(), proof, () -> self.tell(new Run(kind))))",
                   "run(kind)")),
           row(
+              "FOLLOWS_ONLY_A_TRUSTED_CERTIFICATE",
+              "actor.governance.CertificateAssemblerTest#followsOnlyACertificateThatTheStoreHolds",
+              edit(
+                  "actor.governance.CertificateAssembler",
+                  "approvals.activatedIn(offered.activation())",
+                  "Optional.of(offered)")),
+          row(
+              "FOLLOWER_STOPS_AT_THE_SPLITS",
+              "actor.chain.PairLifecycleTest#aStayerThatFollowsStopsAtTheSplitsButStillClosesDelta",
+              edit("actor.chain.PairLifecycle", "(leaving && ", "(false && ")),
+          row(
+              "SIGNER_MARKS_A_FOLLOWER",
+              "signer.serve.ChainAdmissionTest#anApprovedCertificateEndsAStayersSourceAlpha",
+              edit("signer.serve.ChainAdmission", "source.get().leave();", "")),
+          row(
               "DELTA_DUTY_UNTIL_CLOSED",
               "actor.chain.PairDepartureTest#aValidatorOwesItsDeltaVotesUntilTheClosingBlockIsProven",
               edit("actor.chain.PairDeparture", "closedElsewhere && !closed", "!closed")),

@@ -96,7 +96,10 @@ final class SpecDefences {
                 "ledger.ChainTrust",
                 "&& header.upgrade().isPresent() && header.height()",
                 "&& header.height()")),
-        row("SPEC_STAYER_MOVES", SWAP, edit("swap.SwapRules", "if (!ownYes)", "if (false)")),
+        row(
+            "SPEC_STAYER_MOVES",
+            SWAP,
+            edit("swap.SwapRules", "if (!ownYes && !c.chosen())", "if (false)")),
         row(
             "SPEC_RESTART_FORGETS_MARK",
             SWAP,

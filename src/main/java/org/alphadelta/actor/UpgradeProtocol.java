@@ -56,8 +56,16 @@ public final class UpgradeProtocol {
    * Tells the upgrade actor to carry out an upgrade that this validator voted for. {@code
    * certificate} proves that the upgrade was approved on the old chains ({@code source}). The node
    * repeats this message until the upgrade actor responds with {@link RetireSource}.
+   *
+   * @param chosen whether the operator has chosen to follow the upgrade, which replaces the Yes
    */
-  public record Activate(GenesisPairId source, UpgradeCertificate certificate) implements Command {}
+  public record Activate(GenesisPairId source, UpgradeCertificate certificate, boolean chosen)
+      implements Command {
+    /** Creates the command for a validator that has voted Yes. */
+    public Activate(GenesisPairId source, UpgradeCertificate certificate) {
+      this(source, certificate, false);
+    }
+  }
 
   /**
    * Tells the upgrade actor that a chain has executed the block with hash {@code head} at {@code

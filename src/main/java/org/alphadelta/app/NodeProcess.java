@@ -427,7 +427,11 @@ final class NodeProcess {
             .withListener(new JournalLog(context.codecs(), () -> network, names::get));
     return new NodeSetup(
         environment,
-        new FollowRule(config.follow() == NodeConfig.Follow.SUCCESSION, self, context::runs),
+        new FollowRule(
+            config.follow() == NodeConfig.Follow.SUCCESSION,
+            self,
+            context::runs,
+            storage.others().heights()::holderRuns),
         peers,
         new ChainSettings(
             settings.timeouts(),

@@ -435,6 +435,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     roster = session.roster();
     olderHolderHeights = holderHeights;
     holderHeights = session.holderHeights();
+    heights.setHolderChains(holderHeights.keySet());
     if (status.held()) {
       session.forgetStoredBlocks();
     }

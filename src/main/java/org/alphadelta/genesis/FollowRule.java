@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -13,9 +14,19 @@ import org.alphadelta.core.chain.NetworkId;
  * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})
  * @param validator this node's validator, if any
  * @param runs tests whether this build can run a network
+ * @param holderRuns tests whether the machine that holds this cluster's seat runs a pair. A standby
+ *     learns from that where its operator has taken the validator.
  */
 public record FollowRule(
-    boolean follows, Optional<ValidatorId> validator, Predicate<NetworkId> runs) {
+    boolean follows,
+    Optional<ValidatorId> validator,
+    Predicate<NetworkId> runs,
+    Predicate<GenesisPairId> holderRuns) {
+
+  /** Creates the rule of a node that is not part of a cluster. */
+  public FollowRule(boolean follows, Optional<ValidatorId> validator, Predicate<NetworkId> runs) {
+    this(follows, validator, runs, pair -> false);
+  }
 
   /** Returns whether the committee has this node's validator, with whichever key. */
   public boolean isIn(Committee committee) {

@@ -65,6 +65,7 @@ public record Standings(
       boolean swaps =
           holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
       if (isRecoveredBeyond(upgrades.subList(i, upgrades.size()), works)
+          || followsHolder(upgrades.subList(i, upgrades.size()))
           || (!swaps && follows(upgrade.stayers(), upgrade.terms().targetNetwork()))) {
         joined = i + 1;
       } else if (!hasSwapped(upgrade, works)) {
@@ -83,6 +84,21 @@ public record Standings(
         && rule.runs().test(first.terms().targetNetwork())
         && !works.test(UpgradeCertificates.source(first))
         && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);
+  }
+
+  /**
+   * Returns whether this is a standby machine whose validator had stayed at the first of these
+   * upgrades, and has followed since.
+   */
+  private boolean followsHolder(List<UpgradeCertificate> upgrades) {
+    UpgradeCertificate first = upgrades.getFirst();
+    return keys.isEmpty()
+        && stays(first.stayers())
+        && rule.runs().test(first.terms().targetNetwork())
+        && (of(UpgradeCertificates.source(first)) == Standing.LEFT
+            || upgrades.stream()
+                .map(one -> UpgradeCertificates.successor(one.terms()))
+                .anyMatch(rule.holderRuns()));
   }
 
   /** A recovery can give a stayer a signing state for chains to which it has never moved. */

@@ -48,6 +48,7 @@ import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
@@ -282,6 +283,12 @@ public final class FakeNode implements NodePort {
   @Override
   public Optional<Bytes> parameterFile(Cid cid) {
     return Optional.of(world.successor.alpha().parameters().canonical()).filter(cid::names);
+  }
+
+  @Override
+  public CompletionStage<CommandResult> followUpgrade(
+      UpgradeCertificate certificate, boolean skipsClosing) {
+    return retryUpgrade();
   }
 
   @Override

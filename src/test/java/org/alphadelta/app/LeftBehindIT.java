@@ -2,15 +2,21 @@ package org.alphadelta.app;
 
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.ObjectArrays;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
@@ -21,54 +27,152 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * One of four validators votes No, is in the new committee, and follows
- * docs/runbooks/left-behind.md.
- */
+/** One of four validators has not voted Yes, and follows docs/runbooks/left-behind.md. */
 @NotInMainnetBuild
-@Tag("full")
 @Simulated
 class LeftBehindIT {
+  private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
+  private static final ChainTiming RUNNING = new ChainTiming(500, 20);
+
   @TempDir private Path directory;
 
   @Test
-  void theNoVoterFollowsAndRestoresTheMargin() throws IOException {
-    try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
+  void theNoVoterStepsInForAYesVoterThatHasDied() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, TIMING)) {
       network.members().forEach(network::start);
-      LiveMember moved = network.members().getFirst();
-      LiveMember stayed = network.members().getLast();
-      ProposedUpgrade upgrade = ProposedUpgrade.submitInheriting(network, ChainTiming.ON_DEMAND);
+      LiveMember dead = network.proposer(0);
+      LiveMember moved = network.proposer(1);
+      LiveMember stayed = network.proposer(3);
+      ProposedUpgrade upgrade = ProposedUpgrade.submitInheriting(network, TIMING);
       upgrade.vote(stayed, "no");
-      upgrade.approve(network.members().subList(0, 3));
+      upgrade.approve(List.of(dead, moved, network.proposer(2)));
+      assertThat(follow(stayed, "--yes")).isEqualTo(ExitCode.NO);
+      upgrade.holdBeforeActivation(dead);
+      network.kill(dead);
       upgrade.activate();
       await("the notice", () -> has(stayed, ConditionCode.LEFT_BEHIND));
-      await("the lost margin", () -> has(moved, ConditionCode.MARGIN_LOST));
-      assertThat(margin(moved)).isEqualTo("none");
-      assertThat(has(moved, ConditionCode.LEFT_BEHIND)).isFalse();
+      await("the new Alpha", () -> moved.upgradeStep().equals("alpha-started"));
+      assertThat(follow(stayed)).isEqualTo(ExitCode.NOT_CONFIRMED);
+      assertThat(stayed.has("succession", "activated")).isFalse();
+      Path pins = directory.resolve("new-pins.json");
+      ProposedUpgrade.adn(
+          "genesis",
+          "pin",
+          pins,
+          "--node",
+          moved.node(),
+          "--pins",
+          new Home(stayed.home()).pinFile());
 
-      Path pins = new Home(stayed.home()).pinFile();
-      Path next = directory.resolve("new-pins.json");
-      ProposedUpgrade.adn("genesis", "pin", next, "--node", moved.node(), "--pins", pins);
-      network.stop(List.of(stayed));
-      Files.copy(next, pins, StandardCopyOption.REPLACE_EXISTING);
+      assertThat(follow(stayed, "--yes", "--node", moved.node().toString())).isZero();
+
+      await("the end of the upgrade", () -> moved.hasUpgraded() && stayed.hasUpgraded());
+      network.kill(stayed);
+      assertThat(follow(stayed, "--yes")).isEqualTo(ExitCode.UNREACHABLE);
+      long stalled = moved.newestHeight();
       network.start(stayed);
-
-      await("its votes", () -> !has(moved, ConditionCode.MARGIN_LOST) && margin(moved).equals("1"));
-      await(
-          "its health",
-          () -> stayed.status().filter(now -> now.conditions().isEmpty()).isPresent());
-      network.stop(List.of(stayed));
-      ProposedUpgrade.adn("journal", "verify", "--home", stayed.home());
+      await("its votes", () -> moved.newestHeight() > stalled + 3);
+      assertThat(follow(stayed)).isZero();
+      assertThat(has(stayed, ConditionCode.LEFT_BEHIND)).isFalse();
+      assertThat(stayed.status().orElseThrow().chains())
+          .filteredOn(chain -> chain.generation() == 0)
+          .allMatch(chain -> chain.activity().equals("archived"));
+      assertSound(network, stayed);
+      assumeTrue(SecondVerifier.isPresent(), "no python3");
+      assertThat(SecondVerifier.second(stayed.home()).verdict()).isEqualTo("ok");
     }
+  }
+
+  @Test
+  @Tag("full")
+  void aValidatorThatSleptThroughTwoUpgradesFollowsBoth() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, RUNNING)) {
+      network.members().forEach(network::start);
+      List<LiveMember> others = network.members().subList(0, 3);
+      LiveMember slept = network.members().getLast();
+      await("its start", () -> slept.height(ChainKind.ALPHA) >= 0);
+      network.kill(slept);
+      GenesisPairId pair = network.pair();
+      for (int i = 0; i < 2; i++) {
+        ProposedUpgrade upgrade =
+            ProposedUpgrade.submit(network, pair, RUNNING, network.members(), RUNNING.inheriting());
+        upgrade.approve(others);
+        upgrade.activate();
+        pair = upgrade.target();
+        PairJson next = PairJson.of(pair);
+        await(
+            "the new chains",
+            () ->
+                others.stream()
+                    .allMatch(
+                        one -> one.status().flatMap(StatusJson::pair).equals(Optional.of(next))));
+      }
+      network.start(slept);
+      await("its start", () -> slept.height(ChainKind.ALPHA) >= 0);
+
+      assertThat(follow(slept, "--yes", "--node", others.getFirst().node().toString())).isZero();
+
+      network.kill(others.getLast());
+      long stalled = others.getFirst().newestHeight();
+      await("its votes", () -> others.getFirst().newestHeight() > stalled + 3);
+      assertSound(network, slept);
+    }
+  }
+
+  /** The new chains list their accounts, so only a snapshot replaces their first blocks. */
+  @Test
+  @Tag("full")
+  void aValidatorWhosePeersHavePrunedFollowsOnTheCertificate() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, RUNNING)) {
+      network.members().forEach(network::start);
+      List<LiveMember> others = network.members().subList(0, 3);
+      LiveMember slept = network.members().getLast();
+      await("its start", () -> slept.height(ChainKind.ALPHA) >= 0);
+      network.kill(slept);
+      ProposedUpgrade upgrade =
+          ProposedUpgrade.submit(
+              network,
+              network.pair(),
+              RUNNING,
+              network.members(),
+              RUNNING.options(NetworkId.DEVNET));
+      upgrade.approve(others);
+      upgrade.activate();
+      others.forEach(one -> await("new blocks", () -> one.hasUpgraded() && one.newestHeight() > 5));
+      network.stop(others);
+      others.forEach(one -> InheritedAccountsIT.prune(one, network.pair()));
+      others.forEach(one -> InheritedAccountsIT.prune(one, upgrade.target()));
+      others.forEach(one -> network.start(one, InheritedAccountsIT.PRUNING));
+      await("a snapshot", () -> others.stream().allMatch(one -> one.newestHeight() > 30));
+      network.start(slept, InheritedAccountsIT.PRUNING);
+      await("the notice", () -> has(slept, ConditionCode.LEFT_BEHIND));
+
+      assertThat(follow(slept, "--yes")).isZero();
+
+      await("the end of the upgrade", slept::hasUpgraded);
+      network.kill(others.getLast());
+      long stalled = slept.newestHeight();
+      await("its votes", () -> slept.newestHeight() > stalled + 3);
+      assertSound(network, slept);
+    }
+  }
+
+  private static int follow(LiveMember node, String... options) {
+    String[] command = {"upgrade", "follow", "--home", node.home().toString()};
+    Adn.Outcome outcome = Adn.run(ObjectArrays.concat(command, options, String.class));
+    return outcome.exitCode();
+  }
+
+  private static void assertSound(LiveNetwork network, LiveMember follower) {
+    assertThat(network.members().stream().flatMap(one -> one.status().stream()))
+        .allMatch(status -> status.evidence() == 0);
+    network.stop(List.of(follower));
+    ProposedUpgrade.adn("journal", "verify", "--home", follower.home());
   }
 
   private static boolean has(LiveMember node, ConditionCode code) {
     return node.status().stream()
         .flatMap(status -> status.conditions().stream())
         .anyMatch(one -> one.code().equals(code.label()));
-  }
-
-  private static String margin(LiveMember node) {
-    return node.status().flatMap(status -> status.chain(ChainKind.ALPHA)).orElseThrow().tolerates();
   }
 }

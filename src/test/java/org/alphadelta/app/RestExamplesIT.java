@@ -78,6 +78,7 @@ class RestExamplesIT {
         votes -> votes.body().path("votes").path(0).path("readiness").isObject());
     validator.until("/v1/upgrades/" + proposal, upgrade -> upgrade.status() == 200);
     postAdmin("/v1/admin/upgrades/retry", Map.of());
+    postAdmin("/v1/admin/upgrades/follow", Map.of());
     places =
         Map.of(
             "proposal",

@@ -63,6 +63,19 @@ class StandingsTest {
         .isEqualTo(LINE.first(joined));
   }
 
+  @Test
+  void aStandbyFollowsOnceItsValidatorHas() {
+    GenesisPairId target = FIRST.target().id();
+    FollowRule stays = following(4);
+    FollowRule moved = new FollowRule(false, stays.validator(), stays.runs(), target::equals);
+
+    assertThat(standings(stays, 0, Optional.empty()).joined(LINE, any -> false))
+        .isEqualTo(LINE.first(0));
+    assertThat(standings(moved, 0, Optional.empty()).joined(LINE, any -> false))
+        .isEqualTo(LINE.first(1));
+    assertThat(standings(stays, 0, Optional.of(target)).joined(LINE, any -> false)).isEqualTo(LINE);
+  }
+
   private static FollowRule following(int validator) {
     return new FollowRule(true, Optional.of(new ValidatorId(Actors.v(validator))), any -> true);
   }

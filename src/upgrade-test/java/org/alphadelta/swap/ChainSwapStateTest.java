@@ -326,7 +326,8 @@ class ChainSwapStateTest {
             world.sourceId(),
             SwapWorld.HEIGHT,
             world.certificate.activation().hash(),
-            world.certificate),
+            world.certificate,
+            false),
         new AlphaGenesisVerified(id, world.targetId().alpha()),
         new AlphaStarted(id, world.targetId()),
         new AlphaStable(id, stableAt, HEAD),
@@ -357,7 +358,7 @@ class ChainSwapStateTest {
     UpgradeVerdict verdict =
         UpgradeCertificates.verify(
             certificate, world.pins(), Optional.of(world.sourceId()), Ed25519.verifier());
-    return new SwapCommand.Activate(world.sourceId(), certificate, verdict, self);
+    return new SwapCommand.Activate(world.sourceId(), certificate, verdict, self, false);
   }
 
   private static SwapCommand question(SwapWorld world, String asked) {

@@ -126,7 +126,8 @@ class ForgedJournalTest {
                         e.source(),
                         e.height(),
                         e.block(),
-                        unsigned(e.certificate())))),
+                        unsigned(e.certificate()),
+                        false))),
         told(
             "succession",
             "stable at height 1, expected at least 2",

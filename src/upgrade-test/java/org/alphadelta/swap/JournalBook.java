@@ -291,7 +291,7 @@ final class JournalBook {
     at(
         "03:12:01",
         new ChainSwapEvent.Activated(
-            approved, world.sourceId(), SwapWorld.HEIGHT, block, world.certificate),
+            approved, world.sourceId(), SwapWorld.HEIGHT, block, world.certificate, false),
         new ChainSwapEvent.AlphaGenesisVerified(approved, world.targetId().alpha()));
   }
 

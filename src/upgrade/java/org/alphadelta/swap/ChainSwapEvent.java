@@ -34,13 +34,17 @@ public sealed interface ChainSwapEvent extends Canonical {
   /**
    * The upgrade begins, because the old Alpha chain approved the proposal in {@code block} at
    * {@code height}. {@code certificate} proves the approval.
+   *
+   * @param chosen whether the operator began it with {@code adn upgrade follow}. Otherwise the
+   *     certificate holds this validator's Yes.
    */
   record Activated(
       @Field(1) Hash proposal,
       @Field(2) GenesisPairId source,
       @Field(3) long height,
       @Field(4) Hash block,
-      @Field(5) UpgradeCertificate certificate)
+      @Field(5) UpgradeCertificate certificate,
+      @Field(6) boolean chosen)
       implements ChainSwapEvent {
     public static final Codec<Activated> CODEC =
         Codec.of(Activated.class, "activated", UpgradeCertificate.MAX_BYTES + Codec.SMALL_BYTES);

@@ -49,8 +49,9 @@ import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
  * Checks the journal stream {@code succession}, which records the steps of this node's upgrades.
  * Steps must follow the order of {@link UpgradeStep}, and the new Delta chain may start only after
  * the new Alpha chain has enough blocks. Only one upgrade may start from any chain, and the stream
- * {@code ratifier} must record its approval. If the new chains inherit their accounts, the
- * certificate is enough, because the node may have skipped the activation block.
+ * {@code ratifier} must record its approval. If the new chains inherit their accounts, or the
+ * operator chose to follow, the certificate is enough, because the node may have skipped the
+ * activation block.
  *
  * <p>Each upgrade certificate in the stream is verified, and is compared with the votes that the
  * journal recorded.
@@ -315,7 +316,8 @@ public final class SuccessionCheck implements SemanticCheck {
     RatifierEvent decision = decisions.get(e.proposal());
     if (decision instanceof RatifierEvent.ProposalApproved approved) {
       same("approving block", approved.block(), e.block(), wrong);
-    } else if (decision != null || !e.certificate().terms().alphaHeader().inherits()) {
+    } else if (decision != null
+        || !(e.chosen() || e.certificate().terms().alphaHeader().inherits())) {
       wrong.accept(
           "proposal " + e.proposal() + " was activated, but the ratifier did not approve it");
     }

@@ -44,12 +44,13 @@ public final class SwapCodecs {
                   e ->
                       lenientFormat(
                           "Block %s at height %s of %s activated proposal %s, proven by a"
-                              + " certificate with %s YES votes.",
+                              + " certificate with %s YES votes.%s",
                           e.block().brief(),
                           e.height(),
                           e.source(),
                           e.proposal().brief(),
-                          e.certificate().yesVotes().size())),
+                          e.certificate().yesVotes().size(),
+                          e.chosen() ? " The operator chose to follow it." : "")),
               new EventCodec<>(
                   "succession.alpha-genesis-verified.1",
                   AlphaGenesisVerified.class,

@@ -39,12 +39,14 @@ public sealed interface SwapCommand {
    * @param verdict the result of verifying {@code certificate} against the governors of {@code
    *     source}, the validators whose votes approve upgrades
    * @param self this node's key in the committee that voted, or else its current key, if any
+   * @param chosen whether the operator has chosen to follow, with or without a Yes
    */
   record Activate(
       GenesisPairId source,
       UpgradeCertificate certificate,
       UpgradeVerdict verdict,
-      Optional<PublicKey> self)
+      Optional<PublicKey> self,
+      boolean chosen)
       implements SwapCommand {}
 
   /**

@@ -48,7 +48,7 @@ public sealed interface SwapDecision {
 
   /**
    * Returns the refusal to begin an upgrade whose certificate does not contain this validator's Yes
-   * vote. Only validators that voted Yes move to the new chains.
+   * vote. Without one, only its operator can move it to the new chains.
    */
   static SwapDecision noOwnYes(String self, Hash proposal) {
     return new Refused(

@@ -128,7 +128,7 @@ record SwapRules(ChainSwapState state) {
     boolean ownYes =
         certificate.yesVotes().stream()
             .anyMatch(v -> c.self().filter(v.transaction().sender()::equals).isPresent());
-    if (!ownYes) {
+    if (!ownYes && !c.chosen()) {
       return SwapDecision.noOwnYes(
           c.self().map(PublicKey::brief).orElse("a node without a validator key"),
           certificate.proposal());
@@ -139,7 +139,8 @@ record SwapRules(ChainSwapState state) {
             c.source(),
             certificate.activation().height(),
             certificate.activation().hash(),
-            certificate));
+            certificate,
+            c.chosen()));
   }
 
   private SwapDecision checkGenesis(SwapCommand.CheckGenesis c) {

@@ -227,7 +227,8 @@ final class SwapWork {
                       environment
                           .validatorIn(c.certificate().committee())
                           .or(environment::validator)
-                          .map(Signer::publicKey)));
+                          .map(Signer::publicKey),
+                      c.chosen()));
       case ChainAdvanced c ->
           Optional.of(new SwapCommand.Advance(c.pair(), c.kind(), c.height(), c.head()));
       case DeltaClosed c ->

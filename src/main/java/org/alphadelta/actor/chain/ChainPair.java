@@ -345,6 +345,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       departure.closedElsewhere();
       marked(ChainKind.ALPHA);
       marked(ChainKind.DELTA);
+    } else if (hasSplit(ChainKind.DELTA)) { // a validator that had stayed may get no further block
+      driveConsensus(ChainKind.DELTA);
     }
   }
 
@@ -384,7 +386,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void stopAlpha() {
     to(ChainKind.ALPHA)
-        .ifPresent(alpha -> departure.alphaLimit().ifPresent(alpha.consensus()::tell));
+        .ifPresentOrElse(
+            alpha -> departure.alphaLimit().ifPresent(alpha.consensus()::tell),
+            // Alpha may never get its accounts. If it does, it gets the limit before any height.
+            () -> links.node().tell(new AlphaMarked(pair.id())));
   }
 
   private Optional<OpenChain> to(ChainKind kind) {
@@ -499,7 +504,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         environment.node().keys(),
         views.get(ChainKind.ALPHA).map(ChainLedger.View::head),
         views.get(ChainKind.DELTA).map(ChainLedger.View::head),
-        departure.isClosed());
+        departure.isClosed(),
+        departure.alphaLimit().isPresent());
   }
 
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */

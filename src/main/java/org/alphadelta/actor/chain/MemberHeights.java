@@ -20,6 +20,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.pool.FullPool;
 import org.alphadelta.ledger.sync.BlockSync;
@@ -106,11 +107,33 @@ public final class MemberHeights {
   private long alphaIntervalMillis;
   private boolean hasNewVote;
 
+  /** The genesis hashes of the chains that the machine with this cluster's seat runs. */
+  private Set<Hash> holderChains = Set.of();
+
+  private boolean hasNewHolderChains;
+
   /** The newest block of each chain that the previous node of this process stored, and when. */
   private final Map<ChainId, Announced> inherited = new HashMap<>();
 
   public MemberHeights(MonotonicClock clock) {
     this.clock = clock;
+  }
+
+  /** Records the chains of the machine that holds the seat, by genesis hash. */
+  public synchronized void setHolderChains(Set<Hash> now) {
+    hasNewHolderChains |= !holderChains.containsAll(now);
+    holderChains = Set.copyOf(now);
+  }
+
+  public synchronized boolean holderRuns(GenesisPairId pair) {
+    return holderChains.contains(pair.alpha());
+  }
+
+  /** Returns whether the seat's holder has opened a chain since the last call. */
+  public synchronized boolean pollNewHolderChains() {
+    boolean isNew = hasNewHolderChains;
+    hasNewHolderChains = false;
+    return isNew;
   }
 
   /**

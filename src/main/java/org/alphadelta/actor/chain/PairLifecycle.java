@@ -34,27 +34,30 @@ import org.alphadelta.ledger.ChainHead;
  * @param alpha Alpha's head; empty until the chain is open
  * @param delta Delta's head; empty until the chain is open
  * @param closed whether the node has been notified that this validator has left both chains
+ * @param leaving whether the node is carrying out an upgrade of these chains. It then leaves them
+ *     at their splits even if their committees keep it, because its operator has chosen to follow.
  */
 record PairLifecycle(
     Optional<ValidatorKeys> keys,
     Optional<ChainHead> alpha,
     Optional<ChainHead> delta,
-    boolean closed) {
+    boolean closed,
+    boolean leaving) {
 
   /**
    * Returns the next command for consensus: start the next height if this validator is in its
    * committee, or stop signing if it has left the chain.
    */
   Optional<Consensus.Command> next(ChainKind kind) {
-    if (keys.isEmpty() || head(kind).isEmpty()) {
+    if (head(kind).isEmpty()) {
       return Optional.empty();
     }
     ChainHead head = head(kind).get();
-    if (head.leftInUpgrade(keys.get()::holds)) {
+    if (departed(Optional.of(head))) {
       return Optional.of(new Consensus.StopAfter(head.split().orElseThrow()));
     }
     if (!isMember(head)) {
-      return removedAfter(head, keys.get()).map(Consensus.StopAfter::new);
+      return keys.flatMap(held -> removedAfter(head, held)).map(Consensus.StopAfter::new);
     }
     return gateOpen(kind, head)
         ? Optional.of(new Consensus.Start(head.nextHeight(), head.committee()))
@@ -193,7 +196,8 @@ record PairLifecycle(
 
   /** Returns whether this validator has left a chain through an upgrade. */
   private boolean departed(Optional<ChainHead> head) {
-    return keys.flatMap(held -> head.filter(h -> h.leftInUpgrade(held::holds))).isPresent();
+    return (leaving && head.filter(h -> h.split().isPresent()).isPresent())
+        || keys.flatMap(held -> head.filter(h -> h.leftInUpgrade(held::holds))).isPresent();
   }
 
   private Optional<ChainHead> head(ChainKind kind) {

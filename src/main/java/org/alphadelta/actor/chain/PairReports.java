@@ -69,11 +69,11 @@ final class PairReports {
   void progress(ChainKind kind, ChainLedger.View view, boolean closed) {
     tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));
     if (closed && kind == ChainKind.DELTA) {
-      // A chain that started from a snapshot may already be past the closing block.
+      // The chain may be past the closing block, and may have pruned it.
       long last = view.head().split().orElse(0);
       tell(
           new UpgradeProtocol.DeltaClosed(
-              pair, last, last == 0 ? pair.delta() : view.hash(last).orElseThrow()));
+              pair, last, last == 0 ? pair.delta() : view.split().orElseThrow().header().hash()));
     }
   }
 

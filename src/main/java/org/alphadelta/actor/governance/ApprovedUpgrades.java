@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 
@@ -58,6 +59,11 @@ public record ApprovedUpgrades(
         .filter(c -> c.activation().height() > height && c.terms().alphaHeader().inherits())
         .filter(c -> UpgradeCertificates.source(c).equals(source) && !left.contains(source))
         .findFirst();
+  }
+
+  /** Returns the stored certificate that has this activation block. */
+  Optional<UpgradeCertificate> activatedIn(Header block) {
+    return held.stream().filter(c -> c.activation().equals(block)).findFirst();
   }
 
   /** Returns the certificates of approved proposals. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
@@ -31,12 +32,14 @@ import org.alphadelta.genesis.UpgradeCertificates;
  * a node that started from a snapshot may lack the blocks with the votes.
  *
  * <p>If the certificate contains this validator's Yes vote, the actor sends {@code Activate} to the
- * upgrade actor until the validator has left the old chains.
+ * upgrade actor until the validator has left the old chains. Without a Yes, it does so only for
+ * {@link Follow}.
  */
 public final class CertificateAssembler
     extends AbstractOnMessageBehavior<CertificateAssembler.Command> {
 
-  public sealed interface Command permits Opened, Reached, Left, Ratifier.Approved, Private {}
+  public sealed interface Command
+      permits Opened, Reached, Left, Follow, Ratifier.Approved, Private {}
 
   /** The node has opened this chain pair, so its blocks can be read. */
   public record Opened(GenesisPairId pair, ActorRef<ChainPair.Command> chains) implements Command {}
@@ -49,6 +52,14 @@ public final class CertificateAssembler
    * source}.
    */
   public record Left(GenesisPairId source) implements Command {}
+
+  /**
+   * The operator has chosen to follow the upgrade of a certificate, which need not be verified. The
+   * choice is accepted once the genesis store trusts that upgrade. The operator's command repeats
+   * it until the upgrade actor has journaled it.
+   */
+  public record Follow(UpgradeCertificate certificate, ActorRef<CommandResult> replyTo)
+      implements Command {}
 
   /** Messages that the actor sends to itself. */
   sealed interface Private extends Command {}
@@ -137,6 +148,7 @@ public final class CertificateAssembler
       case Opened opened -> pairs.put(opened.pair(), opened.chains());
       case Reached reached -> reached(reached);
       case Left left -> approvals = approvals.leave(left.source());
+      case Follow follow -> follow.replyTo().tell(follow(follow.certificate()));
       case Ratifier.Approved approved -> approved(approved.pair(), approved.decision().proposal());
       case Held held -> {
         approvals = approvals.hold(held.certificates());
@@ -191,6 +203,19 @@ public final class CertificateAssembler
                 activate();
               }
             });
+  }
+
+  /** Only the store knows whether this node's own history or its pin file rules an upgrade out. */
+  private CommandResult follow(UpgradeCertificate offered) {
+    Optional<UpgradeCertificate> trusted = approvals.activatedIn(offered.activation());
+    if (trusted.isEmpty()) {
+      genesisStore.tell(new GenesisStore.Certified(List.of(offered)));
+      return CommandResult.notReady(
+          "The node has not accepted the upgrade certificate. If this lasts, its log says why.");
+    }
+    GenesisPairId source = UpgradeCertificates.source(trusted.get());
+    upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, trusted.get(), true)));
+    return new CommandResult.Accepted(trusted.get().proposal());
   }
 
   private void activate() {

@@ -35,6 +35,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Account;
@@ -215,6 +216,12 @@ public final class LiveNode implements NodePort {
     return parameters.read(cid) instanceof ParameterStore.Found found
         ? Optional.of(found.content())
         : Optional.empty();
+  }
+
+  @Override
+  public CompletionStage<CommandResult> followUpgrade(
+      UpgradeCertificate certificate, boolean skipsClosing) {
+    return ask(replyTo -> new NodeQueries.FollowUpgrade(certificate, skipsClosing, replyTo));
   }
 
   @Override

@@ -227,6 +227,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private Behavior<Command> handle(Command command) {
     switch (command) {
+      case Asked(NodeQueries.Evaluate due) -> {
+        if (setup.chains().heights().pollNewHolderChains()) {
+          children.fetcher().tell(new GenesisFetcher.Swapped());
+        }
+        queries.answer(due);
+      }
       case Asked asked -> queries.answer(asked.query());
       case AskServices ask ->
           ask.replyTo()
@@ -291,7 +297,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       }
       case UpgradeProtocol.StartAlpha start -> {
         launcher.startAlpha(start.pair(), start.attestation().stream().toList());
-        children.fetcher().tell(new GenesisFetcher.Swapped());
       }
       case UpgradeProtocol.StartDelta start ->
           pairs.of(start.pair()).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
@@ -311,6 +316,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   private void leave(GenesisPairId source, long height) {
+    pairs.retire(source, height);
     pairs
         .of(source)
         .ifPresent(

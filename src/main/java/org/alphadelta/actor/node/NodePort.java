@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.DoubleAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.SignedTransaction;
@@ -101,6 +102,17 @@ public interface NodePort extends ValidatorPort {
    * digest.
    */
   CompletionStage<CommandResult> pinParameters(Bytes content);
+
+  /**
+   * Begins an upgrade of the current chains on the operator's choice, with or without a Yes. The
+   * node verifies the certificate, and is not ready until then. Repeat the call until the status
+   * shows the upgrade as activated. An accepted result carries the proposal id.
+   *
+   * @param skipsClosing whether the operator vouches that the source Delta has its closing block.
+   *     It counts once the status shows the upgrade.
+   */
+  CompletionStage<CommandResult> followUpgrade(
+      UpgradeCertificate certificate, boolean skipsClosing);
 
   /** Returns a stored parameter file. Unlike the other methods, this one waits for the disk. */
   Optional<Bytes> parameterFile(Cid cid);

@@ -12,6 +12,7 @@ import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
+import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.governance.ChangeVoter;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.peer.mesh.Peers;
@@ -21,6 +22,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -56,6 +58,10 @@ record NodeQueries(
 
   record RetryUpgrade(ActorRef<CommandResult> replyTo) implements Query {}
 
+  record FollowUpgrade(
+      UpgradeCertificate certificate, boolean skipsClosing, ActorRef<CommandResult> replyTo)
+      implements Query {}
+
   /** The root actor's own periodic request to evaluate the conditions. It gets no reply. */
   record Evaluate() implements Query {}
 
@@ -86,6 +92,7 @@ record NodeQueries(
           when draft.payload() instanceof Payload.VoteOnChange vote ->
           children.changeVoter().tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), replyTo));
       case Submit submit -> submit(submit);
+      case FollowUpgrade follow -> followUpgrade(follow);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade());
     }
   }
@@ -136,6 +143,32 @@ record NodeQueries(
                 broadcast
                     .replyTo()
                     .tell(new CommandResult.Refused("wrong-chain", chain.toString(), ours)));
+  }
+
+  /** Upgrades are followed one at a time, so each must begin on the current chains. */
+  private void followUpgrade(FollowUpgrade follow) {
+    Hash source = follow.certificate().source().hash();
+    if (children.upgrade().isEmpty()) {
+      follow
+          .replyTo()
+          .tell(
+              new CommandResult.Refused(
+                  Rejection.of(
+                      "no-upgrade",
+                      "This node cannot carry out upgrades. It is a standby machine, or a mainnet node.")));
+    } else if (pairs.current().filter(now -> now.alpha().equals(source)).isEmpty()) {
+      follow
+          .replyTo()
+          .tell(CommandResult.notReady("The node does not run the source chains of this upgrade."));
+    } else {
+      children
+          .assembler()
+          .tell(new CertificateAssembler.Follow(follow.certificate(), follow.replyTo()));
+      if (follow.skipsClosing()
+          && board.upgrade().equals(Optional.of(follow.certificate().proposal()))) {
+        pairs.running().ifPresent(pair -> pair.tell(new ChainPair.ClosedElsewhere()));
+      }
+    }
   }
 
   private CommandResult retryUpgrade() {

@@ -21,6 +21,7 @@ final class OpenPairs {
   private record OpenPair(GenesisPairId id, ActorRef<ChainPair.Command> ref, boolean closed) {}
 
   private final Map<GenesisPairId, OpenPair> pairs = new LinkedHashMap<>();
+  private final Map<GenesisPairId, ChainPair.LeaveAlpha> retired = new LinkedHashMap<>();
   private Optional<GenesisPairId> current = Optional.empty();
 
   boolean holds(GenesisPairId id) {
@@ -29,6 +30,15 @@ final class OpenPairs {
 
   void hold(GenesisPairId id, ActorRef<ChainPair.Command> ref) {
     pairs.put(id, new OpenPair(id, ref, false));
+    Optional.ofNullable(retired.get(id)).ifPresent(ref::tell);
+  }
+
+  /**
+   * Records that an upgrade takes this node off a pair, which learns so whenever it is opened. The
+   * blocks do not show that for a validator that has followed without a Yes.
+   */
+  void retire(GenesisPairId id, long activationHeight) {
+    retired.put(id, new ChainPair.LeaveAlpha(activationHeight));
   }
 
   /** Marks the chain pair {@code id} as the one that the node currently runs. */

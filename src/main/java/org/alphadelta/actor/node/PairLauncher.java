@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.chain.ChainEnvironment;
@@ -22,6 +23,7 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.GenesisStores;
+import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.FileTree;
 
 /**
@@ -39,6 +41,11 @@ final class PairLauncher {
   private final StateMigrators migrators;
   private StartGate gate;
   private boolean searched;
+
+  /** Starts the new Alpha of an upgrade that waits for the search for a snapshot. */
+  private Optional<Runnable> afterSearch = Optional.empty();
+
+  private Optional<GenesisPairId> searchedFor = Optional.empty();
 
   /** Creates the launcher. {@code started} runs once, when the first chain pair has started. */
   PairLauncher(
@@ -68,14 +75,44 @@ final class PairLauncher {
     searched = true;
     migrators.snapshotSearched();
     update(UnaryOperator.identity());
+    afterSearch.ifPresent(Runnable::run);
+    afterSearch = Optional.empty();
   }
 
   /** Starts the new Alpha chain of an upgrade in which this validator takes part. */
   void startAlpha(GenesisPair pair, List<SignedAttestation> attestations) {
+    if (!searchedFor.equals(Optional.of(pair.id())) && mayBePruned(pair)) {
+      afterSearch =
+          Optional.of(
+              () -> {
+                searchedFor = Optional.of(pair.id());
+                startAlpha(pair, attestations);
+              });
+      children.fetcher().tell(new GenesisFetcher.FindState(pair));
+      return;
+    }
     if (standings().of(pair.id()) != Standing.LEFT) {
       run(pair.id());
     }
     open(pair, attestations, false);
+    children.fetcher().tell(new GenesisFetcher.Swapped());
+  }
+
+  /**
+   * Returns whether this node comes so late that its peers may have pruned the first blocks of new
+   * chains. That is assumed if it has only the certificate, and not the activation block. For
+   * chains that inherit their accounts, {@link StateMigrator} decides that.
+   */
+  private boolean mayBePruned(GenesisPair pair) {
+    Retention retention = setup.chains().retention();
+    long interval = pair.alpha().parameters().chain().minBlockIntervalMillis();
+    return retention.blocks() > 0
+        && !pair.alpha().header().inherits()
+        && !pairs.holds(pair.id())
+        && migrators
+            .activatedMillis(pair)
+            .map(at -> retention.isLate(setup.chains().clock().millis() - at, interval))
+            .orElseGet(() -> environment.trust().get().line().until(pair.id()).isPresent());
   }
 
   /**

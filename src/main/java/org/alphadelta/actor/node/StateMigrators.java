@@ -72,6 +72,17 @@ final class StateMigrators {
         .ifPresent(to -> to.tell(new StateMigrator.SourceAdvanced(chain.view())));
   }
 
+  /** Returns the time of the block that has activated a pair, if this node has that block. */
+  Optional<Long> activatedMillis(GenesisPair target) {
+    return target
+        .alpha()
+        .header()
+        .predecessor()
+        .map(source -> views.get(source, ChainKind.ALPHA))
+        .flatMap(ChainLedger.View::split)
+        .map(split -> split.header().timeMillis());
+  }
+
   void snapshotSearched() {
     waiting.values().forEach(to -> to.tell(new StateMigrator.Searched()));
   }

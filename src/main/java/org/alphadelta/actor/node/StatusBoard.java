@@ -41,6 +41,7 @@ import org.alphadelta.core.condition.Condition;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.Streams;
@@ -289,15 +290,24 @@ final class StatusBoard {
         shown().flatMap(UpgradeProgress::blocked),
         current.map(served::get).flatMap(UpgradeFacts::unattested),
         shown().flatMap(UpgradeFacts::begun).or(() -> approved(current)),
-        missed(alpha(current)));
+        missed(current));
   }
 
   /** An operator who follows no upgrade has chosen to stay. */
-  private Optional<ProposalTerms> missed(Optional<ChainHead> alpha) {
+  private Optional<ProposalTerms> missed(Optional<GenesisPairId> current) {
+    Optional<ChainHead> alpha = alpha(current);
+    List<UpgradeCertificate> proven =
+        current.map(served::get).map(ServedGenesis::certificates).orElse(List.of());
+    boolean hasBegun =
+        shown()
+            .filter(one -> one.step().isActivated())
+            .flatMap(UpgradeProgress::target)
+            .filter(target -> current.filter(target::isLaterThan).isPresent())
+            .isPresent();
     return facts
         .self(alpha)
-        .filter(self -> setup.follow().follows())
-        .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.missed(head, self)));
+        .filter(self -> setup.follow().follows() && !hasBegun)
+        .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.missed(head, proven, self)));
   }
 
   private Optional<Facts.Pending> approved(Optional<GenesisPairId> current) {

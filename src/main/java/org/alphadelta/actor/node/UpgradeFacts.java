@@ -1,9 +1,11 @@
 package org.alphadelta.actor.node;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.health.Facts;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Progression;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
@@ -50,14 +52,25 @@ final class UpgradeFacts {
 
   /**
    * Returns the activated upgrade that has a validator in both committees: the one that stays, and
-   * the new one.
+   * the new one. A node that cannot get the activation block knows it only from a certificate.
    */
-  static Optional<ProposalTerms> missed(ChainHead alpha, PublicKey self) {
+  static Optional<ProposalTerms> missed(
+      ChainHead alpha, List<UpgradeCertificate> proven, PublicKey self) {
     return alpha
         .state()
         .governance()
         .approved()
         .map(Proposal::terms)
-        .filter(terms -> alpha.committee().contains(self) && terms.successor().contains(self));
+        .filter(terms -> alpha.committee().contains(self))
+        .or(
+            () ->
+                proven.stream()
+                    .filter(
+                        one ->
+                            one.source().chain().equals(alpha.chain())
+                                && one.stayers().contains(self))
+                    .map(UpgradeCertificate::terms)
+                    .findFirst())
+        .filter(terms -> terms.successor().contains(self));
   }
 }

@@ -25,6 +25,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Draft;
@@ -44,6 +45,9 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
       new HttpOperation.Body(List.of(Answer.JSON), ChainRoutes.BROADCAST_BYTES);
   private static final HttpOperation.Body PARAMETERS =
       new HttpOperation.Body(List.of(ChainRoutes.BINARY), Limits.PARAMETERS_BYTES);
+
+  private static final HttpOperation.Body CERTIFICATE =
+      new HttpOperation.Body(List.of(ChainRoutes.BINARY), UpgradeCertificate.MAX_BYTES);
 
   public List<HttpOperation> endpoints() {
     List<HttpOperation> routes =
@@ -73,6 +77,15 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                 "Retry a blocked upgrade",
                 HttpOperation.Body.NONE,
                 call -> validator.retryUpgrade()),
+            post(
+                    "followUpgrade",
+                    "/upgrades/follow",
+                    "Follow the upgrade that a certificate proves, without a Yes",
+                    CERTIFICATE,
+                    this::follow)
+                .with(
+                    "skip_closing",
+                    "If true, the node leaves the source Delta without its closing block."),
             HttpOperation.get("/v1/admin/status", "Get the node's status", this::status)
                 .named("getAdminStatus", StatusJson.class),
             HttpOperation.get("/v1/admin/peers", "List the peers with their addresses", this::peers)
@@ -117,6 +130,12 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
     Bytes bytes = call.json(ProposalRequestJson.class).terms();
     ProposalTerms terms = ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes));
     return validator.submit(ChainKind.ALPHA, Draft.of(new Payload.SubmitProposal(terms)));
+  }
+
+  private CompletionStage<CommandResult> follow(Call call) {
+    return node.followUpgrade(
+        ChainRoutes.decoded(UpgradeCertificate.CODEC.decode(call.body())),
+        call.flag("skip_closing"));
   }
 
   private CompletionStage<CommandResult> withdraw(Call call) {

@@ -23,6 +23,16 @@ public final class SentryAdvice {
         .filter(any -> isPrivate(config) && !runs.test(target));
   }
 
+  /** Returns the warning for a validator that follows an upgrade late, if it needs one. */
+  public static Optional<String> forFollowing(
+      NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
+    return Optional.of(
+            "warning: this validator's sentries must "
+                + (runs.test(target) ? "follow too" : "be replaced by sentries that run " + target)
+                + "; see docs/runbooks/left-behind.md.")
+        .filter(any -> isPrivate(config));
+  }
+
   /** Returns the warning for a validator that would stay on its chains, if it needs one. */
   static Optional<String> forStaying(NodeConfig config) {
     return Optional.of(

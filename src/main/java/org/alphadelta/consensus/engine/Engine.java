@@ -208,6 +208,8 @@ public final class Engine {
         if (signer.isPresent()) {
           signer.get().stopAfter(in.height());
         }
+        // A validator that had stayed after an upgrade may be at a later height when it follows.
+        current.filter(height -> height.number > in.height()).ifPresent(HeightState::close);
         writer.emit(new Effect.Marked(in.height()));
       }
       case EngineInput.Membership in -> {

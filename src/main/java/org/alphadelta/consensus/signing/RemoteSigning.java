@@ -126,6 +126,7 @@ final class RemoteSigning implements SigningOwner {
   @Override
   public void stopAfter(long last) throws IOException, SafetyViolation {
     stub.change(record -> record.atSigner().stoppedAfter(last));
+    due.keySet().removeIf(position -> position.height() > last);
     channel.leave();
   }
 

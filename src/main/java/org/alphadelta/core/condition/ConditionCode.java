@@ -224,7 +224,7 @@ public enum ConditionCode implements Labeled {
       0,
       "left-behind",
       "An upgrade has taken effect without this validator's Yes, and the new committee includes it.",
-      "To follow, run 'adn genesis pin' against a node of the new chains, and restart with that pin file as the runbook says. To stay, set adn.genesis.follow to chain."),
+      "To move to the new chains, run 'adn upgrade follow'. To stay, set adn.genesis.follow to chain."),
   MARGIN_LOST(
       WARNING,
       5,

@@ -10,6 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
@@ -35,6 +36,7 @@ import org.alphadelta.signer.ChainList;
  *       knows, and gives a Yes voter its terminal mark.
  *   <li>The operator must have approved this validator's Yes in the certificate, or the certificate
  *       itself.
+ *   <li>A validator that had stayed gets its terminal marks on the source chains that have split.
  *   <li>The new chains get their signing states. Those also allow their network and the
  *       attestation.
  * </ol>
@@ -185,6 +187,14 @@ public final class ChainAdmission {
     }
     if (!approvals.use(permission.id())) {
       return Optional.of(requests.ask(permission));
+    }
+    for (UpgradeCertificate upgrade : proof) {
+      for (ChainKind kind : ChainKind.values()) {
+        Optional<ChainGuard> source = chains.guard(UpgradeCertificates.source(upgrade).chain(kind));
+        if (source.isPresent()) {
+          source.get().leave();
+        }
+      }
     }
     chains.start(pair, proof);
     approvals.end(permission, SignerLog.Event.FULFILLED);

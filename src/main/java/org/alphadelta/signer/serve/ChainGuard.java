@@ -222,6 +222,16 @@ public final class ChainGuard {
         .map(one -> new SignedVote(polka.vote(one.validator()), one.signature()));
   }
 
+  /** Sets the terminal mark at the chain's split, if the signer has followed that. */
+  synchronized void leave() throws IOException {
+    if (split().isPresent() && record.lastHeight().isEmpty()) {
+      store(record.stoppedAfter(split().get().height()));
+      LogCode.SIGNER_MARKED.log(
+          "this validator has followed the upgrade of {}, and signs nothing more there",
+          record.chain());
+    }
+  }
+
   /** Returns the block at which an upgrade has split the chain, if the signer has followed it. */
   synchronized Optional<Header> split() {
     return lastChange.map(CommitteeChange::header).filter(header -> header.upgrade().isPresent());

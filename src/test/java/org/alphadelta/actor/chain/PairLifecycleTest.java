@@ -33,7 +33,7 @@ class PairLifecycleTest {
 
   private PairLifecycle of(PublicKey key) {
     return new PairLifecycle(
-        holding(key), Optional.of(chains.alpha), Optional.of(chains.delta), false);
+        holding(key), Optional.of(chains.alpha), Optional.of(chains.delta), false, false);
   }
 
   private static Optional<ValidatorKeys> holding(PublicKey... keys) {
@@ -42,7 +42,7 @@ class PairLifecycleTest {
 
   private PairLifecycle archived(PublicKey key) {
     return new PairLifecycle(
-        holding(key), Optional.of(chains.alpha), Optional.of(chains.delta), true);
+        holding(key), Optional.of(chains.alpha), Optional.of(chains.delta), true, false);
   }
 
   private void split() {
@@ -68,7 +68,7 @@ class PairLifecycleTest {
     assertThat(of(v(9)).activity(ChainKind.ALPHA)).isEqualTo(Activity.FOLLOWING);
     PairLifecycle keyless =
         new PairLifecycle(
-            Optional.empty(), Optional.of(chains.alpha), Optional.of(chains.delta), false);
+            Optional.empty(), Optional.of(chains.alpha), Optional.of(chains.delta), false, false);
     assertThat(keyless.next(ChainKind.ALPHA)).isEmpty();
     assertThat(keyless.activity(ChainKind.DELTA)).isEqualTo(Activity.FOLLOWING);
   }
@@ -93,7 +93,8 @@ class PairLifecycleTest {
     assertThat(of(v(1)).next(ChainKind.DELTA)).isEmpty();
     assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.WAITING);
     assertThat(
-            new PairLifecycle(holding(v(1)), Optional.empty(), Optional.of(chains.delta), false)
+            new PairLifecycle(
+                    holding(v(1)), Optional.empty(), Optional.of(chains.delta), false, false)
                 .next(ChainKind.DELTA))
         .isEmpty();
     chains.alphaTo(2);
@@ -118,6 +119,27 @@ class PairLifecycleTest {
     assertThat(of(v(1)).next(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
     assertThat(of(v(1)).over()).isTrue();
     assertThat(archived(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.ARCHIVED);
+  }
+
+  @Test
+  void aStayerThatFollowsStopsAtTheSplitsButStillClosesDelta() {
+    chains.alphaTo(2);
+    chains.deltaBlock();
+    split();
+    assertThat(following().next(ChainKind.ALPHA)).contains(new Consensus.StopAfter(30));
+    assertThat(following().next(ChainKind.DELTA))
+        .contains(new Consensus.Start(2, chains.delta.committee()));
+    assertThat(following().over()).isFalse();
+
+    chains.deltaBlock();
+    assertThat(following().next(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
+    assertThat(following().over()).isTrue();
+  }
+
+  private PairLifecycle following() {
+    PublicKey stayer = chains.alpha.committee().keys().getFirst();
+    return new PairLifecycle(
+        holding(stayer), Optional.of(chains.alpha), Optional.of(chains.delta), false, true);
   }
 
   @Test
@@ -146,7 +168,7 @@ class PairLifecycleTest {
 
   private PairLifecycle with(PublicKey... keys) {
     return new PairLifecycle(
-        holding(keys), Optional.of(chains.alpha), Optional.of(chains.delta), false);
+        holding(keys), Optional.of(chains.alpha), Optional.of(chains.delta), false, false);
   }
 
   private void send(int sender, Payload payload) {

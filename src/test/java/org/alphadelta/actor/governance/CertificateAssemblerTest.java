@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
+import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
@@ -116,6 +117,23 @@ class CertificateAssemblerTest extends ActorSystemTest {
       life.time.timePasses(AGAIN);
     }
     store.expectMessage(new GenesisStore.FindSuccessor(SOURCE.id()));
+  }
+
+  @Test
+  void followsOnlyACertificateThatTheStoreHolds() {
+    TestProbe<CommandResult> operator = life.probe();
+    var follow = new CertificateAssembler.Follow(CERTIFICATE, operator.getRef());
+    opened();
+
+    assembler.tell(follow);
+    operator.expectMessageClass(CommandResult.Refused.class);
+    store.expectMessage(new GenesisStore.Certified(List.of(CERTIFICATE)));
+    upgrade.expectNoMessage(ActorSystemRun.SILENCE);
+
+    held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
+    assembler.tell(follow);
+    operator.expectMessage(new CommandResult.Accepted(CERTIFICATE.proposal()));
+    upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE, true));
   }
 
   @Test

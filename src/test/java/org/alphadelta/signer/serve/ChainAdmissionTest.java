@@ -156,6 +156,17 @@ class ChainAdmissionTest {
   }
 
   @Test
+  void anApprovedCertificateEndsAStayersSourceAlpha() throws IOException {
+    UpgradeCertificate others = certificate(TARGET, 2, 3, 4);
+    assertThat(signer.send(others)).isEqualTo(ASKS);
+
+    signer.approve(Permission.certificate(others));
+
+    assertThat(signer.send(others)).isEqualTo(DONE);
+    assertThat(signer.mark()).contains(others.activation().height());
+  }
+
+  @Test
   void aGenuineActivationBlockDoesNotCarryOtherTerms() throws IOException {
     signer.vote(TARGET);
     assertThat(signer.send(Records.with(CERTIFICATE, "terms", SignerStage.terms(RIVAL))))

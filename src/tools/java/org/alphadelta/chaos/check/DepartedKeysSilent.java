@@ -2,6 +2,7 @@ package org.alphadelta.chaos.check;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.PublicKey;
@@ -13,6 +14,9 @@ import org.alphadelta.core.chain.Committee;
  */
 final class DepartedKeysSilent extends NamedProperty.GapTolerant {
   private record Seat(ChainName chain, PublicKey key) {}
+
+  /** The heights that a node may have begun before the run has read their blocks. */
+  private static final int UNSEEN_HEIGHTS = 5;
 
   private final Map<Seat, Long> lastHeights = new HashMap<>();
 
@@ -26,9 +30,18 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.ChainLeft left && run.isHonest(left.node())) {
       for (PublicKey key : run.node(left.node()).keys()) {
-        depart(new Seat(left.chain(), key), left.lastHeight(), run, findings);
+        depart(new Seat(left.chain(), key), lastHeight(left, key, run), run, findings);
       }
     }
+  }
+
+  /** A validator that follows an upgrade late has lawfully signed above the split until now. */
+  private static long lastHeight(Event.ChainLeft left, PublicKey key, RunFacts run) {
+    ObservedChain chain = run.chain(left.chain());
+    boolean hadStayed =
+        chain.split().equals(OptionalLong.of(left.lastHeight()))
+            && chain.committee(left.lastHeight() + 1).contains(key);
+    return hadStayed ? chain.height() + UNSEEN_HEIGHTS : left.lastHeight();
   }
 
   @Override

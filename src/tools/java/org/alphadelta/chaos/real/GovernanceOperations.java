@@ -329,16 +329,12 @@ final class GovernanceOperations {
         : drafted;
   }
 
-  /**
-   * Returns at the activation height. A cluster hands over on one machine, which here is its first.
-   */
+  /** Returns at the activation height. */
   void activate() {
     Stage next = crew.stage().activated();
     for (String node : crew.stage().signing()) {
       if (crew.stage().isClustered(node) && !next.isClustered(node)) {
-        crew.seat(run.homes().node(node));
-        crew.machines(node).stream().skip(1).forEach(crew::stop);
-        run.terminal().shell("rm -f %s/cluster.key", run.homes().node(node).beside("saved-keys"));
+        new Maintenance(run, crew, run.homes().node(node)).endCluster();
       }
     }
     clients.pauseAlpha(false);

@@ -2,7 +2,6 @@ package org.alphadelta.chaos.real;
 
 import static java.util.Objects.requireNonNull;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +10,11 @@ import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Terminal;
@@ -65,9 +66,6 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   void restore() {
     restore(node.beside("zip"));
-    if (Files.exists(newPins()) && node.build() != NetworkId.MAINNET) {
-      run.homes().pin(node, newPins());
-    }
     new Sentries(run).configure(node.name(), crew.stage());
     if (ownsSigningState()) {
       recover();
@@ -133,34 +131,46 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     rebuild();
   }
 
-  /** The pin file with which the validator has followed an upgrade late. Older backups lack it. */
-  private Path newPins() {
-    return node.beside("new-pins.json");
-  }
-
   /** Follows docs/runbooks/left-behind.md. */
   void follow(Stage next) {
-    boolean sameNetwork = next.network(crew.place(node.name())) == next.network();
-    run.terminal().shell("rm -f %s", newPins());
+    boolean handover = next.network() == NetworkId.MAINNET;
+    if (isClustered() && !next.isClustered(node.name())) {
+      endCluster();
+    }
     crew.insist(
-        "a pin file of the new chains",
-        () ->
-            run.terminal()
-                .type(
-                    "genesis pin %s --node %s --pins %s",
-                    newPins(),
-                    crew.witnesses(next.pair()).limit(1).map(NodeHome::rest).toList(),
-                    node.layout().pins()));
-    List<NodeHome> machines = crew.machines(node.name());
-    machines.forEach(crew::stop);
+        node.name() + " to follow",
+        () -> {
+          signer().ifPresent(SignerHost::approveAll);
+          List<String> options = new ArrayList<>();
+          crew.witnesses(next.pair())
+              .findFirst()
+              .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
+          if (handover && crew.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
+            options.add("--skip-closing");
+          }
+          return crew.type(node.name(), "upgrade follow %s --timeout 5s --yes", options);
+        });
     crew.enter(next);
     new Sentries(run).replace(node.name(), crew);
-    if (sameNetwork) {
-      machines.forEach(machine -> run.homes().pin(machine, newPins()));
-    } else {
-      replaceHome(newPins());
+    if (handover && signer().isPresent()) {
+      // The mainnet build opens no port before its signer has attested the genesis.
+      crew.await(
+          "the takeover of " + node.name(),
+          () -> {
+            signer().get().approveAll();
+            return node.member()
+                .status()
+                .filter(now -> now.network() == NetworkId.MAINNET)
+                .isPresent();
+          });
     }
-    machines.forEach(crew::start);
+  }
+
+  /** A cluster hands over on one machine, which here is its first. */
+  void endCluster() {
+    crew.seat(node);
+    crew.machines(node.name()).stream().skip(1).forEach(crew::stop);
+    run.terminal().shell("rm -f %s/cluster.key", node.beside("saved-keys"));
   }
 
   void rebuild() {

@@ -50,7 +50,8 @@ public record Operation(Kind kind, Arguments arguments) {
             "The peers that it is given. The default is all validators and outsiders."),
         Parameter.optional("stays", Type.FLAG, "Keeps it on the chains of its pin file.")),
     FOLLOW(
-        "Takes a validator that an upgrade has listed under 'kept' to the newest chains.", node()),
+        "Takes a validator that an upgrade has listed under 'kept' to the newest chains, with 'adn upgrade follow'.",
+        node()),
     TRANSFER(
         "Sends credits from a validator's first account with 'adn tx transfer'.",
         node(),

@@ -131,14 +131,21 @@ public record Stage(
       case STOP -> with(Sets.union(stopped, Set.of(node)), backups, proposed);
       case START, RESTORE, LOSE_DISK, MOVE ->
           with(Sets.difference(stopped, Set.of(node)), backups, proposed).withSentries(false);
-      case FOLLOW ->
-          withoutBackups(network(place(node)) == network ? List.of() : List.of(node))
-              .placing(List.of(node), pair, committee, List.of())
-              .withSentries(true);
+      case FOLLOW -> following(node);
       case BACKUP -> with(stopped, Sets.union(backups, Set.of(backup(operation))), proposed);
       case DROP_CHAINS, TRANSFER, LOSE_SIGNER, HIJACK, FAIL_OVER, WAIT -> this;
       case LAG, PAY, EXCHANGE, SETTLE -> this;
     };
+  }
+
+  /** A late handover ends a cluster, like any other. */
+  private Stage following(String node) {
+    boolean ends = network == NetworkId.MAINNET && isClustered(node);
+    List<String> clusters =
+        committee.clustered().stream().filter(one -> !ends || !one.equals(node)).toList();
+    return withoutBackups(ends ? List.of(node) : List.of())
+        .placing(List.of(node), pair, committee.with(clusters, committee.signers()), List.of())
+        .withSentries(true);
   }
 
   /**
@@ -386,18 +393,11 @@ public record Stage(
                       node + " has left no chains. Put an upgrade that it follows before this."));
       case FOLLOW ->
           idle.or(
-                  () ->
-                      unless(
-                          place(node) != pair && committee.members().contains(node),
-                          node
-                              + " has not been left behind. Name it under 'kept' in an upgrade that gets no Yes from it."))
-              .or(
-                  () ->
-                      unless(
-                          !isClustered(node) || network(place(node)) == network,
-                          "No runbook takes a cluster to another network late. Let "
-                              + node
-                              + " vote Yes."));
+              () ->
+                  unless(
+                      place(node) != pair && committee.members().contains(node),
+                      node
+                          + " has not been left behind. Name it under 'kept' in an upgrade that gets no Yes from it."));
       case HIJACK ->
           idle.or(
               () ->

@@ -58,6 +58,7 @@ public final class ReplayedPair {
         Optional.of(keys),
         Optional.of(heads.apply(ChainKind.ALPHA)),
         Optional.of(heads.apply(ChainKind.DELTA)),
-        departure.isClosed());
+        departure.isClosed(),
+        departure.alphaLimit().isPresent());
   }
 }

@@ -7,7 +7,7 @@ import org.alphadelta.config.ValueFormat;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn upgrade}: checks, shows and retries this node's upgrades. */
+/** {@code adn upgrade}: checks, shows, retries and follows this node's upgrades. */
 @Command(
     name = "upgrade",
     description = "Prepare for, follow and review this node's upgrades.",
@@ -27,6 +27,7 @@ public final class UpgradeCommand extends CommandGroup {
     return new CommandLine(new UpgradeCommand())
         .addSubcommand(new PreflightCommand(context))
         .addSubcommand(new RetryCommand(context))
+        .addSubcommand(new FollowCommand(context))
         .addSubcommand(new UpgradeQueryCommands.Show(context))
         .addSubcommand(new UpgradeQueryCommands.History(context));
   }

@@ -1,0 +1,312 @@
+package org.alphadelta.swap.cli;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ScheduledJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.NodeApi.UpgradeJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.TimeInput;
+import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.genesis.CertificateCommand;
+import org.alphadelta.cli.proposal.SentryAdvice;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Progression;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.swap.Obstacle;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code adn upgrade follow}: takes a running node through the upgrades that it has stayed out of.
+ * The node carries out each one as a Yes voter would, so an interrupted command can be repeated.
+ */
+@Command(
+    name = "follow",
+    description =
+        "Take a running node to the new chains of an upgrade that it did not vote Yes for. "
+            + "Its validator stops signing on the old chains for good. The command first says "
+            + "what those chains lose, and asks.",
+    footer = {
+      "  adn upgrade follow --home node1",
+      "  adn upgrade follow --node http://127.0.0.1:4180 --home node1"
+    })
+final class FollowCommand extends ContextCommand {
+  private static final String BINARY = "application/octet-stream";
+
+  /** The node's own retries grow rare, so it would notice a signer's approval late. */
+  private static final int POLLS_PER_RETRY = 8;
+
+  @Mixin private final HomeOption home = new HomeOption();
+  @Mixin private final ConfirmOption confirm = new ConfirmOption();
+
+  @Option(
+      names = "--node",
+      paramLabel = "URL",
+      description =
+          "Public port of a node of the new chains, for the upgrade certificates and parameter "
+              + "files that your node lacks. It need not be trusted.")
+  private Optional<URI> other = Optional.empty();
+
+  @Option(
+      names = "--certificate",
+      paramLabel = "FILE",
+      description = "An upgrade certificate that your node lacks. Repeat it for several upgrades.")
+  private List<Path> files = new ArrayList<>();
+
+  @Option(
+      names = "--skip-closing",
+      description =
+          "Hand over to mainnet without the old Delta's closing block. Use it only if mainnet "
+              + "already runs, and no peer serves the old blocks.")
+  private boolean skipsClosing;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = TimeInput.InSeconds.class,
+      description = "Time limit for each upgrade (default: 60s). Exits with 4 if it is exceeded.")
+  private long timeoutSeconds = 60;
+
+  private record Report(PairJson pair, int followed, boolean handedOver) {}
+
+  FollowCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    Home existing = home.existing();
+    NodeHttpClient admin = AdminFile.node(existing);
+    StatusJson status = status(admin);
+    requireSeat(status);
+    GenesisPairId current =
+        status
+            .pair()
+            .map(PairJson::id)
+            .orElseThrow(
+                () ->
+                    new OperatorError(
+                        ExitCode.UNREACHABLE,
+                        "The node has not opened its chains yet. Try again when 'adn status' shows them."));
+    NodeConfig config = HomeFiles.config(existing, context);
+    List<UpgradeCertificate> missed = missed(config, current);
+    if (missed.isEmpty()) {
+      return nothingToFollow(status, current);
+    }
+    GenesisPairId last = UpgradeCertificates.successor(missed.getLast().terms());
+    SentryAdvice.forFollowing(config, last.network(), context::runs).ifPresent(shell()::say);
+    warn(missed, status);
+    for (UpgradeCertificate upgrade : missed) {
+      try {
+        other.ifPresent(url -> copyParameters(upgrade, NodeHttpClient.at(url), admin));
+      } catch (OperatorError notCopied) {
+        shell()
+            .say(
+                "note: the node must get the parameter files from its peers: "
+                    + notCopied.getMessage());
+      }
+      follow(upgrade, admin);
+    }
+    boolean handedOver = Progression.isFinal(last.network());
+    print(
+        handedOver
+            ? "Handed over to "
+                + last
+                + ". Start the mainnet build on this home, unless a service does so."
+                + (config.hasRemoteSigner()
+                    ? " It waits until the signer's operator approves the certificate."
+                    : "")
+            : "The node now runs " + last + ". Run 'adn status' to see it catch up.",
+        new Report(PairJson.of(last), missed.size(), handedOver));
+    return ExitCode.DONE;
+  }
+
+  private static StatusJson status(NodeHttpClient admin) {
+    return admin.get("/v1/admin/status", StatusJson.class);
+  }
+
+  private static void requireSeat(StatusJson status) {
+    status
+        .seat()
+        .filter(seat -> !seat.held())
+        .ifPresent(
+            seat -> {
+              throw OperatorError.no(
+                  "This machine is a standby. Run the command on the machine that holds the seat"
+                      + seat.holder().map(name -> ", which is " + name).orElse("")
+                      + ".");
+            });
+  }
+
+  /** Returns the proven upgrades from the current chains on, oldest first. */
+  private List<UpgradeCertificate> missed(NodeConfig config, GenesisPairId current)
+      throws IOException, ConfigException {
+    List<UpgradeCertificate> offered =
+        new ArrayList<>(
+            new CertificateStore(new ReadOnlyDisk(), HomeFiles.layout(config.home())).all());
+    other.map(NodeHttpClient::at).map(RemoteGenesis::upgrades).ifPresent(offered::addAll);
+    List<UpgradeCertificate> named = new ArrayList<>();
+    for (Path file : files) {
+      named.add(CertificateCommand.read(file));
+    }
+    offered.addAll(named);
+    Trust trust = Trust.of(HomeFiles.pins(config)).withCertificates(offered, Ed25519.verifier());
+    if (trust.dispute().isPresent()) {
+      throw OperatorError.no(trust.dispute().get().message());
+    }
+    List<UpgradeCertificate> line = trust.line().certificates();
+    for (int i = 0; i < named.size(); i++) {
+      if (!line.stream()
+          .map(UpgradeCertificate::activation)
+          .toList()
+          .contains(named.get(i).activation())) {
+        throw OperatorError.no(
+            files.get(i)
+                + " proves no upgrade from this home's pin file. Run 'adn certificate verify' to see why.");
+      }
+    }
+    return line.stream()
+        .dropWhile(one -> !UpgradeCertificates.source(one).equals(current))
+        .toList();
+  }
+
+  private int nothingToFollow(StatusJson status, GenesisPairId current) {
+    boolean hasSplit = status.scheduled().filter(ScheduledJson::activated).isPresent();
+    if (hasSplit
+        || status
+            .upgrade()
+            .flatMap(UpgradeJson::target)
+            .map(PairJson::id)
+            .filter(current::equals)
+            .isEmpty()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "No certificate proves an upgrade of %s. If one has taken effect, name a node of the new chains with --node, or give its certificate with --certificate.",
+              current));
+    }
+    print(
+        "The node already runs " + current + ", and knows of no later upgrade.",
+        new Report(PairJson.of(current), 0, false));
+    return ExitCode.DONE;
+  }
+
+  private void warn(List<UpgradeCertificate> missed, StatusJson status) {
+    List<PublicKey> own =
+        new ArrayList<>(
+            new ValidatorKeyFiles(HomeFiles.layout(home.existing()).validatorKey()).publicKeys());
+    status.validator().ifPresent(validator -> own.add(validator.key()));
+    Optional<Long> height = status.chain(ChainKind.ALPHA).map(ChainStatusJson::height);
+    for (UpgradeCertificate upgrade : missed) {
+      new FollowWarning(
+              upgrade,
+              key -> status.validator().isPresent() && own.contains(key),
+              height.filter(any -> upgrade.equals(missed.getFirst())))
+          .lines()
+          .forEach(shell()::say);
+    }
+    confirm.require(
+        shell(), "This node will leave the old chains, and can never sign there again.");
+  }
+
+  /** The node's own peers may be unable to reach it, or may run another network by now. */
+  private static void copyParameters(
+      UpgradeCertificate upgrade, NodeHttpClient from, NodeHttpClient admin) {
+    GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
+    RemoteGenesis.earlier(from, target.network(), target.generation())
+        .filter(pair -> pair.id().equals(target))
+        .ifPresent(
+            pair -> {
+              for (ChainKind kind : ChainKind.values()) {
+                admin.post("/v1/admin/parameters", BINARY, pair.of(kind).parameters().canonical());
+              }
+            });
+  }
+
+  /** Repeats the choice, which a restart of the node forgets until it is journaled. */
+  private void follow(UpgradeCertificate upgrade, NodeHttpClient admin)
+      throws InterruptedException {
+    GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
+    boolean isHandover = Progression.isFinal(target.network());
+    Path handedOver = HomeFiles.layout(home.existing()).upgradeInfo();
+    Deadline deadline = new Deadline(timeoutSeconds);
+    String advice = "Run the command again, or see docs/runbooks/left-behind.md.";
+    progress().busy("Following the upgrade to " + target);
+    int signerPolls = 0;
+    do {
+      Optional<StatusJson> now = deadline.attempt(() -> Optional.of(status(admin)));
+      if (isHandover
+          ? Files.exists(handedOver)
+          : now.flatMap(StatusJson::pair)
+              .map(PairJson::id)
+              .filter(pair -> !target.isLaterThan(pair))
+              .isPresent()) {
+        return;
+      }
+      Optional<UpgradeJson> begun =
+          now.flatMap(StatusJson::upgrade)
+              .filter(one -> one.proposalId().equals(upgrade.proposal()));
+      if (begun.isPresent()) {
+        advice =
+            begun.get().sentence()
+                + " The node goes on by itself; see docs/runbooks/left-behind.md.";
+      }
+      boolean awaitsSigner =
+          begun
+              .flatMap(UpgradeJson::blocked)
+              .filter(why -> why.startsWith(Obstacle.Kind.SIGNER_AWAITED.label()))
+              .isPresent();
+      if (awaitsSigner && signerPolls == 0) {
+        shell()
+            .say(
+                "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
+      }
+      try {
+        if (awaitsSigner && signerPolls++ % POLLS_PER_RETRY == 0) {
+          admin.post("/v1/admin/upgrades/retry", Map.of());
+        }
+        admin.post(
+            "/v1/admin/upgrades/follow?skip_closing=" + (skipsClosing && isHandover),
+            BINARY,
+            upgrade.canonical());
+      } catch (OperatorError notNow) {
+        if (notNow.exitCode() != ExitCode.UNREACHABLE) {
+          throw notNow;
+        }
+        deadline.note(notNow);
+      }
+    } while (deadline.pause());
+    throw deadline.exceeded("the upgrade to " + target, advice);
+  }
+}

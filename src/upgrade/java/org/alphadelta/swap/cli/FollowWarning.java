@@ -1,0 +1,83 @@
+package org.alphadelta.swap.cli;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Progression;
+
+/**
+ * Says what following one upgrade costs the source chains, and what this node becomes.
+ *
+ * @param isOwn tests whether a key is one of this validator's
+ * @param alphaHeight this node's height on the source Alpha; empty if it does not run that chain
+ */
+record FollowWarning(
+    UpgradeCertificate upgrade, Predicate<PublicKey> isOwn, Optional<Long> alphaHeight) {
+
+  List<String> lines() {
+    GenesisPairId source = UpgradeCertificates.source(upgrade);
+    GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
+    Committee next = upgrade.terms().successor();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        lenientFormat(
+            "%s was upgraded to %s at Alpha height %s.",
+            source, target, upgrade.activation().height()));
+    if (isIn(upgrade.stayers())) {
+      lines.add("- " + loss(upgrade.stayers().size()));
+    }
+    alphaHeight
+        .map(height -> height - upgrade.activation().height())
+        .filter(blocks -> blocks > 0)
+        .ifPresent(
+            blocks ->
+                lines.add(
+                    lenientFormat(
+                        "- The old Alpha has grown by %s since. No payment that the old chains have made since their split counts on the new ones.",
+                        count(blocks, "block"))));
+    lines.add(
+        isIn(next)
+            ? lenientFormat(
+                "- This validator will sign on the new chains, whose committee has %s.",
+                count(next.size(), "member"))
+            : "- This node is not in the first committee of the new chains, and will follow them without signing.");
+    if (Progression.isFinal(target.network())) {
+      lines.add(
+          "- The node will exit with code 20, and the mainnet build must take over its home.");
+    }
+    return lines;
+  }
+
+  /**
+   * A committee cannot change after a split, so the validator goes on counting as a failed member.
+   */
+  static String loss(int members) {
+    if (members == 1) {
+      return "This validator is the only member of the old chains. They will stop for good.";
+    }
+    String lose = lenientFormat("The old chains lose 1 of their %s members", members);
+    if (!Quorum.agreement(members - 1, members)) {
+      return lose + ", and with it their quorum. They will stop for good.";
+    }
+    return lenientFormat(
+        "%s. They will tolerate %s instead of %s, and fewer if others have left too.",
+        lose, count(Quorum.margin(members - 1, members), "fault"), Quorum.margin(members, members));
+  }
+
+  private boolean isIn(Committee committee) {
+    return committee.keys().stream().anyMatch(isOwn);
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+}
