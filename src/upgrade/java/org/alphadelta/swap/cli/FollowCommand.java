@@ -282,6 +282,15 @@ final class FollowCommand extends ContextCommand {
             begun.get().sentence()
                 + " The node goes on by itself; see docs/runbooks/left-behind.md.";
       }
+      if (begun
+          .flatMap(UpgradeJson::blocked)
+          .filter(why -> why.startsWith(Obstacle.Kind.RECOVERY_NEEDED.label()))
+          .isPresent()) {
+        throw OperatorError.no(
+            "The upgrade is blocked (recovery-needed), because this validator may have signed on "
+                + target
+                + " before its last recovery. Stop the node, run 'adn signer recover' with a node of those chains, and start it.");
+      }
       boolean awaitsSigner =
           begun
               .flatMap(UpgradeJson::blocked)
