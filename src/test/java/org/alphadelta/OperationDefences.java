@@ -95,6 +95,17 @@ final class OperationDefences {
               "cluster.SeatHandoffTest#aHolderWithoutItsSignerYieldsOnlyToAMachineThatHasBeenReadyForAWhile",
               edit("cluster.SeatHandoff", "cannotSign && standby.ready()", "cannotSign")),
           row(
+              "STANDBY_NEEDS_ROTATED_KEY",
+              "actor.chain.MemberHeightsTest#aMachineNeedsTheKeyThatEachChainNames",
+              edit(
+                  "crypto.ValidatorKeys",
+                  "Optional.of(unknown(key))",
+                  "Optional.<Rejection>empty()")),
+          row(
+              "REBUILT_HOME_LEARNS_OF_EARLIER_KEYS",
+              "remote.SignerLinkTest#aRebuiltHomeLearnsTheEarlierKeysAndKeepsItsIdentity",
+              edit("remote.SignerLink", "remember(stored.signerList(), all);", "")),
+          row(
               "OLD_KEY_KEPT_FOR_PROPOSAL",
               "api.routes.KeyNeedsTest#keepsAKeyThatAnOpenProposalNames",
               edit("api.routes.KeyNeeds", "one.terms().successor().contains(key)", "false")),

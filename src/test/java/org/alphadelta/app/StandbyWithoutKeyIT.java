@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.HomeFiles;
@@ -21,11 +23,15 @@ import org.junit.jupiter.api.Test;
 @NotInMainnetBuild
 @Tag("full")
 class StandbyWithoutKeyIT extends OnClusterHome {
-  private final List<Integer> ports = Ports.free(2, 23 * (int) ProcessHandle.current().pid());
+  private final List<Integer> ports = Ports.free(3, 23 * (int) ProcessHandle.current().pid());
 
   @Test
   void reportsItAndHoldsTheSeatOnlyWhileNoOtherMachineRuns() throws IOException {
     Path second = directory.resolve("m2");
+    Files.writeString(
+        new Home(home).configFile(),
+        "\nadn.p2p.port = " + ports.get(1) + "\n",
+        StandardOpenOption.APPEND);
     assertThat(init(home, "m1", "--listen", "127.0.0.1:" + ports.getFirst()).exitCode()).isZero();
     run(
         "cluster add m2 --set adn.p2p.port=0 --listen 127.0.0.1:"
@@ -40,8 +46,8 @@ class StandbyWithoutKeyIT extends OnClusterHome {
         own.validatorKey().resolveSibling("validator-" + identity.substring(0, 8) + "-1.key"),
         own.passphrase());
 
-    try (SoleValidator sole = SoleValidator.of(home)) {
-      sole.started(Adn.RunningNode.start(home, directory.resolve("m1.log")));
+    try (SoleValidator sole = SoleValidator.of(home);
+        Adn.RunningNode holder = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
       long epoch = awaitSigning(home, 0);
       try (Adn.RunningNode standby = Adn.RunningNode.start(second, directory.resolve("m2.log"))) {
         awaitStatus(
@@ -57,12 +63,15 @@ class StandbyWithoutKeyIT extends OnClusterHome {
         assertThat(sole.get(standby, "/readyz").status()).isEqualTo(503);
         assertThat(status(home).at("/machines/1/trouble").asText()).contains("cannot sign");
 
-        sole.stop();
+        holder.close();
         JsonNode unable = awaitStatus(home, status -> status.path("holder").asText().equals("m2"));
         assertThat(unable.path("epoch").asLong()).isGreaterThan(epoch);
-        sole.started(Adn.RunningNode.start(home, directory.resolve("m1.log")));
-        awaitSigning(home, unable.path("epoch").asLong());
-        assertThat(status(home).path("holder").asText()).isEqualTo("m1");
+        try (Adn.RunningNode back =
+            Adn.RunningNode.start(home, directory.resolve("m1-again.log"))) {
+          awaitSigning(home, unable.path("epoch").asLong());
+          assertThat(status(home).path("holder").asText()).isEqualTo("m1");
+          assertThat(List.of(back, standby)).allMatch(Adn.RunningNode::isAlive);
+        }
       }
     }
   }
