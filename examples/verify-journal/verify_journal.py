@@ -752,7 +752,7 @@ node.condition-started.1 code:text subject:text since_millis:u64 sentence:text v
 node.condition-changed.1 code:text subject:text sentence:text validators:key*
 node.condition-ended.1 code:text subject:text lasted_millis:u64?
 
-Obstacle kind:1-11 subject:text found:text expected:text
+Obstacle kind:1-12 subject:text found:text expected:text
 succession.preflighted.1 proposal:hash source:GenesisPairId target:GenesisPairId activation_height:u64
 succession.activated.1 proposal:hash source:GenesisPairId height:u64 block:hash certificate:UpgradeCertificate
     chosen:0-1
