@@ -29,7 +29,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Chains that a node has left keep no file open, and can still be read. */
+/** Chains that a node has left end at their splits and keep no file open, but can still be read. */
 @NotInMainnetBuild
 @Simulated
 @EnabledOnOs(OS.LINUX)
@@ -99,6 +99,29 @@ class LeftChainsIT {
         .contains("unchecked");
     assertThat(node.status().orElseThrow().conditions()).isEmpty();
     assertThat(blocks).doesNotExist();
+  }
+
+  @Test
+  void endAtTheSplitOnAnObserverUnlessItChoosesToStay() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, TIMING)) {
+      LiveMember follower = network.newcomer("follower", List.of("--observer"));
+      LiveMember stayer = network.newcomer("stayer", List.of("--observer"));
+      network.members().forEach(network::start);
+      network.start(follower);
+      network.start(stayer, Map.of("ADN_GENESIS_FOLLOW", "chain"));
+      ProposedUpgrade upgrade = ProposedUpgrade.submit(network, TIMING);
+      upgrade.approve(network.members().subList(1, 4));
+      upgrade.activate();
+
+      network.trigger(network.pair().chain(ChainKind.ALPHA)).advanceTo(upgrade.activation() + 3);
+
+      await(
+          "the stayers' blocks", () -> stayer.height(ChainKind.ALPHA) >= upgrade.activation() + 3);
+      await("the new chains", () -> follower.status().orElseThrow().generation() == 1);
+      String blocks = "/devnet/alpha/block/%d?generation=0";
+      assertThat(follower.ask(blocks.formatted(upgrade.activation()))).isPresent();
+      assertThat(follower.ask(blocks.formatted(upgrade.activation() + 1))).isEmpty();
+    }
   }
 
   private static void awaitRest(LiveMember node, GenesisPairId pair) {
