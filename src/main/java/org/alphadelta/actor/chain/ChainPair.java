@@ -210,24 +210,25 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new ChainPair(context, timers, pair, standings, environment, links)));
+                timers ->
+                    new ChainPair(
+                        context, timers, new Setup(pair, environment, links), standings)));
   }
+
+  private record Setup(GenesisPair pair, ChainEnvironment environment, PairLinks links) {}
 
   private ChainPair(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      GenesisPair pair,
-      Standings standings,
-      ChainEnvironment environment,
-      PairLinks links) {
+      Setup setup,
+      Standings standings) {
     super(context);
     this.timers = timers;
     this.standings = standings;
+    this.pair = setup.pair();
+    this.environment = setup.environment();
+    this.links = setup.links();
     this.advancedMillis = environment.monotonic().millis() - REST_AFTER.toMillis();
-
-    this.pair = pair;
-    this.environment = environment;
-    this.links = links;
     this.watermarks = RaisedWatermarks.of(environment.node());
     this.monitor = new PairMonitor(environment);
     this.reports =

@@ -47,9 +47,7 @@ final class ChainRules {
    */
   private static Optional<Condition> marginLost(Facts facts) {
     return facts.chains().stream()
-        .filter(
-            chain ->
-                chain.current() && !chain.liveness().stalled() && behind(facts, chain).isEmpty())
+        .filter(chain -> !chain.liveness().stalled() && behind(facts, chain).isEmpty())
         .flatMap(chain -> marginLost(facts, chain).stream())
         .findFirst();
   }
@@ -127,8 +125,7 @@ final class ChainRules {
   /** Delta cannot advance without Alpha's blocks, even if the peers have all of its own. */
   private static boolean waitsForPrunedChain(Facts facts, Chain chain) {
     return chain.catchUp().blocks() > 0
-        && facts.chains().stream()
-            .anyMatch(other -> other.current() == chain.current() && other.gap().isConfirmed());
+        && facts.chains().stream().anyMatch(other -> other.gap().isConfirmed());
   }
 
   private static String cause(Facts facts, Chain chain) {
@@ -172,7 +169,7 @@ final class ChainRules {
   }
 
   private static Optional<Condition> behind(Facts facts, Chain chain) {
-    if (!chain.current() || (chain.liveness().stalled() && !chain.freshness().isUnproven())) {
+    if (chain.liveness().stalled() && !chain.freshness().isUnproven()) {
       return Optional.empty();
     }
     Freshness freshness = chain.freshness();
@@ -275,9 +272,7 @@ final class ChainRules {
   private static Optional<Condition> mempoolStuck(Facts facts, Chain chain) {
     return chain
         .passedOver()
-        .filter(
-            pool ->
-                chain.current() && !chain.liveness().stalled() && behind(facts, chain).isEmpty())
+        .filter(pool -> !chain.liveness().stalled() && behind(facts, chain).isEmpty())
         .map(pool -> mempoolStuck(facts, chain.name(), pool));
   }
 

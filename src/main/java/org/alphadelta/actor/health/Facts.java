@@ -71,10 +71,9 @@ public record Facts(
   }
 
   /**
-   * An open chain.
+   * One of the current chains. Chains that the node has left cause no condition.
    *
    * @param name the kind and generation, such as "alpha g0"
-   * @param current whether the node answers from this chain, and has not moved on to a later one
    * @param committee the committee of the next height
    * @param signing present if this process holds the key of a member of that committee
    * @param clockAheadMillis this machine's clock minus the clocks that the members announce
@@ -83,7 +82,6 @@ public record Facts(
    */
   public record Chain(
       String name,
-      boolean current,
       long height,
       long round,
       Committee committee,

@@ -120,7 +120,6 @@ public final class MachineRules {
 
   private static Optional<Condition> clock(Facts facts) {
     return facts.chains().stream()
-        .filter(Facts.Chain::current)
         .map(Facts.Chain::clockAheadMillis)
         .filter(ahead -> Math.abs(ahead) > BlockExecutor.MAX_DRIFT_MILLIS)
         .findFirst()

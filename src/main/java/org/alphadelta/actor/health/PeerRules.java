@@ -132,7 +132,7 @@ final class PeerRules {
   }
 
   private static boolean isAwaited(Chain chain) {
-    return chain.current() && chain.liveness().committee() > 0;
+    return chain.liveness().committee() > 0;
   }
 
   /** After a rotation, Delta names the validator by its previous key for a while. */

@@ -90,9 +90,7 @@ final class UpgradeRules {
   /** Says what keeps a target chain from making blocks. Empty while it or its accounts advance. */
   private static Optional<String> blocks(Facts facts, ChainKind kind) {
     Optional<Facts.Chain> open =
-        facts.chains().stream()
-            .filter(chain -> chain.current() && chain.name().startsWith(kind.label()))
-            .findFirst();
+        facts.chains().stream().filter(chain -> chain.name().startsWith(kind.label())).findFirst();
     if (open.isPresent()) {
       return open.filter(chain -> chain.liveness().stalled())
           .map(chain -> "blocks of " + chain.name() + absent(facts, chain.liveness()));

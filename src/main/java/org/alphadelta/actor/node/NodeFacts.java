@@ -115,11 +115,10 @@ final class NodeFacts {
     return new Facts.Sentries(absent, unaware);
   }
 
-  Facts.Chain chain(ChainPair.Advanced chain, Optional<GenesisPairId> current) {
+  Facts.Chain chain(ChainPair.Advanced chain) {
     Committee next = chain.view().head().committee();
     return new Facts.Chain(
         chain.kind() + " g" + chain.pair().generation(),
-        current.filter(chain.pair()::equals).isPresent(),
         chain.view().height(),
         chain.round(),
         next,

@@ -244,8 +244,8 @@ final class StatusBoard {
             : Optional.empty(),
         joining(current),
         chains.values().stream()
-            .filter(chain -> Standing.of(chain.pair(), current) != Standing.LEFT)
-            .map(chain -> facts.chain(chain, current))
+            .filter(chain -> Standing.of(chain.pair(), current) == Standing.CURRENT)
+            .map(facts::chain)
             .toList(),
         facts.peers(connections, current),
         upgrades(connections.upgrade(), current),

@@ -125,7 +125,6 @@ class ConditionRulesTest {
     assertThat(
             codes(with(old, "signing", Optional.of(new Facts.Signing(1, 0, 0, Optional.empty())))))
         .containsExactly(NODE_BEHIND);
-    assertThat(codes(with(old, "current", false))).isEmpty();
   }
 
   @Test

@@ -41,7 +41,6 @@ public final class SampleFacts {
   static final Facts.Chain ALPHA =
       new Facts.Chain(
           "alpha g0",
-          true,
           100,
           0,
           Actors.committee(4, 0),
