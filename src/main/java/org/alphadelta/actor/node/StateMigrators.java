@@ -78,7 +78,7 @@ final class StateMigrators {
         .alpha()
         .header()
         .predecessor()
-        .map(source -> views.get(source, ChainKind.ALPHA))
+        .flatMap(source -> Optional.ofNullable(views.get(source, ChainKind.ALPHA)))
         .flatMap(ChainLedger.View::split)
         .map(split -> split.header().timeMillis());
   }

@@ -2,12 +2,14 @@ package org.alphadelta.chaos.real;
 
 import static java.util.Objects.requireNonNull;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -71,6 +73,11 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
       recover();
     }
     resume();
+    Stage now = crew.stage();
+    if (Files.exists(followed()) && now.place(node.name()) == now.pair()) {
+      crew.bringAbout(
+          node.name() + " to follow again", () -> isOn(now.pair()), () -> typeFollow(now));
+    }
   }
 
   private void restore(Path file) {
@@ -133,37 +140,50 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   /** Follows docs/runbooks/left-behind.md. */
   void follow(Stage next) {
-    boolean handover = next.network() == NetworkId.MAINNET;
     if (isClustered() && !next.isClustered(node.name())) {
       endCluster();
     }
-    crew.insist(
-        node.name() + " to follow",
-        () -> {
-          signer().ifPresent(SignerHost::approveAll);
-          List<String> options = new ArrayList<>();
-          crew.witnesses(next.pair())
-              .findFirst()
-              .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
-          if (handover && crew.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
-            options.add("--skip-closing");
-          }
-          return crew.type(node.name(), "upgrade follow %s --timeout 5s --yes", options);
-        });
+    run.terminal().shell("touch %s", followed());
+    crew.insist(node.name() + " to follow", () -> typeFollow(next));
     crew.enter(next);
     new Sentries(run).replace(node.name(), crew);
-    if (handover && signer().isPresent()) {
+    if (next.network() == NetworkId.MAINNET && signer().isPresent()) {
       // The mainnet build opens no port before its signer has attested the genesis.
       crew.await(
           "the takeover of " + node.name(),
           () -> {
             signer().get().approveAll();
-            return node.member()
-                .status()
-                .filter(now -> now.network() == NetworkId.MAINNET)
-                .isPresent();
+            return isOn(next.pair());
           });
     }
+  }
+
+  private Terminal.Outcome typeFollow(Stage next) {
+    signer().ifPresent(SignerHost::approveAll);
+    List<String> options = new ArrayList<>();
+    crew.witnesses(next.pair())
+        .filter(other -> !other.node().key().equals(node.node().key()))
+        .findFirst()
+        .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
+    if (next.network() == NetworkId.MAINNET
+        && crew.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
+      options.add("--skip-closing");
+    }
+    return crew.type(node.name(), "upgrade follow %s --timeout 5s --yes", options);
+  }
+
+  private boolean isOn(PairName pair) {
+    return node.member()
+        .status()
+        .flatMap(StatusJson::pair)
+        .flatMap(running -> run.homes().chain(running.alpha()))
+        .filter(chain -> chain.pair() == pair)
+        .isPresent();
+  }
+
+  /** Exists once the validator has followed an upgrade late. Older backups lack that choice. */
+  private Path followed() {
+    return node.beside("followed");
   }
 
   /** A cluster hands over on one machine, which here is its first. */
