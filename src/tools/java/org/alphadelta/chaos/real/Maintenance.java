@@ -68,6 +68,11 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   void restore() {
     restore(node.beside("zip"));
+    // The nodes of mainnet serve nothing from before the upgrade that led to it.
+    if (crew.stage().network(crew.stage().place(node.name())) == NetworkId.MAINNET
+        && crew.stage().older().size() > 1) {
+      listArchives();
+    }
     new Sentries(run).configure(node.name(), crew.stage());
     if (ownsSigningState()) {
       recover();
