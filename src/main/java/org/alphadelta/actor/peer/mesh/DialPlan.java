@@ -14,6 +14,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.tunnel.TunnelPlan;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Wanted;
@@ -46,7 +47,7 @@ final class DialPlan {
   static final long GOSSIPED_STAY_MILLIS = 5_000;
 
   private final PeerSettings settings;
-  private final Wanted unknown;
+  private final Wanted.Unknown pinned;
   private final ServedPairs served;
   private final AddressBook book;
   private final Dialing dialing;
@@ -58,8 +59,7 @@ final class DialPlan {
       AddressBook book,
       Dialing dialing) {
     this.settings = settings;
-    this.unknown =
-        new Wanted.Unknown(environment.pins().network(), environment.pins().generation());
+    this.pinned = new Wanted.Unknown(environment.pins().network(), environment.pins().generation());
     this.served = served;
     this.book = book;
     this.dialing = dialing;
@@ -101,10 +101,23 @@ final class DialPlan {
           }
         });
     if (served.isSearching()) {
-      due.addAll(due(book.trusted(nowMillis), unknown, connected, nowMillis));
-      due.addAll(gossiped(unknown, connected, nowMillis));
+      due.addAll(due(book.trusted(nowMillis), unknown(), connected, nowMillis));
+      due.addAll(gossiped(unknown(), connected, nowMillis));
     }
     return due;
+  }
+
+  /**
+   * Returns what a search asks for. A node that has outlived the network of its pin file names its
+   * current one, because a peer that joined later refuses the earlier network.
+   */
+  private Wanted unknown() {
+    return served
+        .current()
+        .map(GenesisPairId::network)
+        .filter(network -> network.number() < pinned.network().number())
+        .map(network -> new Wanted.Unknown(network, 0))
+        .orElse(pinned);
   }
 
   private List<Dialing.Attempt> gossiped(
@@ -139,8 +152,8 @@ final class DialPlan {
   List<PeerConnection> exhausted(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     boolean others =
         served.isSearching()
-            && busy(unknown, connected, nowMillis) >= MAX_GOSSIPED
-            && due(book.gossiped(nowMillis), unknown, connected, nowMillis).stream()
+            && busy(unknown(), connected, nowMillis) >= MAX_GOSSIPED
+            && due(book.gossiped(nowMillis), unknown(), connected, nowMillis).stream()
                 .anyMatch(attempt -> dialing.tries(attempt) == 0);
     if (!others) {
       return List.of();
@@ -152,7 +165,7 @@ final class DialPlan {
     return connected.stream()
         .filter(slot -> nowMillis - slot.sinceMillis() > GOSSIPED_STAY_MILLIS)
         .map(ConnectionSlots.Slot::connection)
-        .filter(c -> !c.inbound() && c.wanted().equals(unknown) && gossiped.contains(c.nodeKey()))
+        .filter(c -> !c.inbound() && c.wanted().equals(unknown()) && gossiped.contains(c.nodeKey()))
         .toList();
   }
 

@@ -164,6 +164,10 @@ final class ServedPairs {
                         .toList()));
   }
 
+  Optional<GenesisPairId> current() {
+    return current;
+  }
+
   boolean isSearching() {
     return searching;
   }

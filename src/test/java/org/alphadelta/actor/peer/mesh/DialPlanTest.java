@@ -25,6 +25,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
@@ -85,6 +86,22 @@ class DialPlanTest {
       }
       dialed.addAll(due);
     }
+  }
+
+  @Test
+  void aSearchNamesTheRunningNetworkIfThatIsLaterThanThePinnedOne() {
+    DialPlan plan = plan(1).plan();
+    GenesisPairId pinned = Pairs.testnet(4).id();
+
+    served.run(new GenesisPairId(NetworkId.DEVNET, 0, pinned.alpha(), pinned.delta()));
+    assertThat(plan.due(List.of(), 0))
+        .map(a -> a.wanted().network())
+        .containsExactly(NetworkId.TESTNET);
+
+    served.run(new GenesisPairId(NetworkId.MAINNET, 0, pinned.alpha(), pinned.delta()));
+    assertThat(plan.due(List.of(), 0))
+        .map(a -> a.wanted().network())
+        .containsExactly(NetworkId.MAINNET);
   }
 
   @Test
