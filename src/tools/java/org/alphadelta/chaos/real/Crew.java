@@ -339,6 +339,12 @@ final class Crew {
                                     && one.record().heights().getOrDefault(chain, 0L) >= height));
   }
 
+  void awaitLeftBehind(String node) {
+    await(
+        node + " to reach the upgrade that it has missed",
+        () -> conditions(holder(node)).anyMatch(ConditionCode.LEFT_BEHIND.label()::equals));
+  }
+
   private boolean needsApproval(String node) {
     return conditions(holder(node)).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals);
   }

@@ -167,6 +167,10 @@ final class Life {
           maintenance(node).listArchives();
         }
         join(node, pins(operation));
+        if (crew.stage().joinsBehind(operation)) {
+          crew.awaitLeftBehind(node);
+          maintenance(node).follow(crew.stage().after(operation));
+        }
       }
       case TRANSFER -> transfer(operation);
       case LAG -> trading.lag(node);

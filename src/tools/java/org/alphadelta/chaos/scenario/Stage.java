@@ -201,6 +201,17 @@ public record Stage(
         : pair;
   }
 
+  /**
+   * Returns whether a joiner is a validator of the newest chains that has missed a vote on the way
+   * from its pin file. It stays on those older chains until its operator lets it follow.
+   */
+  public boolean joinsBehind(Operation join) {
+    return committee.members().contains(join.node())
+        && older.keySet().stream()
+            .filter(left -> left.compareTo(pinned(join)) >= 0)
+            .anyMatch(left -> members(left).contains(join.node()));
+  }
+
   private Stage joining(Operation join) {
     boolean stays = join.arguments().flag("stays");
     List<String> node = List.of(join.node());

@@ -89,7 +89,7 @@ final class NodeHost implements ProcessHost {
                 .filter(change -> change.member().stream().allMatch(now::contains))
                 .filter(
                     change -> change.incoming().stream().noneMatch(one -> now.contains(one.key())))
-                .map(change -> change.applyTo(now)))
+                .flatMap(change -> applied(change, now).stream()))
         .filter(next -> header.endsEpoch() && next.hash().equals(header.nextCommittee()))
         .findFirst()
         .ifPresent(
@@ -97,6 +97,18 @@ final class NodeHost implements ProcessHost {
               committees.put(chain, known.after(header.height(), next));
               keys.follow(next);
             });
+  }
+
+  /**
+   * Returns empty if a change no longer fits, such as the addition of a member that has since
+   * rotated its key.
+   */
+  private static Optional<Committee> applied(ValidatorChange change, Committee committee) {
+    try {
+      return Optional.of(change.applyTo(committee));
+    } catch (IllegalArgumentException outdated) {
+      return Optional.empty();
+    }
   }
 
   static List<ValidatorChange> changesIn(Block block) {
