@@ -149,7 +149,8 @@ class LeftBehindIT {
 
       assertThat(follow(slept, "--yes")).isZero();
 
-      await("the end of the upgrade", slept::hasUpgraded);
+      // Nothing proves to this node that the old Delta has closed.
+      await("the new Delta", () -> slept.upgradeStep().equals("completed"));
       network.kill(others.getLast());
       long stalled = slept.newestHeight();
       await("its votes", () -> slept.newestHeight() > stalled + 3);
