@@ -268,7 +268,7 @@ final class SignerRecover extends ContextCommand {
     if (!recovery.precedesAnyUpgrade()) {
       shell()
           .say(
-              "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. An upgrade that activates from now on counts as new, even if a fork repeats it.");
+              "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. So are those of the next upgrade, if this validator is the whole committee.");
     }
     confirmation.require(shell(), warning);
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.signer.serve;
 
+import org.alphadelta.store.genesis.CertificateStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,10 @@ public final class ServedChains implements AutoCloseable {
     return canStart(origin, pair, verified);
   }
 
-  /** Creates the missing signing states of a pair for which {@link #canStart} holds. */
+  /** Stores the verified certificate of barred chains, which no node may run yet, so that a recovery knows them. */
+void keepForRecovery(UpgradeCertificate certificate) { new CertificateStore(home.disk(), home.layout()).keep(certificate); }
+
+/** Creates the missing signing states of a pair for which {@link #canStart} holds. */
   void start(GenesisPairId pair, List<UpgradeCertificate> verified) throws IOException {
     for (ChainKind kind : ChainKind.values()) {
       open(pair.chain(kind), verified);

@@ -179,14 +179,18 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
           ChainId.CODEC.decode(Bytes.ofHex(words.get(1))).orThrow(), Long.parseLong(words.get(2)));
     }
 
-    /** Returns whether the recovery came before the upgrade that has created a later chain. */
+    /**
+     * Returns whether the recovery came before the upgrade that has created a later chain. An
+     * activation block that only this validator has signed proves nothing: a hostile node can hide
+     * the first one, and lead the validator to make it again.
+     */
     boolean precedes(ChainId later, Supplier<List<UpgradeCertificate>> verified) {
       return sinceMillis == 0
           || verified.get().stream()
               .filter(
                   one ->
                       UpgradeCertificates.successor(one.terms()).chain(later.kind()).equals(later))
-              .map(one -> one.activation().timeMillis())
+              .map(one -> one.committee().size() > 1 ? one.activation().timeMillis() : 0)
               .min(Long::compare)
               .filter(activated -> activated >= sinceMillis)
               .isPresent();

@@ -1,5 +1,7 @@
 package org.alphadelta.store.signing;
 
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.genesis.GenesisPair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
@@ -103,7 +105,15 @@ class SigningOriginTest {
   }
 
   @Test
-  void recoveryBarsEarlierChainsAndLowersNothing() throws IOException {
+void anUpgradeThatOnlyThisValidatorHasSignedMayBeARepetition() {
+GenesisPair alone = Pairs.testnet(1);
+UpgradeCertificate upgrade = Pairs.certificate(alone, Pairs.successor(alone, 1, 1000), 40, List.of(1));
+origin.recover(new Recovery(Map.of(upgrade.source().chain(), AT_NINE), upgrade.activation().timeMillis()));
+
+assertThat(origin.allows(UpgradeCertificates.successor(upgrade.terms()), List.of(upgrade))).isFalse();
+}
+
+@Test void recoveryBarsEarlierChainsAndLowersNothing() throws IOException {
     ChainId next = alpha(NetworkId.TESTNET, 1, "next");
     SignRecord ahead = SignRecord.fresh(next, OWN).covering(20);
     FileSignState.overwrite(disk, Faults.HOME, ahead);

@@ -116,7 +116,13 @@ final class Life {
     if (crew.stage().pair() != before.pair()) {
       crew.stage().signing().stream()
           .filter(before.signing()::contains)
-          .forEach(node -> maintenance(node).recoverIfBarred(before.pair(), crew.stage().pair()));
+          .forEach(
+              node ->
+                  maintenance(node)
+                      .recoverIfBarred(
+                          before.pair(),
+                          crew.stage().pair(),
+                          before.committee().members().size() == 1));
     }
     new Sentries(run).handOver(crew);
     if (operation.kind() != Operation.Kind.PROPOSE
@@ -194,7 +200,7 @@ final class Life {
       case LOSE_DISK -> maintenance(node).loseDisk();
       case LOSE_SIGNER -> maintenance(node).loseSigner();
       case FOLLOW -> {
-        maintenance(node).recoverIfBarred(crew.stage().place(node), crew.stage().pair());
+        maintenance(node).recoverIfBarred(crew.stage().place(node), crew.stage().pair(), false);
         maintenance(node).follow(crew.stage().after(operation));
       }
       case HIJACK -> {

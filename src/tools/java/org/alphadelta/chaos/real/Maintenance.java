@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import org.alphadelta.api.json.GenesisApi.PairJson;
 import static java.util.Objects.requireNonNull;
 
 import java.nio.file.Files;
@@ -346,7 +347,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
    * Follows "If the new chains are barred" in docs/runbooks/lost-disk.md, if the validator's last
    * recovery did not come before the upgrade of {@code source}.
    */
-  void recoverIfBarred(PairName source, PairName target) {
+  void recoverIfBarred(PairName source, PairName target, boolean wasAlone) {
     GenesisPairId id = requireNonNull(run.homes().pairs().get(target)).id();
     if (signer()
         .map(SignerHost::origin)
@@ -355,7 +356,10 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
                 node.layout()
                     .validatorId()
                     .map(own -> new SigningOrigin(new FileDisk(), node.layout(), own)))
-        .filter(origin -> crew.chains().wasUpgradedBefore(source, origin.sinceMillis()))
+        .filter(
+            origin ->
+                (wasAlone && origin.sinceMillis() > 0)
+                    || crew.chains().wasUpgradedBefore(source, origin.sinceMillis()))
         .filter(origin -> !origin.hasStates(id))
         .isEmpty()) {
       return;
@@ -380,6 +384,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
    * operator accepts the risk.
    */
   private List<String> evidence(PairName pair) {
+Optional<GenesisPairId> id = Optional.of(requireNonNull(run.homes().pairs().get(pair)).id());
     List<String> options =
         new ArrayList<>(
             crew.canDecide(pair, run.scenario().nodeOf(node.name()))
