@@ -28,7 +28,14 @@ class SidePathsIT {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"lying-stayer", "old-chains-switched-off", "replaced-validator"})
+  @ValueSource(
+      strings = {
+        "lying-stayer",
+        "old-chains-switched-off",
+        "replaced-validator",
+        "late-way-to-mainnet",
+        "snapshot-joiner-journal"
+      })
   void isValid(String life) throws IOException {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
     String text = Files.readString(Path.of(".ci/lives", life + ".conf"));

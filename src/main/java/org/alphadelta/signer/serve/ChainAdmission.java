@@ -183,7 +183,7 @@ public final class ChainAdmission {
       GenesisPairId pair, List<UpgradeCertificate> proof, Permission permission)
       throws IOException {
     if (!chains.canStart(pair, proof)) {
-proof.forEach(chains::keepForRecovery);
+      proof.forEach(chains::keepForRecovery);
       return Optional.of(SignerRejections.mayHaveSigned(pair));
     }
     if (!approvals.use(permission.id())) {

@@ -1,6 +1,5 @@
 package org.alphadelta.signer.serve;
 
-import org.alphadelta.store.genesis.CertificateStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.ChainList;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.FollowedCommittee;
 import org.alphadelta.store.signing.SigningOrigin;
@@ -70,10 +70,15 @@ public final class ServedChains implements AutoCloseable {
     return canStart(origin, pair, verified);
   }
 
-  /** Stores the verified certificate of barred chains, which no node may run yet, so that a recovery knows them. */
-void keepForRecovery(UpgradeCertificate certificate) { new CertificateStore(home.disk(), home.layout()).keep(certificate); }
+  /**
+   * Stores the verified certificate of barred chains, which no node may run yet, so that a recovery
+   * knows them.
+   */
+  void keepForRecovery(UpgradeCertificate certificate) {
+    new CertificateStore(home.disk(), home.layout()).keep(certificate);
+  }
 
-/** Creates the missing signing states of a pair for which {@link #canStart} holds. */
+  /** Creates the missing signing states of a pair for which {@link #canStart} holds. */
   void start(GenesisPairId pair, List<UpgradeCertificate> verified) throws IOException {
     for (ChainKind kind : ChainKind.values()) {
       open(pair.chain(kind), verified);

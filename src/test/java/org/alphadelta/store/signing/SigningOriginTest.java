@@ -1,13 +1,12 @@
 package org.alphadelta.store.signing;
 
-import org.alphadelta.actor.Pairs;
-import org.alphadelta.genesis.GenesisPair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.message.Position;
@@ -19,6 +18,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Actors;
@@ -105,15 +105,19 @@ class SigningOriginTest {
   }
 
   @Test
-void anUpgradeThatOnlyThisValidatorHasSignedMayBeARepetition() {
-GenesisPair alone = Pairs.testnet(1);
-UpgradeCertificate upgrade = Pairs.certificate(alone, Pairs.successor(alone, 1, 1000), 40, List.of(1));
-origin.recover(new Recovery(Map.of(upgrade.source().chain(), AT_NINE), upgrade.activation().timeMillis()));
+  void anUpgradeThatOnlyThisValidatorHasSignedMayBeARepetition() {
+    GenesisPair alone = Pairs.testnet(1);
+    UpgradeCertificate upgrade =
+        Pairs.certificate(alone, Pairs.successor(alone, 1, 1000), 40, List.of(1));
+    origin.recover(
+        new Recovery(Map.of(upgrade.source().chain(), AT_NINE), upgrade.activation().timeMillis()));
 
-assertThat(origin.allows(UpgradeCertificates.successor(upgrade.terms()), List.of(upgrade))).isFalse();
-}
+    assertThat(origin.allows(UpgradeCertificates.successor(upgrade.terms()), List.of(upgrade)))
+        .isFalse();
+  }
 
-@Test void recoveryBarsEarlierChainsAndLowersNothing() throws IOException {
+  @Test
+  void recoveryBarsEarlierChainsAndLowersNothing() throws IOException {
     ChainId next = alpha(NetworkId.TESTNET, 1, "next");
     SignRecord ahead = SignRecord.fresh(next, OWN).covering(20);
     FileSignState.overwrite(disk, Faults.HOME, ahead);

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.api.json.GenesisApi.PairJson;
 import static java.util.Objects.requireNonNull;
 
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Event;
@@ -384,7 +384,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
    * operator accepts the risk.
    */
   private List<String> evidence(PairName pair) {
-Optional<GenesisPairId> id = Optional.of(requireNonNull(run.homes().pairs().get(pair)).id());
+    Optional<GenesisPairId> id = Optional.of(requireNonNull(run.homes().pairs().get(pair)).id());
     List<String> options =
         new ArrayList<>(
             crew.canDecide(pair, run.scenario().nodeOf(node.name()))
@@ -392,6 +392,8 @@ Optional<GenesisPairId> id = Optional.of(requireNonNull(run.homes().pairs().get(
                 : List.of("--accept-double-signing"));
     crew.witnesses(pair)
         .filter(other -> !other.node().key().equals(node.node().key()))
+        .filter(
+            other -> other.member().status().flatMap(StatusJson::pair).map(PairJson::id).equals(id))
         .findFirst()
         .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
     return options;
