@@ -555,11 +555,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private boolean mayRest() {
     Duration quiet = Duration.ofMillis(environment.monotonic().millis() - advancedMillis);
     return isLeft()
-        && !isLeaving()
         && views.get(ChainKind.ALPHA).isPresent()
         && views.get(ChainKind.DELTA).isPresent()
         && (isClosed
-            ? quiet.compareTo(REST_AFTER) >= 0
+            ? !isLeaving() && quiet.compareTo(REST_AFTER) >= 0
             : !hasSplit(ChainKind.ALPHA) && quiet.compareTo(GIVE_UP_AFTER) >= 0);
   }
 

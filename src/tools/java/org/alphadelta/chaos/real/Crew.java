@@ -130,6 +130,10 @@ final class Crew {
       return false;
     }
     Terminal.Outcome outcome = command.get();
+    if (outcome.exitCode() == ExitCode.FAILURE && outcome.err().contains("\tat ")) {
+      // A second try would hide the bug.
+      throw new MissionFailed("command", "'" + outcome.line() + "' crashed: " + outcome.err());
+    }
     boolean done = outcome.exitCode() == ExitCode.DONE;
     String refusal = done ? "" : "; " + outcome.complaint();
     if (!done && !refusal.equals(lastRefusal)) {

@@ -20,8 +20,10 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
@@ -365,6 +367,15 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
       return;
     }
     if (signer().isPresent()) {
+      if (wasAlone) { // no node can run the new chains, so the signer must have seen their
+                      // certificate
+        var shown = new CertificateStore(new FileDisk(), signer().get().origin().home());
+        crew.await(
+            "the refusal of the signer of " + node.name(),
+            () ->
+                shown.all().stream()
+                    .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(id)));
+      }
       signer().get().stop();
       recover(signer().get(), () -> target);
       signer().get().serve();
