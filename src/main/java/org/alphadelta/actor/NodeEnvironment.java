@@ -72,7 +72,7 @@ public record NodeEnvironment(
 
   /** Returns which chains are this node's own once it has moved to {@code current}. */
   public Standings standings(FollowRule rule, Optional<GenesisPairId> current) {
-    return new Standings(rule, keys.map(held -> held::holds), pins(), current);
+    return new Standings(rule, keys, pins(), current);
   }
 
   public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
@@ -23,8 +22,9 @@ import org.alphadelta.core.chain.CommitteeHistory;
 public final class ValidatorKeys {
   private final List<Signer> keys;
   private final ValidatorId identity;
-  private final List<Consumer<Signer>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile Signer current;
+  private volatile boolean isConfirmed;
   private volatile KeyRotation rotation =
       () -> {
         throw new SignerRefused(
@@ -138,12 +138,28 @@ public final class ValidatorKeys {
   private void add(int index, Signer key) {
     if (!holds(key.publicKey())) {
       keys.add(index, key);
-      listeners.forEach(listener -> listener.accept(key));
+      listeners.forEach(Runnable::run);
     }
   }
 
-  /** Registers a listener for keys that are added later. It must not block. */
-  public void onAdded(Consumer<Signer> listener) {
+  /** Records that the remote signer has named all of its keys. */
+  public synchronized void confirm() {
+    if (!isConfirmed) {
+      isConfirmed = true;
+      listeners.forEach(Runnable::run);
+    }
+  }
+
+  /**
+   * Returns whether a remote signer may have further keys, as after a restore from before a
+   * rotation.
+   */
+  public boolean mayBeIncomplete() {
+    return areRemote() && !isConfirmed;
+  }
+
+  /** Registers a listener for later keys and for {@link #confirm}. It must not block. */
+  public void onChange(Runnable listener) {
     listeners.add(listener);
   }
 

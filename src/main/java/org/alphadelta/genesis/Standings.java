@@ -3,10 +3,10 @@ package org.alphadelta.genesis;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.ChainHead;
 
 /**
@@ -18,15 +18,11 @@ import org.alphadelta.ledger.ChainHead;
  * cannot run the new network. A Yes, {@code adn upgrade follow} and a pin file of a later
  * generation each override these.
  *
- * @param keys tests whether this process holds a validator key; empty on an observer and on a
- *     standby machine
+ * @param keys this process's validator keys; empty on an observer and on a standby machine
  * @param current the verified pair to which the node has moved last, if any
  */
 public record Standings(
-    FollowRule rule,
-    Optional<Predicate<PublicKey>> keys,
-    Pins pins,
-    Optional<GenesisPairId> current) {
+    FollowRule rule, Optional<ValidatorKeys> keys, Pins pins, Optional<GenesisPairId> current) {
 
   public Standing of(GenesisPairId pair) {
     return Standing.of(pair, current);
@@ -41,10 +37,10 @@ public record Standings(
   public boolean endsAtSplit(GenesisPairId pair, ChainHead alpha) {
     return of(pair) == Standing.LEFT
         || pins.retires(pair)
-        || keys.filter(alpha::leftInUpgrade).isPresent()
+        || keys.filter(own -> alpha.leftInUpgrade(own::holds)).isPresent()
         || (alpha.split().isPresent()
             && alpha.state().governance().approved().stream()
-                .anyMatch(upgrade -> follows(alpha.committee(), upgrade.terms().targetNetwork())));
+                .anyMatch(upgrade -> follows(upgrade.terms()) && !stays(pair, alpha.committee())));
   }
 
   /**
@@ -66,7 +62,7 @@ public record Standings(
           holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
       if (isRecoveredBeyond(upgrades.subList(i, upgrades.size()), works)
           || followsHolder(upgrades.subList(i, upgrades.size()))
-          || (!swaps && follows(upgrade.stayers(), upgrade.terms().targetNetwork()))) {
+          || (!swaps && follows(upgrade.terms()) && !stays(upgrade))) {
         joined = i + 1;
       } else if (!hasSwapped(upgrade, works)) {
         break;
@@ -80,7 +76,7 @@ public record Standings(
    */
   private boolean isRecoveredBeyond(List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
     UpgradeCertificate first = rest.getFirst();
-    return stays(first.stayers())
+    return stays(first)
         && rule.runs().test(first.terms().targetNetwork())
         && !works.test(UpgradeCertificates.source(first))
         && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);
@@ -93,7 +89,7 @@ public record Standings(
   private boolean followsHolder(List<UpgradeCertificate> upgrades) {
     UpgradeCertificate first = upgrades.getFirst();
     return keys.isEmpty()
-        && stays(first.stayers())
+        && stays(first)
         && rule.runs().test(first.terms().targetNetwork())
         && (of(UpgradeCertificates.source(first)) == Standing.LEFT
             || upgrades.stream()
@@ -104,22 +100,28 @@ public record Standings(
   /** A recovery can give a stayer a signing state for chains to which it has never moved. */
   private boolean hasSwapped(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     return works.test(UpgradeCertificates.successor(upgrade.terms()))
-        && (!stays(upgrade.stayers()) || of(UpgradeCertificates.source(upgrade)) == Standing.LEFT);
+        && (!stays(upgrade) || of(UpgradeCertificates.source(upgrade)) == Standing.LEFT);
   }
 
-  private boolean follows(Committee stayers, NetworkId target) {
-    return rule.follows() && rule.runs().test(target) && !stays(stayers);
+  private boolean follows(ProposalTerms upgrade) {
+    return rule.follows() && rule.runs().test(upgrade.targetNetwork());
+  }
+
+  private boolean stays(UpgradeCertificate upgrade) {
+    return stays(UpgradeCertificates.source(upgrade), upgrade.stayers());
   }
 
   /**
-   * A replaced validator shares its identity with its replacement, so only a standby machine, which
-   * has no keys, goes by the identity.
+   * A replaced validator shares its identity with its replacement, so the identity counts only
+   * where the keys are unknown: on a standby machine, and until a remote signer has named them.
    */
-  private boolean stays(Committee stayers) {
-    return keys.isPresent() ? holdsKeyIn(stayers) : rule.isIn(stayers);
+  private boolean stays(GenesisPairId source, Committee stayers) {
+    boolean areKeysUnknown =
+        keys.map(own -> own.mayBeIncomplete() && of(source) != Standing.LEFT).orElse(true);
+    return holdsKeyIn(stayers) || (areKeysUnknown && rule.isIn(stayers));
   }
 
   private boolean holdsKeyIn(Committee committee) {
-    return keys.filter(holds -> committee.keys().stream().anyMatch(holds)).isPresent();
+    return keys.flatMap(own -> own.in(committee)).isPresent();
   }
 }

@@ -172,6 +172,7 @@ public final class SignerLink implements AutoCloseable {
         .toList()
         .reversed()
         .forEach(key -> keys.addEarlier(new RemoteKey(key, this)));
+    keys.confirm();
     ValidatorKeyFiles stored = new ValidatorKeyFiles(home.validatorKey());
     List<PublicKey> all = keys.all().stream().map(Signer::publicKey).toList();
     if (all.size() > 1 && !stored.publicKeys().containsAll(all)) {

@@ -10,6 +10,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,7 +84,7 @@ class StandingsTest {
   private static Standings standings(FollowRule rule, int key, Optional<GenesisPairId> current) {
     return new Standings(
         rule,
-        key == 0 ? Optional.empty() : Optional.of(Actors.v(key)::equals),
+        key == 0 ? Optional.empty() : Optional.of(ValidatorKeys.of(Actors.pair(key))),
         LINE.pinned(),
         current);
   }

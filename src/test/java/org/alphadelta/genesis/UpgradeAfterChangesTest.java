@@ -33,6 +33,7 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernanceSnapshot;
@@ -179,9 +180,11 @@ class UpgradeAfterChangesTest {
     Succession line = new Succession(Pairs.pins(SOURCE), List.of(CERTIFICATE));
     FollowRule rule = new FollowRule(true, Optional.of(new ValidatorId(v(2))), any -> true);
     Standings rotated =
-        new Standings(rule, Optional.of(v(6)::equals), line.pinned(), Optional.empty());
+        new Standings(
+            rule, Optional.of(ValidatorKeys.of(Actors.pair(6))), line.pinned(), Optional.empty());
     Standings founder =
-        new Standings(rule, Optional.of(v(1)::equals), line.pinned(), Optional.empty());
+        new Standings(
+            rule, Optional.of(ValidatorKeys.of(Actors.pair(1))), line.pinned(), Optional.empty());
 
     assertThat(rotated.joined(line, SOURCE.id()::equals)).isEqualTo(line.first(0));
     assertThat(founder.joined(line, SOURCE.id()::equals)).isEqualTo(line);

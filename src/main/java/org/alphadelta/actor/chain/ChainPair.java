@@ -113,6 +113,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private record ReleaseDue() implements Command {}
 
+  /** A remote signer has named its keys, which a stalled chain may be waiting for. */
+  private record KeysChanged() implements Command {}
+
   private record ConsensusStopped(ChainKind kind) implements Command {}
 
   private record Polled(ChainKind kind, Optional<Consensus.Progress> standing) implements Command {}
@@ -251,6 +254,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             "snapshots",
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
+    environment.node().keys().ifPresent(keys -> keys.onChange(() -> self.tell(new KeysChanged())));
     this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
     links.serve(pair, chains.open(), isClosed);
     timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
@@ -303,6 +307,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case FromLedger ledgers -> onLedger(ledgers.notification());
       case FromConsensus from -> onConsensus(from.notification());
       case ConsensusStopped(ChainKind kind) -> chain(kind).closeSigning().run();
+      case KeysChanged changed -> {
+        followKeys();
+        endAtSplits();
+        chains.open().keySet().forEach(this::driveConsensus);
+      }
       case PollDue due -> poll();
       case ReleaseDue due -> {
         if (isLeft()) {
@@ -454,13 +463,14 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void advanced(ChainLedger.Advanced advanced) {
-    if (advanced.kind() == ChainKind.ALPHA) {
-      environment.node().keys().ifPresent(keys -> keys.follow(advanced.view().head().committees()));
-    }
+
     if (views.get(advanced.kind()).isPresent()) {
       advancedMillis = environment.monotonic().millis();
     }
     views.update(advanced.kind(), advanced.view(), getContext().getSelf());
+    if (advanced.kind() == ChainKind.ALPHA) {
+      followKeys();
+    }
     endAtSplits();
     chain(advanced.kind()).advanced(advanced);
     snapshots.tell(new SnapshotWriter.Advanced(advanced.kind(), advanced.view()));
@@ -479,6 +489,17 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
     progress(advanced.kind());
     closeIfOver();
+  }
+
+  private void followKeys() {
+    environment
+        .node()
+        .keys()
+        .ifPresent(
+            keys ->
+                views
+                    .get(ChainKind.ALPHA)
+                    .ifPresent(alpha -> keys.follow(alpha.head().committees())));
   }
 
   private void driveConsensus(ChainKind kind) {

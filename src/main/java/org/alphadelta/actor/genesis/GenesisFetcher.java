@@ -64,8 +64,8 @@ public final class GenesisFetcher
   public record Accuse(DoubleAttestation evidence) implements Command {}
 
   /**
-   * This validator has switched to new chains through an upgrade, so the fetcher must evaluate the
-   * stored upgrade certificates again.
+   * This validator has switched to new chains, or its keys have changed, so the fetcher must
+   * evaluate the stored upgrade certificates again.
    */
   public record Swapped() implements Command {}
 

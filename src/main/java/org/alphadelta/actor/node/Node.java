@@ -183,6 +183,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         .tell(
             new GenesisStore.FollowServed(
                 context.messageAdapter(GenesisStore.Serving.class, Serving::new)));
+    setup
+        .environment()
+        .keys()
+        .ifPresent(
+            keys -> keys.onChange(() -> children.fetcher().tell(new GenesisFetcher.Swapped())));
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
     this.queries =
         new NodeQueries(

@@ -50,7 +50,8 @@ class GenesisAttesterTest {
   void missingSigningStateAfterAcceptanceMeansARestoredDisk() {
     assertThat(ofValidator(2).prepare(PAIR, true))
         .isInstanceOfSatisfying(
-            GenesisAttester.Refused.class, w -> assertThat(w.reason()).contains("restored"));
+            GenesisAttester.Refused.class,
+            w -> assertThat(w.reason()).contains("adn signer recover"));
     assertThat(of(Optional.empty()).prepare(PAIR, true)).isEqualTo(NO_WORD);
   }
 }
