@@ -23,11 +23,6 @@ public record FollowRule(
     Predicate<NetworkId> runs,
     Predicate<GenesisPairId> holderRuns) {
 
-  /** Creates the rule of a node that is not part of a cluster. */
-  public FollowRule(boolean follows, Optional<ValidatorId> validator, Predicate<NetworkId> runs) {
-    this(follows, validator, runs, pair -> false);
-  }
-
   /** Returns whether the committee has this node's validator, with whichever key. */
   public boolean isIn(Committee committee) {
     // The first key of a home that replaces a lost one is not the identity that the chain knows.

@@ -62,7 +62,10 @@ public final class SocketJoiner implements AutoCloseable {
     kit.spawn(
         GenesisFetcher.create(
             new GenesisFetcher.Joiner(
-                environment, new FollowRule(true, Optional.empty(), network -> true), snapshots, 1),
+                environment,
+                new FollowRule(true, Optional.empty(), network -> true, other -> false),
+                snapshots,
+                1),
             ActorSystemRun.JOURNALING,
             new GenesisFetcher.Links(node.getRef(), connections, store)),
         "genesis");

@@ -56,7 +56,8 @@ class StandingsTest {
         new FollowRule(
             follows,
             key == 0 ? Optional.empty() : Optional.of(new ValidatorId(Actors.v(key))),
-            network -> runsMainnet || network != NetworkId.MAINNET);
+            network -> runsMainnet || network != NetworkId.MAINNET,
+            other -> false);
     assertThat(
             standings(rule, key, Optional.empty())
                 .joined(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
@@ -78,7 +79,8 @@ class StandingsTest {
   }
 
   private static FollowRule following(int validator) {
-    return new FollowRule(true, Optional.of(new ValidatorId(Actors.v(validator))), any -> true);
+    return new FollowRule(
+        true, Optional.of(new ValidatorId(Actors.v(validator))), any -> true, other -> false);
   }
 
   private static Standings standings(FollowRule rule, int key, Optional<GenesisPairId> current) {

@@ -178,7 +178,8 @@ class UpgradeAfterChangesTest {
   @Test
   void aVoterThatHasRotatedCarriesOutTheUpgradeItself() {
     Succession line = new Succession(Pairs.pins(SOURCE), List.of(CERTIFICATE));
-    FollowRule rule = new FollowRule(true, Optional.of(new ValidatorId(v(2))), any -> true);
+    FollowRule rule =
+        new FollowRule(true, Optional.of(new ValidatorId(v(2))), any -> true, other -> false);
     Standings rotated =
         new Standings(
             rule, Optional.of(ValidatorKeys.of(Actors.pair(6))), line.pinned(), Optional.empty());

@@ -89,7 +89,8 @@ final class NodeRun {
         new FollowRule(
             settings.follows(),
             settings.validator().map(ValidatorId::new),
-            settings.pins().network()::equals);
+            settings.pins().network()::equals,
+            other -> false);
     configured =
         (int)
             remotes.stream()

@@ -79,7 +79,10 @@ class GenesisFetcherTest extends RestartedActorTest {
         life.kit.spawn(
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
-                    environment, new FollowRule(true, Optional.empty(), network -> true), false, 0),
+                    environment,
+                    new FollowRule(true, Optional.empty(), network -> true, other -> false),
+                    false,
+                    0),
                 ActorSystemRun.JOURNALING,
                 new GenesisFetcher.Links(
                     node.getRef(), dialer.getRef(), UnopposedPolls.before(life, store.getRef()))),
@@ -549,7 +552,7 @@ class GenesisFetcherTest extends RestartedActorTest {
             .home()
             .signState(RIGHT.id().chain(ChainKind.DELTA), new ValidatorId(Actors.v(2))));
     live();
-    assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("restored");
+    assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("adn signer recover");
   }
 
   @Test

@@ -27,7 +27,8 @@ class SnapshotSearchTest {
   private GenesisFetcher.Joiner joiner(GenesisPair pair, boolean dials) {
     return new GenesisFetcher.Joiner(
         Pairs.observer(home, pair),
-        new FollowRule(true, Optional.of(new ValidatorId(Actors.v(1))), network -> true),
+        new FollowRule(
+            true, Optional.of(new ValidatorId(Actors.v(1))), network -> true, other -> false),
         true,
         dials ? 1 : 0);
   }

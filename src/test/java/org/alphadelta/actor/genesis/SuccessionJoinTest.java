@@ -71,7 +71,7 @@ class SuccessionJoinTest extends RestartedActorTest {
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
                     environment,
-                    new FollowRule(follows, Optional.empty(), network -> true),
+                    new FollowRule(follows, Optional.empty(), network -> true, other -> false),
                     false,
                     0),
                 ActorSystemRun.JOURNALING,

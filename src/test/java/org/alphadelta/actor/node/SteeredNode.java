@@ -145,7 +145,8 @@ final class SteeredNode implements AutoCloseable {
                 TestChains.VERIFIER,
                 Optional.of(SELF),
                 Pairs.pins(first))),
-        new FollowRule(true, Optional.of(new ValidatorId(SELF.publicKey())), network -> true),
+        new FollowRule(
+            true, Optional.of(new ValidatorId(SELF.publicKey())), network -> true, other -> false),
         NoPeers.settings(nodeKey),
         Pairs.settings(nodeKey.publicKey()),
         ActorSystemRun.JOURNALING,

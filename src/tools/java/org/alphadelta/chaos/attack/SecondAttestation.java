@@ -14,6 +14,8 @@ import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.wire.GenesisMessage;
@@ -83,7 +85,7 @@ final class SecondAttestation extends Attack {
         || !(message.content() instanceof GenesisMessage.Attestations(var served))) {
       return;
     }
-    if (served.contains(both.getLast())) {
+    if (served.stream().map(SignedAttestation::attestation).anyMatch(this::isSecond)) {
       judged.add(peer);
       defence(context, peer, true, "passed on the evidence of a double attestation");
     } else if (served.contains(both.getFirst())
@@ -91,5 +93,13 @@ final class SecondAttestation extends Attack {
       judged.add(peer);
       defence(context, peer, false, "still serves the first of two conflicting attestations alone");
     }
+  }
+
+  /** A node keeps one proof against each governor, which may come from an earlier lie. */
+  private boolean isSecond(Attestation served) {
+    Attestation first = both.getFirst().attestation();
+    return served.governor().equals(first.governor())
+        && DoubleAttestation.sameSlot(served.pair(), first.pair())
+        && !served.equals(first);
   }
 }
