@@ -29,6 +29,7 @@ public record SyncedChain(Genesis genesis, ChainHead head, BlockStore store, Alp
           var fetcher =
               context.spawn(
                   BlockFetcher.create(environment, head, ledger, self.narrow()), "fetcher");
+          fetcher.tell(new BlockFetcher.EndAtSplit(false));
           return Behaviors.receiveMessage(
               message -> {
                 switch (message) {
