@@ -1,7 +1,6 @@
 package org.alphadelta.crypto;
 
 import java.nio.file.Path;
-import java.security.Provider;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -51,14 +50,6 @@ public final class Ed25519 {
    */
   public static boolean loadNative(Path folder) {
     return NativeEd25519.load(folder);
-  }
-
-  /**
-   * Returns the provider of the native library, once {@link #loadNative} has succeeded. It is for
-   * TLS only, because it rejects some signatures that {@link #verifier} accepts.
-   */
-  public static Provider nativeProvider() {
-    return NativeEd25519.provider();
   }
 
   /**

@@ -4,7 +4,6 @@ import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.Provider;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.util.Arrays;
@@ -91,10 +90,6 @@ final class NativeEd25519 {
       SIGNING.remove();
       return Optional.empty();
     }
-  }
-
-  static Provider provider() {
-    return AmazonCorrettoCryptoProvider.INSTANCE;
   }
 
   private static boolean handles(byte[] message) {

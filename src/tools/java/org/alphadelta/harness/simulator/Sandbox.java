@@ -80,9 +80,7 @@ public final class Sandbox extends URLClassLoader {
     }
     // Loading starts real threads, so it happens outside. The copy then notes the result in a run
     // of its own.
-    if (new LoadNatives().apply("")) {
-      NativeTlsSignatures.install();
-    }
+    new LoadNatives().apply("");
     Sandbox sandbox = new Sandbox(jars.stream().map(Sandbox::url).toArray(URL[]::new));
     sandbox.run(0, LoadNatives.class, "");
     return sandbox;
