@@ -62,6 +62,8 @@ class WallClockTest {
               "org.alphadelta.store.chain.MempoolFile",
               "how long transactions waited while the node was down"),
           Map.entry("org.alphadelta.actor.node.StateMigrator", "the age of the activation block"),
+          Map.entry(
+              "org.alphadelta.actor.node.PairLauncher", "the same without inherited accounts"),
           Map.entry("org.alphadelta.app.StartCommand", "the same in a handover"),
           Map.entry("org.alphadelta.actor.node.NodeFacts", "when a condition began, for people"),
           Map.entry("org.alphadelta.cli.node.StatusCommand", "the same for a stopped node"),

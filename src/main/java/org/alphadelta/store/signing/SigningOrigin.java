@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
@@ -176,7 +177,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     static Recovered parse(String line) {
       List<String> words = Splitter.on(' ').splitToList(line);
       return new Recovered(
-          ChainId.CODEC.decode(Bytes.ofHex(words.get(1))).orThrow(), Long.parseLong(words.get(2)));
+          ChainId.CODEC.decode(Bytes.ofHex(words.get(1))).orThrow(), Digits.toLong(words.get(2)));
     }
 
     /**
