@@ -330,7 +330,10 @@ final class Crew {
   }
 
   private boolean works(String node, ChainName chain, long height) {
-    services.signer(node).filter(any -> needsApproval(node)).ifPresent(SignerHost::approveAll);
+    // A chain that has no block yet may be waiting for any member's signer.
+    for (String one : chains.height(chain) == 0 ? stage.signing(chain.pair()) : List.of(node)) {
+      services.signer(one).filter(any -> needsApproval(one)).ifPresent(SignerHost::approveAll);
+    }
     return (!isMember(node) || chains.signed(chain, node) >= height)
         && run.loop()
             .ask(

@@ -250,6 +250,16 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
                         "adn.signer.host=127.0.0.1",
                         "--set",
                         host.port(node))));
+    // The other validators may all be private, and a node without a genesis accepts no dial.
+    if (!run.scenario().deployment().sentries().containsKey(node.name())) {
+      run.scenario().deployment().allSentries().stream()
+          .filter(sentry -> !sentry.equals(node.name()))
+          .forEach(
+              sentry ->
+                  options.addAll(
+                      List.of(
+                          "--peer", "127.0.0.1:" + run.homes().node(sentry).member().p2pPort())));
+    }
     run.homes().init(node.name(), crew.stage().network(crew.stage().place(node.name())), options);
   }
 
@@ -368,7 +378,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     }
     if (signer().isPresent()) {
       if (wasAlone) { // no node can run the new chains, so the signer must have seen their
-                      // certificate
+        // certificate
         var shown = new CertificateStore(new FileDisk(), signer().get().origin().home());
         crew.await(
             "the refusal of the signer of " + node.name(),
