@@ -38,9 +38,19 @@ import org.alphadelta.store.signing.FollowedCommittee;
  * sync.
  */
 public final class ChainGuard {
+
+  /**
+   * What the signer knows about keys beyond this chain.
+   *
+   * @param isOwn says whether a key is one of the validator's
+   * @param hasLeftLater says whether a key has left the committee of a later generation
+   */
+  public record Keys(Predicate<PublicKey> isOwn, Predicate<PublicKey> hasLeftLater) {}
+
   private final FileSignState state;
   private final FollowedCommittee followed;
   private final Predicate<PublicKey> isOwn;
+  private final Predicate<PublicKey> hasLeftLater;
   private final SignatureVerifier verifier;
   private final Consumer<Rejection> onRollback;
   private SignRecord record;
@@ -50,21 +60,21 @@ public final class ChainGuard {
   /**
    * Takes over a signing state, which must exist.
    *
-   * @param isOwn says whether a key is one of the validator's
    * @param onRollback receives the refusal of a request that proves the state to be behind, before
    *     that is returned. It must durably end all signing.
    */
   public ChainGuard(
       FileSignState state,
       FollowedCommittee followed,
-      Predicate<PublicKey> isOwn,
+      Keys keys,
       SignatureVerifier verifier,
       Consumer<Rejection> onRollback)
       throws IOException {
     this.state = state;
     this.onRollback = onRollback;
     this.followed = followed;
-    this.isOwn = isOwn;
+    this.isOwn = keys.isOwn();
+    this.hasLeftLater = keys.hasLeftLater();
     this.record = state.load().orElseThrow();
     this.lastChange = followed.read();
     this.verifier =
@@ -201,6 +211,7 @@ public final class ChainGuard {
   /** A key that has left may be in anybody's hands, so its signatures prove nothing. */
   private boolean isByMember(OwnMessage seen) {
     return current().committee().contains(seen.author())
+        && !hasLeftLater.test(seen.author())
         && verifier.verify(seen.author(), seen.signingBytes(record.chain()), seen.signature());
   }
 
@@ -235,6 +246,11 @@ public final class ChainGuard {
   /** Returns the block at which an upgrade has split the chain, if the signer has followed it. */
   synchronized Optional<Header> split() {
     return lastChange.map(CommitteeChange::header).filter(header -> header.upgrade().isPresent());
+  }
+
+  /** Returns whether the signer has followed a validator change after which a key is no member. */
+  synchronized boolean hasOutlived(PublicKey key) {
+    return lastChange.filter(last -> !last.next().contains(key)).isPresent();
   }
 
   /** Returns the number of committee changes that the signer has followed. */

@@ -96,8 +96,24 @@ public final class ServedChains implements AutoCloseable {
       FileSignState state =
           new FileSignState(home.disk(), home.layout(), chain, origin.validator());
       FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);
-      guards.put(chain, new ChainGuard(state, followed, isOwn, Ed25519.verifier(), this::suspend));
+      guards.put(
+          chain,
+          new ChainGuard(
+              state,
+              followed,
+              new ChainGuard.Keys(isOwn, key -> hasLeftAfter(chain, key)),
+              Ed25519.verifier(),
+              this::suspend));
     }
+  }
+
+  /**
+   * The committee of old chains keeps a key for ever. Guards lock only later ones, so this cannot
+   * deadlock.
+   */
+  private boolean hasLeftAfter(ChainId chain, PublicKey key) {
+    return guards.entrySet().stream()
+        .anyMatch(one -> one.getKey().isLaterThan(chain) && one.getValue().hasOutlived(key));
   }
 
   /** One chain's proof counts for all, because their states and the approvals share a disk. */

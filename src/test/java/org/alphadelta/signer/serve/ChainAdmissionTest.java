@@ -31,6 +31,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
@@ -289,6 +290,37 @@ class ChainAdmissionTest {
             state ->
                 assertThat(state.record().watermark().step()).isEqualTo(SigningStep.PRECOMMIT));
     assertThat(signer.prevote(SOURCE.delta(), Optional.empty())).isEqualTo(DONE);
+  }
+
+  @Test
+  void aKeyThatHasLeftTheNewChainsProvesNoRollbackOnTheOldOnes() throws IOException {
+    signer.vote(TARGET);
+    assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
+    ChainId target = TARGET.id().chain(ChainKind.ALPHA);
+    Committee next = Actors.committee(List.of(6, 2, 3, 4), List.of());
+    Header header = Records.with(block(10, next).header(), "chain", target);
+    CommitCertificate commit =
+        TestChains.commit(
+            target, 10, 0, header.hash(), List.of(Actors.v(2), Actors.v(3), Actors.v(4)));
+    assertThat(
+            signer.service.recall(
+                new SignerMessage.Recall(
+                    TARGET.alpha().header(),
+                    TARGET.committee(),
+                    List.of(new CommitteeChange(header, commit, next)),
+                    Optional.empty())))
+        .isInstanceOf(SignerMessage.State.class);
+
+    Vote vote = new Vote(VoteType.PRECOMMIT, 99, 0, Optional.empty(), FIRST);
+    Bytes stolen = vote.signingBytes(SOURCE.id().chain(ChainKind.DELTA));
+    OwnMessage seen = new OwnMessage.OfVote(new SignedVote(vote, Actors.pair(FIRST).sign(stolen)));
+
+    assertThat(
+            signer.service.recall(
+                new SignerMessage.Recall(
+                    SOURCE.delta().header(), SOURCE.committee(), List.of(), Optional.of(seen))))
+        .isInstanceOf(SignerMessage.State.class);
+    assertThat(signer.home.origin().isKnown()).isTrue();
   }
 
   private static void assertUpgraded(SignerStage stage) throws IOException {

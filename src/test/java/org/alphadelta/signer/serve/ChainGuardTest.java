@@ -81,7 +81,7 @@ class ChainGuardTest {
         new ChainGuard(
             state,
             new FollowedCommittee(new FileDisk(), home, genesis.chain()),
-            committee(1, 5)::contains,
+            new ChainGuard.Keys(committee(1, 5)::contains, key -> false),
             EngineStage.VERIFIER,
             rollbacks::add);
     assertThat(show()).isEqualTo(DONE);

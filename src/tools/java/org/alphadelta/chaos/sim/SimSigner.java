@@ -70,7 +70,7 @@ final class SimSigner {
           new ChainGuard(
               state,
               new FollowedCommittee(home.disk(), SimulatedHome.LAYOUT, chain),
-              node::holds,
+              new ChainGuard.Keys(node::holds, key -> false),
               world.cache,
               this::suspend);
       guards.put(name, guard);
