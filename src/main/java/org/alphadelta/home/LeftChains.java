@@ -56,6 +56,31 @@ public record LeftChains(Disk disk, HomeLayout home) {
     return Standing.of(pair.id(), new ChainPointer(disk, home).read());
   }
 
+  /** Returns the block stores of the chains that the node has left, whether or not they exist. */
+  List<Path> leftStores() {
+    return all().stream()
+        .filter(pair -> standing(pair) == Standing.LEFT)
+        .flatMap(
+            pair -> Stream.of(ChainKind.values()).map(kind -> pair.place().blocks(pair.id(), kind)))
+        .toList();
+  }
+
+  /** Names the way out, if dropping chains would remove the damaged file. */
+  StoreDamage withAdvice(StoreDamage damage) {
+    try {
+      if (leftStores().stream().anyMatch(damage.file()::startsWith)) {
+        return new StoreDamage(
+            damage.file(),
+            damage.offset(),
+            damage.what()
+                + ". The node has left these chains, so 'adn block drop' can delete them");
+      }
+    } catch (StoreDamage unreadablePointer) {
+      // Nothing says which chains are left.
+    }
+    return damage;
+  }
+
   /** Returns whether the pair is dropped, and none of its blocks are left. */
   public boolean isGone(Stored pair) {
     return directory(pair).isDropped() && stores(pair).noneMatch(FileTree::holdsFile);

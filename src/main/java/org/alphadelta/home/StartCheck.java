@@ -69,7 +69,7 @@ public final class StartCheck {
     List<Path> databases = new ArrayList<>(blockStores(disk, home));
     databases.add(home.journal());
     databases.forEach(OtherPrograms::requireClosed);
-    FileCheck files = checked(home, journal, shared);
+    FileCheck files = checked(disk, home, journal, shared);
     List<String> lines = new ArrayList<>(files.genesis().restore(disk));
     new LeftChains(disk, home).finish();
     Quarantine quarantine = new Quarantine(disk, home);
@@ -100,13 +100,13 @@ public final class StartCheck {
   }
 
   private static FileCheck checked(
-      HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
+      Disk disk, HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
     try {
       FileCheck files =
           new FileCheck(
               home,
               damage -> {
-                throw damage;
+                throw new LeftChains(disk, home).withAdvice(damage);
               });
       files.chains(LevelFiles::checkBeforeOpening, shared);
       journal.accept(files);
@@ -117,12 +117,16 @@ public final class StartCheck {
   }
 
   /**
-   * Verifies the data in every chain's LevelDB tables, which {@link #run} skips because it can be
-   * large. Call this on a background thread while the node runs.
+   * Verifies the data in the LevelDB tables, which {@link #run} skips because it can be large.
+   * Chains that the node has left are verified only when they are read. Call this on a background
+   * thread while the node runs.
    *
    * @throws StoreDamage for the first damage found
    */
   public static void runInBackground(Disk disk, HomeLayout home) {
-    blockStores(disk, home).forEach(store -> LevelFiles.checkTables(store).requireUndamaged());
+    List<Path> left = new LeftChains(disk, home).leftStores();
+    blockStores(disk, home).stream()
+        .filter(store -> !left.contains(store))
+        .forEach(store -> LevelFiles.checkTables(store).requireUndamaged());
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
 import java.io.IOException;
@@ -101,6 +102,29 @@ class LeftChainsTest {
     assertThat(new ChainDirectory(DISK, home, SOURCE.id()).genesis()).hasValue(SOURCE);
     assertThat(new ChangeFiles(DISK, home).encoded(SOURCE.id().chain(ChainKind.ALPHA), 0))
         .isPresent();
+  }
+
+  @Test
+  void damagedOldChainsCanBeDroppedAsTheStartAdvises() throws IOException {
+    startDelta();
+    new JournalRepair(DISK, home).accept();
+    for (String damaged : List.of("CURRENT", "MANIFEST", ".log")) {
+      HomeLayout copy = copy("damaged" + damaged);
+      Path blocks = copy.blocks(SOURCE.id(), ChainKind.ALPHA);
+      for (String name : DISK.list(blocks)) {
+        if (name.contains(damaged)) {
+          byte[] content = Files.readAllBytes(blocks.resolve(name));
+          content[content.length / 2] ^= 1;
+          Files.write(blocks.resolve(name), content);
+        }
+      }
+      assertThatThrownBy(() -> StartCheck.run(DISK, copy)).hasMessageContaining("adn block drop");
+      StartCheck.runInBackground(DISK, copy);
+
+      new LeftChains(DISK, copy).drop(new Stored(SOURCE.id(), copy));
+
+      assertThat(StartCheck.run(DISK, copy)).isEmpty();
+    }
   }
 
   @Test
