@@ -35,13 +35,21 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
     }
   }
 
-  /** A validator that follows an upgrade late has lawfully signed above the split until now. */
+  /**
+   * A report limits only later signatures. A restored node that lacks the old blocks may set its
+   * limit below the split, up to which it had lawfully signed. A validator that follows an upgrade
+   * late has lawfully signed above the split until now.
+   */
   private static long lastHeight(Event.ChainLeft left, PublicKey key, RunFacts run) {
     ObservedChain chain = run.chain(left.chain());
+    boolean hasForgotten =
+        chain.lastBeforeSplit().contains(key)
+            && chain.votes().newest(key).height() > left.lastHeight();
+    long last =
+        hasForgotten ? Math.max(left.lastHeight(), chain.split().orElse(0)) : left.lastHeight();
     boolean hadStayed =
-        chain.split().equals(OptionalLong.of(left.lastHeight()))
-            && chain.committee(left.lastHeight() + 1).contains(key);
-    return hadStayed ? chain.height() + UNSEEN_HEIGHTS : left.lastHeight();
+        chain.split().equals(OptionalLong.of(last)) && chain.committee(last + 1).contains(key);
+    return hadStayed ? chain.height() + UNSEEN_HEIGHTS : last;
   }
 
   @Override
