@@ -22,7 +22,9 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -121,6 +123,19 @@ class LeftChainsIT {
       String blocks = "/devnet/alpha/block/%d?generation=0";
       assertThat(follower.ask(blocks.formatted(upgrade.activation()))).isPresent();
       assertThat(follower.ask(blocks.formatted(upgrade.activation() + 1))).isEmpty();
+
+      Path certificates = new HomeLayout(follower.home()).certificates();
+      Path file = certificates.resolve(new FileDisk().list(certificates).getFirst());
+      OperatorCommands.run(
+          Terminal.words("upgrade follow --certificate %s --yes --home %s", file, stayer.home()));
+      await("the late follower", stayer::hasUpgraded);
+      network.kill(stayer);
+      network.start(stayer, Map.of("ADN_GENESIS_FOLLOW", "chain"));
+      await("its restart", () -> stayer.hasUpgraded() && stayer.newestHeight() > 0);
+      assertThat(stayer.status().orElseThrow().conditions()).isEmpty();
+      network.stop(List.of(stayer));
+      OperatorCommands.run(Terminal.words("journal verify --home %s", stayer.home()));
+      OperatorCommands.run(Terminal.words("block drop --yes --home %s", stayer.home()));
     }
   }
 
