@@ -212,7 +212,7 @@ final class ProofDefences {
               "actor.chain.PinnedLedgerTest#aFaultOfALeftChainDoesNotStopTheNode",
               edit(
                   "actor.chain.ChainPair",
-                  "fault(contradicted.reason(), isLeft())",
+                  "fault(contradicted.reason(), !stopsAt(contradicted))",
                   "fault(contradicted.reason(), false)")),
           row(
               "RETIRED_EVIDENCE_SHARE",

@@ -1,6 +1,7 @@
 package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,6 +91,7 @@ final class NodeProcess {
   private final CliContext context;
   private final NodeConfig config;
   private final Pins pins;
+  private final boolean isArchive;
   private final KeyPair nodeKey;
   private final StartSettings settings;
   private final Optional<ValidatorKeys> validator;
@@ -132,7 +134,12 @@ final class NodeProcess {
    * operator trusts to vouch for the genesis ({@code pins}). All nodes of a process share {@code
    * metrics}.
    */
-  record Definition(CliContext context, NodeConfig config, Pins pins, NodeMetrics metrics) {
+  record Definition(
+      CliContext context, NodeConfig config, Pins pins, NodeMetrics metrics, boolean isArchive) {
+    Definition(CliContext context, NodeConfig config, Pins pins, NodeMetrics metrics) {
+      this(context, config, pins, metrics, false);
+    }
+
     Definition(CliContext context, NodeConfig config, Pins pins) {
       this(context, config, pins, new NodeMetrics());
     }
@@ -161,6 +168,7 @@ final class NodeProcess {
     this.clock = wiring.clock();
     this.config = definition.config();
     this.pins = definition.pins();
+    this.isArchive = definition.isArchive();
     this.network = pins.network();
     this.nodeKey = keys.node();
     this.settings = new StartSettings(context, config, nodeKey);
@@ -357,6 +365,13 @@ final class NodeProcess {
     }
     ArchivedChains archive = new ArchivedChains(disk, home, indexesAccounts());
     system.classicSystem().registerOnTermination((Runnable) archive::close);
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            ArchivedChains.RELEASE_EVERY,
+            ArchivedChains.RELEASE_EVERY,
+            archive::releaseUnused,
+            system.dispatchers().lookup(DispatcherSelector.blocking()));
     LiveNode node =
         new LiveNode(
             system,
@@ -431,7 +446,8 @@ final class NodeProcess {
             config.follow() == NodeConfig.Follow.SUCCESSION,
             self,
             context::runs,
-            storage.others().heights()::holderRuns),
+            storage.others().heights()::holderRuns,
+            isArchive),
         peers,
         new ChainSettings(
             settings.timeouts(),

@@ -38,6 +38,7 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -297,7 +298,7 @@ final class StartCommand extends AdnCommand {
               .filter(first -> served.filter(pair -> pair.isLaterThan(first)).isPresent());
       Pins pins = earlier.map(first -> takeover.pins(pinned, first)).orElse(proven);
       return new NodeProcess(
-              new NodeProcess.Definition(context, config, pins),
+              new NodeProcess.Definition(context, config, pins, new NodeMetrics(), true),
               new NodeProcess.Keys(KeyPair.generate(context.shell().random()), Optional.empty()),
               NodeStorage.local(disk, layout),
               wiring,

@@ -16,12 +16,14 @@ import org.alphadelta.core.chain.NetworkId;
  * @param runs tests whether this build can run a network
  * @param holderRuns tests whether the machine that holds this cluster's seat runs a pair. A standby
  *     learns from that where its operator has taken the validator.
+ * @param isArchive whether this process only serves chains that its home has left
  */
 public record FollowRule(
     boolean follows,
     Optional<ValidatorId> validator,
     Predicate<NetworkId> runs,
-    Predicate<GenesisPairId> holderRuns) {
+    Predicate<GenesisPairId> holderRuns,
+    boolean isArchive) {
 
   /** Returns whether the committee has this node's validator, with whichever key. */
   public boolean isIn(Committee committee) {

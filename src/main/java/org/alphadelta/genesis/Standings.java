@@ -36,11 +36,21 @@ public record Standings(
    */
   public boolean endsAtSplit(GenesisPairId pair, ChainHead alpha) {
     return of(pair) == Standing.LEFT
+        || rule.isArchive()
         || pins.retires(pair)
         || keys.filter(own -> alpha.leftInUpgrade(own::holds)).isPresent()
         || (alpha.split().isPresent()
             && alpha.state().governance().approved().stream()
                 .anyMatch(upgrade -> follows(upgrade.terms()) && !stays(pair, alpha.committee())));
+  }
+
+  /**
+   * Returns whether a certified invalid block after this head stops the node. Otherwise only that
+   * chain stalls. Above a split, a single stayer may be the whole committee, and must not stop the
+   * sentries on which a handover depends.
+   */
+  public boolean stopsAtInvalidBlock(GenesisPairId pair, ChainHead head) {
+    return of(pair) != Standing.LEFT && (head.split().isEmpty() || stays(pair, head.committee()));
   }
 
   /**

@@ -64,7 +64,7 @@ public enum LogCode {
   CHAIN_SIGNING_REFUSED(WARN, FEW, "The signer has refused a message that could conflict."),
   CHAIN_MESSAGE_WITHHELD(
       WARN, FEW, "The remote signer has sent a message that peers would refuse."),
-  CHAIN_OLD_FAULT(WARN, ONCE, "A chain that this node has left has a fault, which is ignored."),
+  CHAIN_OLD_FAULT(WARN, ONCE, "A chain that an upgrade has replaced has a fault. Only it stalls."),
   EVIDENCE_FOUND(WARN, MANY, "A validator has misbehaved. See `adn journal events`."),
 
   // Peers

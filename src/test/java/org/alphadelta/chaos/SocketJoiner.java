@@ -63,7 +63,7 @@ public final class SocketJoiner implements AutoCloseable {
         GenesisFetcher.create(
             new GenesisFetcher.Joiner(
                 environment,
-                new FollowRule(true, Optional.empty(), network -> true, other -> false),
+                new FollowRule(true, Optional.empty(), network -> true, other -> false, false),
                 snapshots,
                 1),
             ActorSystemRun.JOURNALING,

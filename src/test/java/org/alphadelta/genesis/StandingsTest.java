@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
@@ -12,6 +13,8 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,7 +60,8 @@ class StandingsTest {
             follows,
             key == 0 ? Optional.empty() : Optional.of(new ValidatorId(Actors.v(key))),
             network -> runsMainnet || network != NetworkId.MAINNET,
-            other -> false);
+            other -> false,
+            false);
     assertThat(
             standings(rule, key, Optional.empty())
                 .joined(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
@@ -69,7 +73,8 @@ class StandingsTest {
   void aStandbyFollowsOnceItsValidatorHas() {
     GenesisPairId target = FIRST.target().id();
     FollowRule stays = following(4);
-    FollowRule moved = new FollowRule(false, stays.validator(), stays.runs(), target::equals);
+    FollowRule moved =
+        new FollowRule(false, stays.validator(), stays.runs(), target::equals, false);
 
     assertThat(standings(stays, 0, Optional.empty()).joined(LINE, any -> false))
         .isEqualTo(LINE.first(0));
@@ -80,7 +85,11 @@ class StandingsTest {
 
   private static FollowRule following(int validator) {
     return new FollowRule(
-        true, Optional.of(new ValidatorId(Actors.v(validator))), any -> true, other -> false);
+        true,
+        Optional.of(new ValidatorId(Actors.v(validator))),
+        any -> true,
+        other -> false,
+        false);
   }
 
   private static Standings standings(FollowRule rule, int key, Optional<GenesisPairId> current) {
@@ -98,6 +107,27 @@ class StandingsTest {
     assertThat(Stream.of(SOURCE, FIRST.target(), SECOND.target()).map(pair -> moved.of(pair.id())))
         .containsExactly(Standing.LEFT, Standing.CURRENT, Standing.AWAITED);
     assertThat(Standing.of(SOURCE.id(), Optional.empty())).isEqualTo(Standing.AWAITED);
+  }
+
+  @Test
+  void anInvalidBlockAboveASplitStopsOnlyAStayerAndReachesNoArchive() {
+    GenesisPair source = Pairs.testnet(4);
+    Optional<GenesisPairId> current = Optional.of(source.id());
+    TestChains chains = Pairs.chains(source);
+    FollowRule testnetOnly =
+        new FollowRule(false, Optional.empty(), any -> false, any -> false, false);
+    Standings sentry = standings(testnetOnly, 0, current);
+    assertThat(sentry.stopsAtInvalidBlock(source.id(), chains.alpha)).isTrue();
+
+    ProposalTerms terms = Pairs.terms(source, Pairs.successor(source, 3, 1000), 30);
+    chains.upgrade(Records.with(terms, "readinessRequired", false), List.of(1, 2, 3));
+
+    assertThat(sentry.stopsAtInvalidBlock(source.id(), chains.alpha)).isFalse();
+    assertThat(standings(following(4), 4, current).stopsAtInvalidBlock(source.id(), chains.alpha))
+        .isTrue();
+    FollowRule archive = new FollowRule(false, Optional.empty(), any -> false, any -> false, true);
+    assertThat(sentry.endsAtSplit(source.id(), chains.alpha)).isFalse();
+    assertThat(standings(archive, 0, current).endsAtSplit(source.id(), chains.alpha)).isTrue();
   }
 
   @Test

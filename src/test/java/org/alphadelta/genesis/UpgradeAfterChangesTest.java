@@ -179,7 +179,8 @@ class UpgradeAfterChangesTest {
   void aVoterThatHasRotatedCarriesOutTheUpgradeItself() {
     Succession line = new Succession(Pairs.pins(SOURCE), List.of(CERTIFICATE));
     FollowRule rule =
-        new FollowRule(true, Optional.of(new ValidatorId(v(2))), any -> true, other -> false);
+        new FollowRule(
+            true, Optional.of(new ValidatorId(v(2))), any -> true, other -> false, false);
     Standings rotated =
         new Standings(
             rule, Optional.of(ValidatorKeys.of(Actors.pair(6))), line.pinned(), Optional.empty());

@@ -90,7 +90,8 @@ final class NodeRun {
             settings.follows(),
             settings.validator().map(ValidatorId::new),
             settings.pins().network()::equals,
-            other -> false);
+            other -> false,
+            false);
     configured =
         (int)
             remotes.stream()

@@ -134,8 +134,12 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** {@link BlockFetcher} has proof that the stored blocks do not lead to the pinned block. */
   record PinContradicted(Rejection why) implements Command {}
 
-  /** The committee has certified a block that this node finds invalid. The node must stop. */
-  record Contradicted(ChainKind kind, String reason) implements Notification {}
+  /**
+   * The committee has certified a block that this node finds invalid, or that contradicts the pin
+   * file. The chain cannot go on.
+   */
+  record Contradicted(ChainKind kind, String reason, boolean isAgainstPin)
+      implements Notification {}
 
   /** A reader on any thread has found damage in the block store. The node must stop. */
   record Damaged(String reason) implements Notification {}
@@ -371,7 +375,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
             contradicted(
                 why.sentence()
                     + " Either the pin file is wrong, or old keys have signed this node's blocks;"
-                    + " see \"Pin a recent block\" in docs/background/joining.md"));
+                    + " see \"Pin a recent block\" in docs/background/joining.md",
+                true));
     return rejection.isPresent();
   }
 
@@ -409,7 +414,14 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   private void contradicted(String reason) {
+    contradicted(reason, false);
+  }
+
+  private void contradicted(String reason, boolean isAgainstPin) {
     pair.tell(
-        new Contradicted(kind(), head.chain() + " at height " + head.nextHeight() + ": " + reason));
+        new Contradicted(
+            kind(),
+            head.chain() + " at height " + head.nextHeight() + ": " + reason,
+            isAgainstPin));
   }
 }

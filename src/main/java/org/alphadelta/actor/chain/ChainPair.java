@@ -426,16 +426,25 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case ChainLedger.SyncHeld held -> monitor.syncHeld(held);
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
-      case ChainLedger.Contradicted contradicted -> fault(contradicted.reason(), isLeft());
+      case ChainLedger.Contradicted contradicted ->
+          fault(contradicted.reason(), !stopsAt(contradicted));
       case ChainLedger.Damaged(String reason) -> fault(reason, isLeft() && !isLeaving());
     }
+  }
+
+  private boolean stopsAt(ChainLedger.Contradicted fault) {
+    return views
+        .get(fault.kind())
+        .filter(view -> !fault.isAgainstPin())
+        .map(view -> standings.stopsAtInvalidBlock(pair.id(), view.head()))
+        .orElse(!isLeft());
   }
 
   /** The keys of chains that the node has left may have leaked, so their faults only stall them. */
   private void fault(String reason, boolean isHarmless) {
     if (isHarmless) {
       LogCode.CHAIN_OLD_FAULT.log(
-          "ignoring a fault of {}, which this node has left: {}", pair.id(), reason);
+          "ignoring a fault of {}, which an upgrade has replaced: {}", pair.id(), reason);
     } else {
       links.node().tell(new Unsafe(pair.id(), reason));
     }
@@ -543,7 +552,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void closeIfOver() {
     boolean hasLeft = departure.closes(lifecycle().over());
-    if (hasLeft || (!isClosed && !isLeaving() && hasEnded(ChainKind.DELTA))) {
+    // An archive has no other chains, and goes on dialling the peers of these.
+    boolean hasFollowed =
+        !standings.rule().isArchive() && !isLeaving() && hasEnded(ChainKind.DELTA);
+    if (hasLeft || (!isClosed && hasFollowed)) {
       close();
     }
   }

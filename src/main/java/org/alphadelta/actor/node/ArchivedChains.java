@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,9 @@ import org.alphadelta.store.leveldb.LevelCopy;
  * method may block.
  */
 public final class ArchivedChains implements AutoCloseable {
+  /** How often to call {@link #releaseUnused}. */
+  public static final Duration RELEASE_EVERY = Duration.ofSeconds(10);
+
   private final Disk disk;
   private final HomeLayout archive;
   private final Supplier<List<GenesisPair>> pairs;
@@ -100,6 +104,13 @@ public final class ArchivedChains implements AutoCloseable {
       throw new UncheckedIOException("Cannot copy the archived blocks to " + copy, e);
     }
     return copy;
+  }
+
+  /** Frees the files and memory of each store that has not been read since the last call. */
+  public synchronized void releaseUnused() {
+    if (!isClosed) {
+      stores.forEach(LevelBlockStore::releaseIfUnused);
+    }
   }
 
   @Override

@@ -120,7 +120,7 @@ class PinnedLedgerTest {
   void aFaultOfALeftChainDoesNotStopTheNode() {
     GenesisPair later = Pairs.first(NetworkId.MAINNET, PAIR.committee());
 
-    LoggingTestKit.warn("which this node has left")
+    LoggingTestKit.warn("which an upgrade has replaced")
         .expect(
             kit.system(),
             () -> {

@@ -80,7 +80,7 @@ class GenesisFetcherTest extends RestartedActorTest {
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
                     environment,
-                    new FollowRule(true, Optional.empty(), network -> true, other -> false),
+                    new FollowRule(true, Optional.empty(), network -> true, other -> false, false),
                     false,
                     0),
                 ActorSystemRun.JOURNALING,

@@ -28,7 +28,11 @@ class SnapshotSearchTest {
     return new GenesisFetcher.Joiner(
         Pairs.observer(home, pair),
         new FollowRule(
-            true, Optional.of(new ValidatorId(Actors.v(1))), network -> true, other -> false),
+            true,
+            Optional.of(new ValidatorId(Actors.v(1))),
+            network -> true,
+            other -> false,
+            false),
         true,
         dials ? 1 : 0);
   }

@@ -71,7 +71,8 @@ class SuccessionJoinTest extends RestartedActorTest {
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
                     environment,
-                    new FollowRule(follows, Optional.empty(), network -> true, other -> false),
+                    new FollowRule(
+                        follows, Optional.empty(), network -> true, other -> false, false),
                     false,
                     0),
                 ActorSystemRun.JOURNALING,

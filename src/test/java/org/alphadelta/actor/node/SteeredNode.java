@@ -146,7 +146,11 @@ final class SteeredNode implements AutoCloseable {
                 Optional.of(SELF),
                 Pairs.pins(first))),
         new FollowRule(
-            true, Optional.of(new ValidatorId(SELF.publicKey())), network -> true, other -> false),
+            true,
+            Optional.of(new ValidatorId(SELF.publicKey())),
+            network -> true,
+            other -> false,
+            false),
         NoPeers.settings(nodeKey),
         Pairs.settings(nodeKey.publicKey()),
         ActorSystemRun.JOURNALING,

@@ -324,6 +324,10 @@ final class Life {
                             .filter(line -> !line.startsWith("unchecked"))
                             .findFirst()
                             .orElse(""))
+            .or(
+                () ->
+                    Optional.of("its archive has made a safety stop")
+                        .filter(any -> crew.services().hasArchiveFailed(machine.name())))
             .ifPresentOrElse(
                 complaint -> verified(machine, false, complaint),
                 () -> verified(machine, true, "the journal is verified"));

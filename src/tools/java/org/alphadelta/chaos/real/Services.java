@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.real;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.store.chain.ChainPointer;
@@ -28,6 +31,7 @@ final class Services implements AutoCloseable {
   private final Map<String, SignerHost> signers = new HashMap<>();
   private final Map<String, Cluster> clusters = new HashMap<>();
   private final Map<String, LiveMember> archives = new LinkedHashMap<>();
+  private final ListMultimap<String, Process> archiveProcesses = ArrayListMultimap.create();
   private Optional<Thread> lastWork = Optional.empty();
 
   Services(RunContext run) {
@@ -100,16 +104,24 @@ final class Services implements AutoCloseable {
             .filter(other -> !run.scenario().deployment().sentries().containsKey(other.name()))
             .map(other -> "127.0.0.1:" + other.member().p2pPort())
             .collect(Collectors.joining(","));
-    run.terminal()
-        .with("ADN_P2P_PORT", archive.p2pPort())
-        .with("ADN_REST_PORT", archive.restPort())
-        .with("ADN_P2P_PEERS", peers)
-        .start(
-            run.processes(),
-            archive.name(),
-            run.log(archive.name()),
-            "start --archive --home %s",
-            home);
+    Process process =
+        run.terminal()
+            .with("ADN_P2P_PORT", archive.p2pPort())
+            .with("ADN_REST_PORT", archive.restPort())
+            .with("ADN_P2P_PEERS", peers)
+            .start(
+                run.processes(),
+                archive.name(),
+                run.log(archive.name()),
+                "start --archive --home %s",
+                home);
+    archiveProcesses.put(node.name(), process);
+  }
+
+  /** Returns whether any archive process of a machine has ever made a safety stop. */
+  synchronized boolean hasArchiveFailed(String machine) {
+    return archiveProcesses.get(machine).stream()
+        .anyMatch(process -> !process.isAlive() && process.exitValue() == ExitCode.SAFETY_STOP);
   }
 
   private static boolean isDropped(HomeLayout archive) {
