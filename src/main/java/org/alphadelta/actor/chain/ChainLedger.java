@@ -176,6 +176,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private ChainHead head;
   private long signedHeight;
 
+  /**
+   * A certified block that has failed. If the node goes on, the fetcher offers it again and again.
+   */
+  private Optional<Hash> invalid = Optional.empty();
+
   static Behavior<Command> create(
       ChainEnvironment environment, StoredChain chain, ActorRef<Notification> pair) {
     return Behaviors.setup(
@@ -327,7 +332,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   private void take(CertifiedBlock block) {
-    if (block.block().height() != head.nextHeight()) {
+    if (block.block().height() != head.nextHeight()
+        || invalid.filter(hash -> hash.equals(block.certificate().value())).isPresent()) {
       return;
     }
     // Verify the signatures in parallel first, so that execution finds them in the cache.
@@ -338,8 +344,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
           throw new IllegalStateException(
               "the block's commit certificate is invalid: " + refused.rejection().sentence());
       case LedgerStep.Waits waits -> {}
-      case LedgerStep.Contradicted contradicted ->
-          contradicted(contradicted.rejection().sentence());
+      case LedgerStep.Contradicted contradicted -> {
+        invalid = Optional.of(block.certificate().value());
+        contradicted(contradicted.rejection().sentence());
+      }
     }
   }
 
