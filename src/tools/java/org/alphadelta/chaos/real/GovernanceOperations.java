@@ -219,6 +219,11 @@ final class GovernanceOperations {
     voters.removeAll(upgrade.arguments().list("absent"));
     Collections.shuffle(voters, new Random(run.scenario().seed()));
     for (String node : voters) {
+      if (!yes.contains(node) && !run.homes().roster().isHonest(node)) {
+        // Peers may disconnect a liar before its vote reaches them. It stays behind all the same.
+        crew.insist("the No of " + node, () -> crew.type(node, "proposal vote %s no --yes", id));
+        continue;
+      }
       if (!yes.contains(node) && changesItsMind(node)) {
         voteNoAfterDismissedYes(node, id);
         continue;
