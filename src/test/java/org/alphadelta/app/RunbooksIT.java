@@ -26,8 +26,10 @@ class RunbooksIT {
   private static final List<String> DIAGNOSES =
       List.of("not-signing", "node-behind", "peers", "firewall", "time", "resources", "new-binary");
 
-  /** These need a stopped node or a cluster. LostDiskIT and ClusterGuideIT type them. */
-  private static final String ELSEWHERE = "adn (start|signer recover|cluster) .*";
+  /**
+   * These need a stopped node or a cluster. LostDiskIT, LeftChainsIT and ClusterGuideIT type them.
+   */
+  private static final String ELSEWHERE = "adn (start|signer recover|block drop|cluster) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;

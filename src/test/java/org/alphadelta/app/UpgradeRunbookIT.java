@@ -37,8 +37,9 @@ class UpgradeRunbookIT {
   private static final String RICH = new Address(SoleValidator.NETWORK, Actors.v(1)).toString();
   private static final String PAID = new Address(SoleValidator.NETWORK, Actors.v(2)).toString();
 
-  /** These need a glob, an IPFS node or the tools jar. */
-  private static final String ELSEWHERE = "adn (certificate|proposal publish|upgrade rehearse) .*";
+  /** These need a glob, an IPFS node, the tools jar or a stopped node. */
+  private static final String ELSEWHERE =
+      "adn (certificate|proposal publish|upgrade rehearse|block drop) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;
