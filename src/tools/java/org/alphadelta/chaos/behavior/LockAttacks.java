@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage.HeightQuery;
@@ -155,7 +156,7 @@ final class LockAttacks {
 
     LonePolka() {
       super(
-          "Lets exactly one validator see a polka for its block, and is otherwise silent.",
+          "Lets exactly one validator see a polka for its block, and is otherwise silent in consensus.",
           "That validator keeps its lock, also across a crash, and brings the polka to the others.");
     }
 
@@ -171,6 +172,7 @@ final class LockAttacks {
           && shown.first(message.chain(), prevote.get().height(), prevote.get().round())) {
         message.delay(Targets.lastMoment(message.chain()));
       } else if (Withholding.speaks(message)
+          && message.kind() != MessageKind.TRANSACTIONS
           && !(message.consensus().orElse(null) instanceof HeightQuery)) {
         message.drop();
       }

@@ -108,13 +108,16 @@ final class GovernanceOperations {
     return file;
   }
 
-  /** Returns the running governors. Liars come last, and after them the subject of a change. */
+  /**
+   * Returns the running governors. The subject of a change comes late, and liars last, because they
+   * may be silent.
+   */
   private List<String> governors(String subject) {
     return crew.stage().signing().stream()
         .filter(crew.stage().committee().governors()::contains)
         .sorted(
-            Comparator.<String, Boolean>comparing(subject::equals)
-                .thenComparing(run.scenario().byzantine()::contains))
+            Comparator.<String, Boolean>comparing(run.scenario().byzantine()::contains)
+                .thenComparing(subject::equals))
         .toList();
   }
 
