@@ -13,6 +13,7 @@ import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.peer.mesh.Peers;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
@@ -154,7 +155,19 @@ final class PairLauncher {
 
   private void start(StartGate.Start start) {
     GenesisPairId id = start.pair().id();
-    new ChainDirectory(environment.disk(), environment.home(), id).ensure(start.pair());
+    ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
+    if (directory.isDropped()) {
+      setup
+          .stop()
+          .accept(
+              new Node.Stop(
+                  ExitCode.USAGE,
+                  "This home has dropped the chains of "
+                      + id
+                      + ". Remove 'adn.genesis.follow = chain', or use the pin file of later chains."));
+      return;
+    }
+    directory.ensure(start.pair());
     ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());
     // The members after a validator change are not known before the chain is open.
     boolean mayVote =

@@ -17,11 +17,14 @@ import java.util.function.Consumer;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +74,15 @@ class StopTest {
 
     assertThat(why.exitCode()).isEqualTo(SAFETY_STOP);
     assertThat(why.reason()).startsWith("node: ").contains("no permission");
+  }
+
+  @Test
+  void droppedChainsCannotBecomeCurrentAgain() throws IOException {
+    GenesisPair pair = Pairs.testnet(1);
+    SteeredNode.prepare(directory, pair);
+    new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).markDropped();
+
+    assertThat(stopOf(new FileDisk(), kit -> {}).exitCode()).isEqualTo(ExitCode.USAGE);
   }
 
   @Tag("slow")
