@@ -42,7 +42,11 @@ final class HonestHealth extends NamedProperty {
 
   /** A report of good health, with the node's heights and the chains' heights at that time. */
   private record Report(
-      long millis, PairName place, Map<ObservedChain, Long> own, Map<ObservedChain, Long> heads) {}
+      long millis,
+      PairName place,
+      Optional<PairName> followed,
+      Map<ObservedChain, Long> own,
+      Map<ObservedChain, Long> heads) {}
 
   private final Map<String, Deque<Report>> series = new HashMap<>();
 
@@ -83,6 +87,7 @@ final class HonestHealth extends NamedProperty {
         new Report(
             run.millis(),
             run.life().place(node),
+            newest(node, run),
             Maps.toMap(run.chains(), chain -> chain.stored(node)),
             Maps.toMap(run.chains(), ObservedChain::height)));
     long millis = run.millis() - reports.getFirst().millis();
@@ -99,15 +104,21 @@ final class HonestHealth extends NamedProperty {
     }
   }
 
+  private static Optional<PairName> newest(String node, RunFacts run) {
+    return run.chains().stream()
+        .filter(chain -> chain.isFollowedBy(node))
+        .map(chain -> chain.name().pair())
+        .max(Comparator.naturalOrder());
+  }
+
   private Optional<String> whyStuck(String node, Report first, RunFacts run) {
-    Optional<PairName> newest =
-        run.chains().stream()
-            .filter(chain -> chain.isFollowedBy(node))
-            .map(chain -> chain.name().pair())
-            .max(Comparator.naturalOrder());
+    Optional<PairName> newest = newest(node, run);
     if (newest.isEmpty() || newest.get().compareTo(first.place()) < 0) {
       return Optional.of(
           "did not move to " + FindingPhrases.of(ChainName.of(first.place(), ChainKind.ALPHA)));
+    }
+    if (newest.get() != first.place() && !newest.equals(first.followed())) {
+      return Optional.empty(); // It has followed an upgrade since, and later reports judge that.
     }
     return first.own().keySet().stream()
         .filter(chain -> chain.name().pair() == newest.get() && isDue(node, chain, first, run))
