@@ -273,6 +273,15 @@ final class Crew {
     onLoop(nodes.get(machine.name()).record()::rebuilt);
   }
 
+  /**
+   * Returns whether a machine got a new home while it was stopped, and has not run since. Call it
+   * on the loop's thread.
+   */
+  boolean hasUnusedHome(NodeHome machine) {
+    return stage.stopped().contains(machine.name())
+        && nodes.get(machine.name()).record().heights().isEmpty();
+  }
+
   /** Returns the newest height at which a block or a relay has shown a validator's signature. */
   long signed(ChainName chain, String node) {
     return run.loop()

@@ -307,6 +307,9 @@ final class Life {
     for (String node :
         crew.stage().places().keySet().stream().filter(run.homes().roster()::isHonest).toList()) {
       for (NodeHome machine : crew.machines(node)) {
+        if (crew.hasUnusedHome(machine)) {
+          continue;
+        }
         HomeLayout archive = machine.layout().archive();
         Stream.concat(
                 Stream.of(machine.path()),
