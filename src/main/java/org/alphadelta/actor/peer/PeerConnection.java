@@ -190,6 +190,17 @@ public record PeerConnection(
     return wanted.pairId();
   }
 
+  /**
+   * Returns whether this connection does what one with these properties would do. A connection for
+   * chains serves both ends. One for the search of a genesis serves only its dialer, so two nodes
+   * that search need two.
+   */
+  public boolean standsIn(PublicKey node, Wanted asked, boolean isInbound) {
+    return nodeKey.equals(node)
+        && wanted.equals(asked)
+        && (pair().isPresent() || inbound == isInbound);
+  }
+
   /** Returns the peer's node key in hex, which identifies it in consensus and in logs. */
   public String name() {
     return nodeKey.hex();

@@ -20,8 +20,9 @@ import org.alphadelta.wire.Scope;
  * handshake. The caller closes the evicted connections. The rules are:
  *
  * <ul>
- *   <li>If two nodes are connected twice, both nodes choose the same connection to keep. A new
- *       connection replaces a silent one, and a direct connection replaces a tunnel.
+ *   <li>If two nodes are connected twice for the same purpose, both nodes choose the same
+ *       connection to keep. A new connection replaces a silent one, and a direct connection
+ *       replaces a tunnel.
  *   <li>Committee members, their sentries and configured peers always get a slot, and may evict
  *       untrusted peers. If they need more than three quarters of the slots, the number of slots
  *       grows.
@@ -267,8 +268,8 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   private static boolean isTwin(Slot one, Slot other) {
-    return one.connection().nodeKey().equals(other.connection().nodeKey())
-        && one.connection().wanted().equals(other.connection().wanted());
+    PeerConnection second = other.connection();
+    return one.connection().standsIn(second.nodeKey(), second.wanted(), second.inbound());
   }
 
   /**

@@ -218,8 +218,7 @@ final class DialPlan {
                 node.equals(settings.nodeKey())
                     || connected.stream()
                         .map(ConnectionSlots.Slot::connection)
-                        .filter(
-                            c -> c.nodeKey().equals(node) && c.wanted().equals(attempt.wanted()))
+                        .filter(c -> c.standsIn(node, attempt.wanted(), false))
                         .anyMatch(c -> !c.isLost() && !mayImprove(attempt.address(), c)))
         .isPresent();
   }

@@ -8,6 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -38,6 +40,8 @@ class ConnectionSlotsTest {
   private static final long LATER =
       Math.max(ConnectionSlots.STAY_MILLIS, ConnectionSlots.JOINER_STAY_MILLIS) + 1;
 
+  private static final Wanted CHAINS = new Wanted.Pair(Pairs.testnet(4).id());
+
   private int nodes = 1_000;
 
   private static PublicKey key(int number) {
@@ -56,7 +60,7 @@ class ConnectionSlotsTest {
         new PeerConnection(
             TestInbox.<Peer.Command>create().getRef(),
             node,
-            new Wanted.Unknown(NetworkId.TESTNET, 0),
+            scope == Scope.BOOTSTRAP ? new Wanted.Unknown(NetworkId.TESTNET, 0) : CHAINS,
             scope,
             inbound,
             "peer:1",
@@ -131,6 +135,24 @@ class ConnectionSlotsTest {
                       : List.of(fromGreater, toGreater, fromSmaller, toSmaller)))
           .containsExactlyInAnyOrder(toGreater, fromSmaller);
     }
+  }
+
+  @Test
+  void twoNodesThatSearchForAGenesisEachKeepTheConnectionThatTheyDialed() {
+    List<ConnectionSlots.Slot> searches =
+        Stream.of(true, false, true)
+            .map(
+                inbound ->
+                    slot(
+                        GREATER,
+                        PeerClass.UNTRUSTED,
+                        Optional.empty(),
+                        Scope.BOOTSTRAP,
+                        inbound,
+                        Optional.empty(),
+                        0))
+            .toList();
+    assertThat(arrive(searches)).isEqualTo(searches.subList(0, 2));
   }
 
   @Test

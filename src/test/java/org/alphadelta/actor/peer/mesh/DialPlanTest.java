@@ -21,6 +21,7 @@ import org.alphadelta.actor.peer.Dialing;
 import org.alphadelta.actor.peer.HeapShare;
 import org.alphadelta.actor.peer.NoPeers;
 import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.Recipient;
@@ -102,6 +103,27 @@ class DialPlanTest {
     assertThat(plan.due(List.of(), 0))
         .map(a -> a.wanted().network())
         .containsExactly(NetworkId.MAINNET);
+  }
+
+  @Test
+  void aSearchAlsoDialsAPeerThatHasDialedForItsOwnSearch() {
+    Planned planned = plan(1);
+    Dialing.Attempt attempt = planned.plan().due(List.of(), 0).getFirst();
+    planned.book().found(attempt.address(), Actors.v(9));
+    for (boolean inbound : List.of(true, false)) {
+      PeerConnection search =
+          new PeerConnection(
+              TestInbox.<Peer.Command>create().getRef(),
+              Actors.v(9),
+              attempt.wanted(),
+              Scope.BOOTSTRAP,
+              inbound,
+              "peer:1",
+              new PeerClassification(PeerClass.PINNED, List.of(), Optional.empty()));
+      assertThat(
+              planned.plan().due(List.of(new ConnectionSlots.Slot(search, Optional.empty(), 0)), 0))
+          .hasSize(inbound ? 1 : 0);
+    }
   }
 
   @Test
