@@ -205,6 +205,14 @@ final class PeerHandshake {
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
       shared.reports().accept(new PeerReport.RefusedWith(byPeer.refusal().certificates()));
       if (origin instanceof ConnectionOrigin.Dialed dialed
+          && settings().sentries().sentries().contains(handshake.orElseThrow().tlsPeer())) {
+        shared
+            .reports()
+            .accept(
+                new PeerReport.SentryElsewhere(
+                    dialed.attempt().address(), byPeer.refusal().held()));
+      }
+      if (origin instanceof ConnectionOrigin.Dialed dialed
           && isOfLaterNetwork(byPeer.refusal().held(), dialed.attempt().wanted())) {
         shared.reports().accept(new PeerReport.MovedToLaterNetwork(dialed.attempt().address()));
       }

@@ -5,6 +5,7 @@ import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.wire.ListenAddress;
 
@@ -24,6 +25,13 @@ public sealed interface PeerReport {
    * these upgrade certificates as an explanation.
    */
   record RefusedWith(List<UpgradeCertificate> certificates) implements PeerReport {}
+
+  /**
+   * One of this node's sentries lacks the requested chains. {@code held} names those that it runs,
+   * if any.
+   */
+  record SentryElsewhere(ListenAddress address, Optional<GenesisPairId> held)
+      implements PeerReport {}
 
   /**
    * The node at this address refused the handshake because it has been upgraded to another network,

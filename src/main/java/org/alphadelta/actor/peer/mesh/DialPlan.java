@@ -76,6 +76,23 @@ final class DialPlan {
   }
 
   /**
+   * Returns the dial, if it is due, that an own sentry will accept after it has refused this node's
+   * chains. The sentry cannot dial this node, which may be its only source for a certificate, an
+   * attestation or the genesis. This node in turn has no other way to the network.
+   *
+   * @param held the chains that the sentry runs, if any
+   */
+  List<Dialing.Attempt> toSentry(
+      ListenAddress sentry,
+      Optional<GenesisPairId> held,
+      Collection<ConnectionSlots.Slot> connected,
+      long nowMillis) {
+    Wanted wanted =
+        held.filter(served::serves).<Wanted>map(Wanted.Pair::new).orElseGet(this::unknown);
+    return due(List.of(sentry), wanted, connected, nowMillis);
+  }
+
+  /**
    * Returns the members that this node reaches through tunnels if it must. An observer needs none.
    */
   Set<TunnelPlan.Target> tunnelTargets(boolean isValidator) {

@@ -306,6 +306,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           open.keyProven(connection, key);
       case PeerReport.HungUp left -> hungUp(left.peer());
       case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());
+      case PeerReport.SentryElsewhere(ListenAddress address, Optional<GenesisPairId> held) ->
+          dial(plan.toSentry(address, held, open.slots(), now()));
       case PeerReport.MovedToLaterNetwork(ListenAddress address) -> book.handedOver(address);
       case PeerReport.DialFailed(
               ListenAddress address,
@@ -374,8 +376,11 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void dial() {
-    plan.due(open.slots(), now())
-        .forEach(attempt -> connector.dial(attempt, book.source(attempt.address()), dialing));
+    dial(plan.due(open.slots(), now()));
+  }
+
+  private void dial(List<Dialing.Attempt> attempts) {
+    attempts.forEach(attempt -> connector.dial(attempt, book.source(attempt.address()), dialing));
   }
 
   private Neighbors neighbors() {

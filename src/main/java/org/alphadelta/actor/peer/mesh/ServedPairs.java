@@ -164,6 +164,10 @@ final class ServedPairs {
                         .toList()));
   }
 
+  boolean serves(GenesisPairId pair) {
+    return served.containsKey(pair);
+  }
+
   Optional<GenesisPairId> current() {
     return current;
   }

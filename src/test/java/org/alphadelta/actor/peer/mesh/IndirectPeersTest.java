@@ -37,6 +37,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.governance.Actors;
@@ -47,6 +48,7 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.SignedEndpoint;
 import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.TunnelMessage.Cause;
@@ -316,6 +318,18 @@ class IndirectPeersTest {
                 .expectMessageClass(PeerConnection.Opened.class, ListeningNode.PATIENCE)
                 .connection())
         .matches(member(1));
+  }
+
+  @Test
+  void aValidatorOffersTheGenesisToASentryThatRefusesItsChains() {
+    ListeningNode sentry = sentry(5, 1);
+    GenesisPairId other = Pairs.testnet(ListeningNode.MEMBERS, 2000).id();
+
+    behind(1, sentry)
+        .peers
+        .tell(new Peers.Serve(other, Scope.FULL, true, ListeningNode.MEMBERS, List.of()));
+
+    assertThat(await(sentry, peer -> peer.scope() == Scope.BOOTSTRAP).isPrivatePeer()).isTrue();
   }
 
   @Test
