@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -43,12 +44,17 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private record Sent(PeerConnection to) implements Command {}
 
   /**
-   * The chain has ended and has no {@link BlockFetcher} any more, so this actor tells new peers its
+   * The chain has ended and has no {@link BlockFetcher} any more, so this actor tells its peers its
    * height.
    */
   record Announce(ChainStatus last) implements Command {}
 
   private record ServeDue() implements Command {}
+
+  private record AnnounceDue() implements Command {}
+
+  /** A peer may open its chain long after it has connected, and hears nothing of it until then. */
+  private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
 
   private static final int PERCENT = 4;
 
@@ -99,6 +105,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
       case Event event -> onEvent(event.event());
       case Sent sent -> sent(sent.to());
       case Announce announce -> last = Optional.of(announce.last());
+      case AnnounceDue due -> announce(requests.keySet());
       case ServeDue due -> {
         working = false;
         queue.next(clock.nanos()).ifPresent(this::serve);
@@ -113,7 +120,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     switch (event) {
       case PeerConnection.Opened opened -> {
         requests.put(connection, new ArrayDeque<>());
-        last.ifPresent(connection::send);
+        announce(List.of(connection));
       }
       case PeerConnection.Closed closed -> {
         Deque<PeerConnection.Received> dropped = requests.remove(connection);
@@ -123,6 +130,15 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
         queue.forget(request -> request.connection().equals(connection));
       }
       case PeerConnection.Received received -> onRequest(received);
+    }
+  }
+
+  private void announce(Collection<PeerConnection> to) {
+    if (last.isPresent() && !to.isEmpty()) {
+      PeerConnection.broadcast(to, last.get());
+      if (!timers.isTimerActive(new AnnounceDue())) {
+        timers.startSingleTimer(new AnnounceDue(), ANNOUNCE_EVERY);
+      }
     }
   }
 

@@ -22,6 +22,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
+import org.alphadelta.wire.PeerMessage.ChainStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +65,20 @@ class BlockServerTest extends ActorSystemTest {
     FakePeer peer = peer("peer");
     peer.says(request(2));
     assertThat(peer.hears(BlocksResponse.class).decode().orThrow()).isEqualTo(blocks(2));
+  }
+
+  @Test
+  void anEndedChainRepeatsItsHeightForPeersThatOpenItLater() {
+    ChainStatus last = new ChainStatus(ChainKind.ALPHA, 4, PAIR.id().alpha(), 0);
+    server.tell(new BlockServer.Announce(last));
+    FakePeer peer = peer("peer");
+    peer.hears(ChainStatus.class);
+    peer.says(request(1));
+    peer.hears(BlocksResponse.class); // so the timer is set
+
+    life.time.timePasses(Duration.ofSeconds(1));
+
+    assertThat(peer.hears(ChainStatus.class)).isEqualTo(last);
   }
 
   @Test
