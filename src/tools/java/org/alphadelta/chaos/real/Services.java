@@ -14,8 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.store.chain.ChainPointer;
@@ -84,13 +86,14 @@ final class Services implements AutoCloseable {
 
   /**
    * Starts a node's archive once it is complete, as {@code adn-archive.path} does, unless enough
-   * archives run.
+   * archives with all chains run.
    */
   synchronized void serveArchive(NodeHome node) {
     Path home = node.layout().archive().home();
     if (archives.containsKey(node.name())
-        || archives.size() >= run.scenario().deployment().archives()
         || !Files.exists(home.resolve("chains/current"))
+        || archives.keySet().stream().filter(this::hasFirstChains).count()
+            >= run.scenario().deployment().archives()
         || isDropped(node.layout().archive())) {
       return;
     }
@@ -122,6 +125,13 @@ final class Services implements AutoCloseable {
   synchronized boolean hasArchiveFailed(String machine) {
     return archiveProcesses.get(machine).stream()
         .anyMatch(process -> !process.isAlive() && process.exitValue() == ExitCode.SAFETY_STOP);
+  }
+
+  /** A node that has dropped its first chains, or joined later ones, cannot serve everybody. */
+  private boolean hasFirstChains(String machine) {
+    HomeLayout archive = run.homes().node(machine).layout().archive();
+    GenesisPairId first = run.homes().pair(PairName.SOURCE);
+    return Files.exists(archive.genesis(first)) && !Files.exists(archive.dropped(first));
   }
 
   private static boolean isDropped(HomeLayout archive) {
