@@ -70,6 +70,9 @@ abstract class Equivocation extends BuiltIn {
 
   /** Returns the original block of a round for which the proposer has signed several. */
   private static Optional<Block> original(Chain chain, long height, int round) {
+    if (chain.committee().isEmpty()) {
+      return Optional.empty(); // An upgrade has ended the chain, but keys that left may propose.
+    }
     PublicKey proposer = Proposers.ROTATING.proposer(height, round, chain.committee());
     List<Block> versions =
         chain.seen().proposals(height, round).stream()
