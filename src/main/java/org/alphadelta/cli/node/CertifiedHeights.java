@@ -39,6 +39,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -114,7 +115,9 @@ final class CertifiedHeights {
     clients.forEach(
         (node, one) -> {
           one.show(upgrades);
-          if (one.upgradedBy().filter(upgrade -> !isIn(upgrade.stayers())).isPresent()) {
+          if (one.upgradedBy()
+              .filter(upgrade -> !isIn(upgrade.stayers()) && !isPassedBy(upgrade))
+              .isPresent()) {
             skip(node, upgraded(node, one.pair().id()));
           }
         });
@@ -145,6 +148,13 @@ final class CertifiedHeights {
   private boolean isIn(Committee committee) {
     return keys.stream().anyMatch(committee::contains)
         || committee.key(new ValidatorId(keys.getFirst())).isPresent();
+  }
+
+  /** The node of a former validator stays on the old chains at a handover, like any observer. */
+  private boolean isPassedBy(UpgradeCertificate upgrade) {
+    return upgrade.terms().targetNetwork() == NetworkId.MAINNET
+        && !isIn(upgrade.committee())
+        && !isIn(upgrade.terms().successor());
   }
 
   private static OperatorError upgraded(NodeHttpClient node, GenesisPairId pair) {
@@ -338,7 +348,9 @@ final class CertifiedHeights {
     boolean splits =
         latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent();
     hasSplit |= splits;
-    if (latest.split().isPresent() && !next.contains(key)) {
+    if (latest.split().isPresent()
+        && !next.contains(key)
+        && client.upgradedBy().filter(this::isPassedBy).isEmpty()) {
       throw upgraded(node, pair().id());
     }
     return new ChainTip(

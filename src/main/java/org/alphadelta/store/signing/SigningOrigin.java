@@ -20,10 +20,13 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -155,7 +158,15 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
       return hasState && !lines.isEmpty();
     }
     return recovered().stream()
-        .allMatch(last -> chain.isLaterThan(last.chain()) && last.precedes(chain, verified));
+        .allMatch(
+            last ->
+                chain.isLaterThan(last.chain()) && last.precedes(chain, verified, this::mayBeOwn));
+  }
+
+  /** Returns whether this validator may be a whole committee. Only a home lists its keys here. */
+  private boolean mayBeOwn(Committee committee) {
+    List<PublicKey> keys = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+    return committee.size() == 1 && (keys.isEmpty() || keys.stream().anyMatch(committee::contains));
   }
 
   /**
@@ -185,13 +196,14 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
      * activation block that only this validator has signed proves nothing: a hostile node can hide
      * the first one, and lead the validator to make it again.
      */
-    boolean precedes(ChainId later, Supplier<List<UpgradeCertificate>> verified) {
+    boolean precedes(
+        ChainId later, Supplier<List<UpgradeCertificate>> verified, Predicate<Committee> isOwn) {
       return sinceMillis == 0
           || verified.get().stream()
               .filter(
                   one ->
                       UpgradeCertificates.successor(one.terms()).chain(later.kind()).equals(later))
-              .map(one -> one.committee().size() > 1 ? one.activation().timeMillis() : 0)
+              .map(one -> isOwn.test(one.committee()) ? 0 : one.activation().timeMillis())
               .min(Long::compare)
               .filter(activated -> activated >= sinceMillis)
               .isPresent();
