@@ -11,6 +11,9 @@ public final class SignerRefused extends RuntimeException {
   /** The code of a request that succeeds once the key's PKCS#11 token is back. */
   public static final String TOKEN_AWAY = "signer-token-away";
 
+  /** The code of a request for chains that the signer had left before it was recovered. */
+  public static final String CHAINS_LEFT = "signer-chains-left";
+
   private static final long serialVersionUID = 1L;
 
   private final transient Rejection rejection;
@@ -28,6 +31,11 @@ public final class SignerRefused extends RuntimeException {
   /** Returns whether the private key is absent, as after its operator has destroyed it. */
   public boolean lacksKey() {
     return rejection.code().equals(UNKNOWN_KEY);
+  }
+
+  /** Returns whether the request is for chains on which the signer will never sign again. */
+  public boolean hasLeftChains() {
+    return rejection.code().equals(CHAINS_LEFT);
   }
 
   /** Returns whether the key's token is away, which says nothing against the request. */

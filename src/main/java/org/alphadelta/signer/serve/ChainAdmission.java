@@ -184,7 +184,10 @@ public final class ChainAdmission {
       throws IOException {
     if (!chains.canStart(pair, proof)) {
       proof.forEach(chains::keepForRecovery);
-      return Optional.of(SignerRejections.mayHaveSigned(pair));
+      return Optional.of(
+          chains.list().hasReached(pair)
+              ? SignerRejections.chainsLeft(pair)
+              : SignerRejections.mayHaveSigned(pair));
     }
     if (!approvals.use(permission.id())) {
       return Optional.of(requests.ask(permission));

@@ -119,6 +119,12 @@ final class SignerRejections {
             + ", and the signer does not know how far. Run 'adn signer recover' on the signer's host, with a node of those chains.");
   }
 
+  static Rejection chainsLeft(GenesisPairId pair) {
+    return Rejection.of(
+        SignerRefused.CHAINS_LEFT,
+        "The signer was recovered on later chains, and signs nothing more for " + pair + ".");
+  }
+
   static Rejection needsCertificate(GenesisPairId pair) {
     return Rejection.of(
         "signer-needs-certificate",

@@ -44,7 +44,10 @@ public final class AttestationSlot {
    */
   public record Refused(SignedAttestation earlier) implements Outcome {}
 
-  /** No attestation is stored, and the private key is gone. The node must go on without it. */
+  /**
+   * No attestation is stored, and the private key is gone or its signer has left these chains. The
+   * node must go on without it.
+   */
   public record KeyMissing() implements Outcome {}
 
   public AttestationSlot(
@@ -89,7 +92,7 @@ public final class AttestationSlot {
     try {
       return record(new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));
     } catch (SignerRefused refused) {
-      if (refused.lacksKey()) {
+      if (refused.lacksKey() || refused.hasLeftChains()) {
         return new KeyMissing();
       }
       throw refused;
