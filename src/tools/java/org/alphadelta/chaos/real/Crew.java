@@ -22,6 +22,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.SignerSetup;
@@ -361,8 +362,11 @@ final class Crew {
         () -> conditions(holder(node)).anyMatch(ConditionCode.LEFT_BEHIND.label()::equals));
   }
 
+  /** The mainnet build opens no port before its signer has attested the genesis. */
   private boolean needsApproval(String node) {
-    return conditions(holder(node)).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals);
+    NodeHome machine = holder(node);
+    return conditions(machine).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals)
+        || (machine.build() == NetworkId.MAINNET && machine.member().status().isEmpty());
   }
 
   /** Returns whether an honest node has a critical condition although its chains can decide. */
