@@ -77,6 +77,13 @@ final class ChangeSearch {
   /** Asks a peer for what it has not shown yet, unless it owes a page. */
   void ask(PeerConnection peer) {
     if (asked.add(peer)) {
+      repeat(peer);
+    }
+  }
+
+  /** Sends the request for the page that a peer owes, if any. An earlier one may have been lost. */
+  void repeat(PeerConnection peer) {
+    if (awaits(peer)) {
       peer.send(
           new StateMessage.ChangesRequest(
               chain, readings.getOrDefault(peer, own).changes().size() / ChangePage.SIZE));

@@ -194,6 +194,9 @@ final class HistorySearch {
     if (!known
         && ++ticks % PollClock.MIN_TICKS == 0
         && environment.trust().get().dispute().isEmpty()) {
+      if (ticks % PollClock.PAGE_TICKS == 0) {
+        chains.values().forEach(search -> peers.forEach(search::repeat));
+      }
       peers.forEach(this::ask);
     }
     return poll.get().isOver() && known;

@@ -48,6 +48,9 @@ final class InheritanceSearch {
   /** The number of timer ticks between two requests to a peer, until block 1 is known. */
   static final int ASK_TICKS = 10;
 
+  /** The number of timer ticks between two repetitions of the requests that have no response. */
+  private static final int REPEAT_TICKS = 100;
+
   private final NodeEnvironment environment;
   private final GenesisPair pair;
   private final ChainId chain;
@@ -134,7 +137,12 @@ final class InheritanceSearch {
   boolean tick(Collection<PeerConnection> peers) {
     choose();
     askHeaders(peers);
-    return ++ticks % ASK_TICKS == 0;
+    if (++ticks % REPEAT_TICKS == 0) {
+      peers.stream()
+          .filter(unanswered::contains)
+          .forEach(peer -> peer.send(new StateMessage.InheritanceRequest(chain)));
+    }
+    return ticks % ASK_TICKS == 0;
   }
 
   private void askHeaders(Collection<PeerConnection> peers) {

@@ -252,6 +252,17 @@ class InheritanceDownloadsTest {
   }
 
   @Test
+  void aLostRequestIsRepeated() {
+    startJoiner();
+    Server peer = new Server("peer").offering(FIRST, ACCOUNTS);
+    peer.silent = true;
+    assertWaits();
+    peer.silent = false;
+
+    assertFetched(FIRST);
+  }
+
+  @Test
   void retiredKeysCannotMisleadAJoiner() {
     startJoiner();
     Server liar = new Server(1).offering(FROM_RIVAL, STOLEN);
