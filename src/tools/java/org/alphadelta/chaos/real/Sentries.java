@@ -53,7 +53,10 @@ record Sentries(RunContext run) {
         if (stays(validator, stage)) {
           NodeHome sentry = run.homes().node(node);
           run.homes().pin(sentry, run.homes().pins(stage.place(validator)));
-          run.terminal().configure(sentry.path(), List.of("adn.genesis.follow=chain"));
+          String network = stage.network(stage.place(validator)).label();
+          run.terminal()
+              .configure(
+                  sentry.path(), List.of("adn.network=" + network, "adn.genesis.follow=chain"));
         }
         return true;
       }
