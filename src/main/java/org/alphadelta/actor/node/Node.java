@@ -294,8 +294,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       return;
     }
     switch (notification) {
-      case UpgradeProtocol.Recovered recovered ->
-          launcher.update(gate -> gate.upgradeRecovered(recovered.current()));
+      case UpgradeProtocol.Recovered recovered -> launcher.upgradeRecovered(recovered.current());
       case UpgradeProtocol.RetireSource retire -> {
         children.assembler().tell(new CertificateAssembler.Left(retire.source()));
         leave(retire.source(), retire.height());

@@ -71,6 +71,18 @@ final class PairLauncher {
     return migrators;
   }
 
+  /**
+   * Records the last pair that this validator has started in an upgrade. A former validator may
+   * have followed later upgrades as an observer, and dropped that pair.
+   */
+  void upgradeRecovered(Optional<GenesisPairId> last) {
+    update(gate -> gate.upgradeRecovered(last.filter(id -> !isDropped(id))));
+  }
+
+  private boolean isDropped(GenesisPairId id) {
+    return new ChainDirectory(environment.disk(), environment.home(), id).isDropped();
+  }
+
   /** Records that the search for a snapshot of the upgraded chain has ended. */
   void snapshotSearched() {
     searched = true;
@@ -110,6 +122,7 @@ final class PairLauncher {
     return retention.blocks() > 0
         && !pair.alpha().header().inherits()
         && !pairs.holds(pair.id())
+        && !isDropped(pair.id())
         && migrators
             .activatedMillis(pair)
             .map(at -> retention.isLate(setup.chains().clock().millis() - at, interval))
@@ -210,8 +223,7 @@ final class PairLauncher {
   private void open(GenesisPair pair, List<SignedAttestation> attestations, boolean withDelta) {
     children.genesisStore().tell(new GenesisStore.Hold(pair, attestations));
     GenesisPairId id = pair.id();
-    if (pairs.holds(id)
-        || new ChainDirectory(environment.disk(), environment.home(), id).isDropped()) {
+    if (pairs.holds(id) || isDropped(id)) {
       return;
     }
     environment.trust().awaitPoll(id);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -25,6 +27,8 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,9 +84,50 @@ class StopTest {
   void droppedChainsCannotBecomeCurrentAgain() throws IOException {
     GenesisPair pair = Pairs.testnet(1);
     SteeredNode.prepare(directory, pair);
-    new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).markDropped();
+    drop(pair);
+    cache(pair);
 
     assertThat(stopOf(new FileDisk(), kit -> {}).exitCode()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
+  void aFormerValidatorMayDropTheChainsOfItsLastOwnUpgrade() throws IOException {
+    GenesisPair own = Pairs.testnet(1);
+    GenesisPair followed = Pairs.successor(own, 1, 1000);
+    for (GenesisPair pair : List.of(own, followed)) {
+      SteeredNode.prepare(directory, pair);
+    }
+    drop(own);
+    cache(followed);
+    CompletableFuture<NetworkId> runs = new CompletableFuture<>();
+    ActorTestKit kit = ActorSystemRun.inRealTime(directory);
+    try {
+      kit.spawn(
+          Node.create(
+              SteeredNode.setup(
+                  directory,
+                  followed,
+                  new FileDisk(),
+                  (notifications, environment) -> {
+                    notifications.tell(new UpgradeProtocol.Recovered(Optional.of(own.id())));
+                    return Optional.of(Behaviors.ignore());
+                  },
+                  runs::complete,
+                  stop -> runs.completeExceptionally(new AssertionError(stop.reason())))));
+
+      assertThat(runs).succeedsWithin(ActorSystemRun.PATIENCE);
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  private void drop(GenesisPair pair) {
+    new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).markDropped();
+  }
+
+  private void cache(GenesisPair pair) {
+    new GenesisCache(new FileDisk(), new HomeLayout(directory), any -> Optional.empty())
+        .write(new CachedGenesis(pair, List.of()));
   }
 
   @Tag("slow")
