@@ -7,9 +7,6 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -24,7 +21,6 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
@@ -119,11 +115,10 @@ final class BenchChain {
   }
 
   /**
-   * Builds, executes and stores a block of these transfers, without consensus. {@code signers} sign
-   * its commit certificate.
+   * Builds, executes and stores a block of these transfers, without consensus. Its commit
+   * certificate has no signatures.
    */
-  static ChainHead grow(
-      ChainHead head, BlockStore store, List<SignedTransaction> signed, List<KeyPair> signers) {
+  static ChainHead grow(ChainHead head, BlockStore store, List<SignedTransaction> signed) {
     StoredAlphaView alpha = new StoredAlphaView(head.origin(), store);
     BuiltBlock built =
         BlockBuilder.build(head, alpha, head.committee().keys().getFirst(), 0, signed, TRUSTING);
@@ -131,15 +126,8 @@ final class BenchChain {
         || fresh.block().transactions().size() != signed.size()) {
       throw new IllegalStateException("cannot build block " + head.nextHeight());
     }
-    Hash hash = fresh.block().hash();
-    List<VoteSignature> precommits = new ArrayList<>();
-    for (KeyPair signer : signers) {
-      Vote vote =
-          new Vote(VoteType.PRECOMMIT, head.nextHeight(), 0, Optional.of(hash), signer.publicKey());
-      precommits.add(
-          new VoteSignature(signer.publicKey(), signer.sign(vote.signingBytes(head.chain()))));
-    }
-    CommitCertificate certificate = CommitCertificate.of(head.nextHeight(), 0, hash, precommits);
+    CommitCertificate certificate =
+        CommitCertificate.of(head.nextHeight(), 0, fresh.block().hash(), List.of());
     return Ledger.applied(
             head, new CertifiedBlock(fresh.block(), certificate), fresh.selection().executed())
         .storeIn(store);

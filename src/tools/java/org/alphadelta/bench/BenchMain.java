@@ -15,18 +15,16 @@ import picocli.CommandLine.Command;
 @Command(
     name = "bench",
     description = "Run benchmarks of adn on this machine.",
-    footer = {"  adn bench agreement --window 50", "  adn bench journal -o json"},
+    footer = {"  adn bench agreement --window 50", "  adn bench age --days 0.1 -o json"},
     subcommands = {
       AgreementBench.class,
       MemberBench.class,
       FloorBench.class,
       UpgradeBench.class,
-      JournalBench.class,
+      AgeBench.class,
       SeatBench.class,
       SignerBench.class,
       StateBench.class,
-      GenesisBench.class,
-      CatchUpBench.class,
       MicroBench.class,
       TrainCommand.class
     })

@@ -118,7 +118,11 @@ final class MemberBench extends Benchmark {
     }
   }
 
-  private static LiveNetwork found(Path folder, List<KeyPair> accounts, List<KeyPair> others)
+  /**
+   * Creates a network with default timing, and the home of its only governor. The others are public
+   * validators.
+   */
+  static LiveNetwork found(Path folder, List<KeyPair> accounts, List<KeyPair> others)
       throws IOException {
     List<String> options = new ArrayList<>(NetworkOptions.DEFAULT_TIMING);
     for (KeyPair key : others) {

@@ -99,7 +99,7 @@ final class StateBench extends Benchmark {
         for (int i = -WARM_UP; i < BLOCKS; i++) {
           List<SignedTransaction> signed = BenchChain.transfers(head, transfers, count, random);
           long begin = clock.nanos();
-          head = BenchChain.grow(head, store, signed, List.of());
+          head = BenchChain.grow(head, store, signed);
           nanos += i < 0 ? 0 : clock.nanos() - begin;
         }
         blocks.put(transfers, Rounded.to(2, nanos / MILLI / BLOCKS));

@@ -3,12 +3,11 @@ package org.alphadelta.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.json.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -16,19 +15,27 @@ import org.junit.jupiter.api.parallel.Isolated;
 @NotInMainnetBuild
 @Isolated
 @Tag("full")
-class CatchUpBenchIT {
+class AgeBenchIT {
   @Test
-  void measuresAValidatorThatFetchesTheWrittenChain() throws IOException {
+  void realNodesAndCommandsAcceptTheWrittenChains() {
     StringWriter out = new StringWriter();
     int exitCode =
         BenchMain.commandLine()
             .setOut(new PrintWriter(out, true))
-            .execute("catch-up", "--blocks", "500", "--transfers", "5", "-o", "json");
+            .execute(
+                "age", "--days", "0.02", "--validators", "4", "--transfers", "1", "-o", "json");
+
     assertThat(exitCode).isZero();
-    JsonNode one = new JsonMapper().readTree(out.toString()).path("catch_up").path(0);
+    JsonNode report = Json.parse(out.toString());
     for (String figure :
-        List.of("blocks", "transfers_per_block", "blocks_per_second", "tx_per_second")) {
-      assertThat(one.path(figure).asDouble()).as(figure).isPositive();
+        List.of(
+            "/first_backup/cpu_seconds_per_gb",
+            "/second_backup/written_mb",
+            "/restart_cpu_seconds",
+            "/catch_up_cpu_micros_per_block",
+            "/proof_kb",
+            "/join_cpu_seconds")) {
+      assertThat(report.at(figure).asDouble()).as(figure).isPositive();
     }
   }
 }

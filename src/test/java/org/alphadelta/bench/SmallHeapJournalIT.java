@@ -2,7 +2,6 @@ package org.alphadelta.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -14,12 +13,14 @@ import java.util.concurrent.TimeUnit;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.cli.Typed;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import picocli.CommandLine;
 
 /**
  * Runs every {@code adn journal} subcommand on a journal that is larger than the heap. To use a
@@ -28,7 +29,7 @@ import picocli.CommandLine;
 @NotInMainnetBuild
 @Isolated
 @Tag("full")
-class JournalBenchIT {
+class SmallHeapJournalIT {
   private static final int EVENTS = Integer.getInteger("adn.test.events", 40_000);
   private static final int HEAP_MIB = Integer.getInteger("adn.test.mib", 28);
 
@@ -36,21 +37,14 @@ class JournalBenchIT {
 
   @Test
   void everySubcommandReadsTheJournalInASmallHeap() throws Exception {
-    Typed typed = new Typed();
-    int exitCode =
-        new CommandLine(new JournalBench())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .setOut(typed.shell().out())
-            .execute(
-                "--events",
-                "" + EVENTS,
-                "--keep",
-                directory.resolve("home").toString(),
-                "-o",
-                "json");
-    assertThat(exitCode).isZero();
-    assertThat(new JsonMapper().readTree(typed.out()).path("recovered_per_second").asLong())
-        .isPositive();
+    HomeLayout home = new HomeLayout(directory.resolve("home"));
+    new FormatFile(home).write(new FileDisk());
+    new AtomicFile(new FileDisk(), home.config()).replace();
+    try (RecorderRun run = new RecorderRun(home.journal(), home.snapshots(), 0)) {
+      for (int number = 0; number < EVENTS / RecordedProposal.EVENTS; number++) {
+        run.record(new RecordedProposal(number).events());
+      }
+    }
 
     Path log = directory.resolve("log");
     Process verbs =

@@ -1,0 +1,346 @@
+package org.alphadelta.bench;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.app.Main;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * The {@code adn bench age} command. It measures the jobs whose cost may grow with the age of a
+ * network.
+ */
+@Command(
+    name = "age",
+    description =
+        "Measure what the age of a network costs. This writes a validator's home, and measures its restart, two backups, the proof of an old block, "
+            + "a node that catches up, and a joiner with a recent pin. Writing a day of 40 validators takes a few minutes. Needs Linux.",
+    footer = {
+      "  adn bench age --days 0.1",
+      "  adn bench age --days 5 --only backup,proof --keep aged -o json"
+    })
+final class AgeBench extends Benchmark {
+  private static final int MIN_VALIDATORS = 4;
+  private static final int MIN_BLOCKS = 100;
+  private static final int MAX_DAYS = 400;
+  private static final int MAX_TRANSFERS = 5_000;
+  private static final int ACCOUNTS = 1_000;
+
+  /**
+   * The second backup comes after the last of so many parts of the age, and the proof is of the
+   * last block of the first.
+   */
+  private static final int PARTS = 5;
+
+  /** Catching up is measured on at most so many blocks of each chain. */
+  private static final long CAUGHT_UP_BLOCKS = 4_500;
+
+  private static final Duration POLL = Duration.ofMillis(200);
+
+  /** The benchmark fails if a node's height does not grow for this long. */
+  private static final Duration STALL = Duration.ofMinutes(5);
+
+  /** Enables the optimizing compiler, as {@code adn start} does. Test networks disable it. */
+  private static final List<String> OPTIMIZING = List.of("-XX:TieredStopAtLevel=4");
+
+  enum Job implements Labeled {
+    RESTART,
+    BACKUP,
+    PROOF,
+    CATCH_UP,
+    JOIN
+  }
+
+  @Option(
+      names = "--days",
+      paramLabel = "DAYS",
+      description =
+          "Age of the network, with a block every 2 s on both chains (default: ${DEFAULT-VALUE}).")
+  private double days = 1;
+
+  @Option(names = "--validators", description = "Number of validators (default: ${DEFAULT-VALUE}).")
+  private int validators = 40;
+
+  @Option(
+      names = "--transfers",
+      description = "Transfers of 256 bytes in each Alpha block (default: ${DEFAULT-VALUE}).")
+  private int transfers;
+
+  @Option(
+      names = "--only",
+      split = ",",
+      paramLabel = "JOB",
+      description = "Measure only these jobs: restart, backup, proof, catch-up, join.")
+  private List<String> only = List.of();
+
+  @Option(
+      names = "--keep",
+      paramLabel = "DIR",
+      description = "Keep the homes and logs in this new directory. The aged home is v1.")
+  private Optional<Path> keep = Optional.empty();
+
+  private final Set<Job> jobs = EnumSet.noneOf(Job.class);
+
+  /**
+   * The cost of a backup. {@code sourceMb} is the size of the home for the first backup, and its
+   * growth for the second.
+   */
+  record BackupCost(
+      BigDecimal sourceMb,
+      BigDecimal cpuSeconds,
+      BigDecimal cpuSecondsPerGb,
+      BigDecimal writtenMb) {}
+
+  /**
+   * The figures of the measured jobs. Sizes are in millions of bytes.
+   *
+   * @param blocks the height of each chain
+   * @param restartCpuSeconds until the node serves both chains
+   * @param proofKb what the node sends for {@code adn block show --pins}
+   * @param catchUpCpuMicrosPerBlock for the blocks of both chains
+   * @param joinCpuSeconds until the joiner has the newest blocks
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  record Report(
+      @Numeric long blocks,
+      BigDecimal homeMb,
+      Optional<BackupCost> firstBackup,
+      Optional<BackupCost> secondBackup,
+      Optional<BigDecimal> restartCpuSeconds,
+      Optional<BigDecimal> catchUpCpuMicrosPerBlock,
+      Optional<BigDecimal> proofKb,
+      Optional<BigDecimal> joinCpuSeconds) {}
+
+  private interface Measurement<T> {
+    T take() throws IOException;
+  }
+
+  @Override
+  void checkOptions() {
+    if (!(days <= MAX_DAYS) || blocks() < MIN_BLOCKS) {
+      throw wrong("--days", days, "0.003 to " + MAX_DAYS);
+    }
+    requireWithin("--validators", validators, MIN_VALIDATORS, LoadOptions.MAX_VALIDATORS);
+    requireWithin("--transfers", transfers, 0, MAX_TRANSFERS);
+    for (String job : only) {
+      jobs.add(
+          Labeled.of(Job.class, job)
+              .orElseThrow(() -> wrong("--only", job, "restart, backup, proof, catch-up or join")));
+    }
+    if (keep.filter(Files::exists).isPresent()) {
+      throw OperatorError.usage(
+          "--keep: " + keep.get() + " already exists. Choose a new directory.");
+    }
+  }
+
+  private long blocks() {
+    return (long) (days * Duration.ofDays(1).dividedBy(AgedChains.INTERVAL));
+  }
+
+  @Override
+  Report measure() throws IOException {
+    new Training(this::say).beforeBenchmark();
+    SecureRandom random = new SecureRandom();
+    List<KeyPair> accounts = Senders.accounts(ACCOUNTS);
+    List<KeyPair> others =
+        Stream.generate(() -> KeyPair.generate(random)).limit(validators - 1L).toList();
+    try (TemporaryFolder scratch = TemporaryFolder.create();
+        LiveNetwork network =
+            MemberBench.found(keep.orElse(scratch.path()).toAbsolutePath(), accounts, others)) {
+      Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), accounts, 1);
+      long first =
+          System.currentTimeMillis() - AgedChains.INTERVAL.multipliedBy(blocks()).toMillis();
+      return measure(network, new AgedChains(network, others, senders, transfers, first));
+    }
+  }
+
+  private Report measure(LiveNetwork network, AgedChains chains) throws IOException {
+    LiveMember aged = network.members().getFirst();
+    // A node refuses a home that has blocks but no journal.
+    start(network, aged, 0, 0);
+    network.stop(List.of(aged));
+
+    say("writing " + blocks() + " blocks of each chain");
+    chains.growTo(blocks() - blocks() / PARTS);
+    long earlier = bytes(aged.home());
+    Optional<BackupCost> firstBackup = run(Job.BACKUP, () -> backUp(network, "first", earlier));
+    chains.growTo(blocks());
+    long size = bytes(aged.home());
+    Optional<BackupCost> secondBackup =
+        run(Job.BACKUP, () -> backUp(network, "second", size - earlier));
+
+    // Without a snapshot, the first node has to catch up block by block.
+    double restart = start(network, aged, blocks(), 0);
+    Optional<BigDecimal> catchUp = run(Job.CATCH_UP, () -> catchUp(network));
+    network.stop(List.of(aged));
+    start(network, aged, blocks(), blocks());
+    Path pins = network.directory().resolve("recent-pins.json");
+    type(
+        "genesis pin %s --pins %s --node %s",
+        pins,
+        network.directory().resolve("genesis/pins.json"),
+        "http://127.0.0.1:" + aged.restPort());
+    return new Report(
+        blocks(),
+        Rounded.to(1, size / 1e6),
+        firstBackup,
+        secondBackup,
+        run(Job.RESTART, () -> Rounded.to(1, restart)),
+        catchUp,
+        run(Job.PROOF, () -> prove(network, pins)),
+        run(Job.JOIN, () -> join(network, pins)));
+  }
+
+  private <T> Optional<T> run(Job job, Measurement<T> measurement) throws IOException {
+    if (!jobs.isEmpty() && !jobs.contains(job)) {
+      return Optional.empty();
+    }
+    say("measuring: " + job.label());
+    return Optional.of(measurement.take());
+  }
+
+  /**
+   * Starts a node, and returns its CPU seconds when both chains have reached a height. Unless
+   * {@code snapshotHeights} is 0, it then also waits for a snapshot.
+   */
+  private static double start(
+      LiveNetwork network, LiveMember node, long height, long snapshotHeights) throws IOException {
+    Files.writeString(
+        new HomeLayout(node.home()).config(),
+        "adn.state.snapshot-heights = " + snapshotHeights + "\n",
+        StandardOpenOption.APPEND);
+    network.start(node, Main.class, OPTIMIZING);
+    awaitHeight(network, node, height);
+    double seconds = Consumption.of(network.pid(node)).cpuSeconds();
+    if (snapshotHeights > 0) {
+      await(
+          network,
+          node,
+          "a snapshot",
+          () ->
+              new SnapshotFiles(new FileDisk(), new HomeLayout(node.home()))
+                  .offered(network.pair())
+                  .isPresent());
+    }
+    return seconds;
+  }
+
+  private static BackupCost backUp(LiveNetwork network, String name, long sourceBytes)
+      throws IOException {
+    Path backup = Files.createDirectories(network.directory().resolve("backups")).resolve(name);
+    Consumption used =
+        type("backup create %s --home %s", backup, network.members().getFirst().home());
+    return new BackupCost(
+        Rounded.to(1, sourceBytes / 1e6),
+        Rounded.to(1, used.childrenCpuSeconds()),
+        Rounded.ratio(1, used.childrenCpuSeconds(), sourceBytes / 1e9),
+        Rounded.to(1, used.writtenBytes() / 1e6));
+  }
+
+  private BigDecimal catchUp(LiveNetwork network) throws IOException {
+    LiveMember node = network.newcomer("behind", List.of("--observer"));
+    start(network, node, 1, 0);
+    Consumption before = Consumption.of(network.pid(node));
+    long from = bothHeights(node);
+    awaitHeight(network, node, Math.min(blocks(), CAUGHT_UP_BLOCKS));
+    double seconds = Consumption.of(network.pid(node)).since(before).cpuSeconds();
+    long fetched = bothHeights(node) - from;
+    network.stop(List.of(node));
+    return Rounded.ratio(0, seconds * 1e6, (double) fetched);
+  }
+
+  private static long bothHeights(LiveMember node) {
+    return node.height(ChainKind.ALPHA) + node.height(ChainKind.DELTA);
+  }
+
+  private BigDecimal prove(LiveNetwork network, Path pins) throws IOException {
+    LiveMember aged = network.members().getFirst();
+    Consumption before = Consumption.of(network.pid(aged));
+    type(
+        "block show %s --pins %s --node %s --timeout 1h",
+        blocks() / PARTS, pins, "http://127.0.0.1:" + aged.restPort());
+    return Rounded.to(1, Consumption.of(network.pid(aged)).since(before).writtenBytes() / 1e3);
+  }
+
+  private BigDecimal join(LiveNetwork network, Path pins) throws IOException {
+    LiveMember joiner = network.newcomer("joiner", List.of("--observer"));
+    Files.copy(pins, new HomeLayout(joiner.home()).pins(), StandardCopyOption.REPLACE_EXISTING);
+    double seconds = start(network, joiner, blocks(), 0);
+    network.stop(List.of(joiner));
+    return Rounded.to(1, seconds);
+  }
+
+  /**
+   * Runs a command in a process of its own, through the launcher if there is one, and returns what
+   * it has used.
+   */
+  private static Consumption type(String line, Object... values) throws IOException {
+    Launch launch = Launch.ofBuiltJar();
+    List<String> words = Terminal.words(line, values);
+    List<String> command =
+        Path.of(launch.launcher()).isAbsolute()
+            ? Stream.concat(Stream.of(launch.launcher()), words.stream()).toList()
+            : launch.adn(words, false);
+    long self = ProcessHandle.current().pid();
+    Consumption before = Consumption.of(self);
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IOException("'adn " + String.join(" ", words) + "' failed: " + output.strip());
+    }
+    return Consumption.of(self).since(before);
+  }
+
+  private static void awaitHeight(LiveNetwork network, LiveMember node, long wanted)
+      throws IOException {
+    for (ChainKind kind : ChainKind.values()) {
+      for (long height = node.height(kind); height < wanted; height = node.height(kind)) {
+        long before = height;
+        await(network, node, "height " + wanted, () -> node.height(kind) > before);
+      }
+    }
+  }
+
+  private static void await(
+      LiveNetwork network, LiveMember node, String what, BooleanSupplier reached)
+      throws IOException {
+    boolean ended =
+        Waiting.until(STALL, POLL, () -> !network.isAlive(node) || reached.getAsBoolean());
+    if (!ended || !network.isAlive(node)) {
+      throw new IOException(node.name() + " did not reach " + what + ": " + network.logTail(node));
+    }
+  }
+
+  private static long bytes(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.BlockBuilder;
+import org.alphadelta.ledger.BuiltBlock;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Writes blocks into the home of a network's stopped first validator, as if the other members had
+ * run for a long time. Consensus would take as long as that time. The blocks are valid, and each
+ * has the fewest signatures that make a quorum.
+ *
+ * @param others the keys of all other members, which must be a quorum
+ * @param transfers the number of transfers in each Alpha block
+ * @param firstMillis the time of the first block, since the epoch
+ */
+record AgedChains(
+    LiveNetwork network, List<KeyPair> others, Senders senders, int transfers, long firstMillis) {
+  /** The default block interval, at which both chains make empty blocks. */
+  static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  /** Extends both chains to a height. */
+  void growTo(long height) throws IOException {
+    HomeLayout home = new HomeLayout(network.members().getFirst().home());
+    GenesisPair genesis = network.genesis();
+    try (LevelBlockStore alphaStore =
+            LevelBlockStore.open(home.blocks(network.pair(), ChainKind.ALPHA));
+        LevelBlockStore deltaStore =
+            LevelBlockStore.open(home.blocks(network.pair(), ChainKind.DELTA))) {
+      ChainHead alpha =
+          ChainHead.restore(alphaStore.begun(genesis.alpha()).orElseThrow(), alphaStore);
+      ChainHead delta =
+          ChainHead.restore(deltaStore.begun(genesis.delta()).orElseThrow(), deltaStore);
+      AlphaView view = new StoredAlphaView(alpha.origin(), alphaStore);
+      while (alpha.height() < height) {
+        List<SignedTransaction> signed =
+            LongStream.range(alpha.height() * transfers, alpha.nextHeight() * transfers)
+                .parallel()
+                .mapToObj(number -> senders.numbered(number, FloorBench.TRANSACTION_BYTES))
+                .toList();
+        alpha = next(alpha, view, signed).storeIn(alphaStore);
+        delta = next(delta, view, List.of()).storeIn(deltaStore);
+      }
+    }
+  }
+
+  private LedgerStep.Applied next(ChainHead head, AlphaView alpha, List<SignedTransaction> signed) {
+    KeyPair proposer = others.get((int) (head.height() % others.size()));
+    long millis = firstMillis + head.height() * INTERVAL.toMillis();
+    if (!(BlockBuilder.build(head, alpha, proposer.publicKey(), millis, signed, BenchChain.TRUSTING)
+            instanceof BuiltBlock.Built built)
+        || built.block().transactions().size() != signed.size()) {
+      throw new IllegalStateException(
+          "cannot build block " + head.nextHeight() + " of " + head.chain());
+    }
+    Hash hash = built.block().hash();
+    List<VoteSignature> precommits =
+        others.subList(0, 2 * head.committee().size() / 3 + 1).parallelStream()
+            .map(key -> precommit(head, hash, key))
+            .toList();
+    CommitCertificate certificate = CommitCertificate.of(head.nextHeight(), 0, hash, precommits);
+    return Ledger.applied(
+        head, new CertifiedBlock(built.block(), certificate), built.selection().executed());
+  }
+
+  private static VoteSignature precommit(ChainHead head, Hash block, KeyPair key) {
+    Vote vote =
+        new Vote(VoteType.PRECOMMIT, head.nextHeight(), 0, Optional.of(block), key.publicKey());
+    return new VoteSignature(key.publicKey(), key.sign(vote.signingBytes(head.chain())));
+  }
+}
