@@ -186,7 +186,7 @@ public final class ChainAdmission {
       proof.forEach(chains::keepForRecovery);
       return Optional.of(
           chains.list().hasReached(pair)
-              ? SignerRejections.chainsLeft(pair)
+              ? SignerRejections.chainsLeft(pair.chain(ChainKind.ALPHA))
               : SignerRejections.mayHaveSigned(pair));
     }
     if (!approvals.use(permission.id())) {

@@ -119,10 +119,10 @@ final class SignerRejections {
             + ", and the signer does not know how far. Run 'adn signer recover' on the signer's host, with a node of those chains.");
   }
 
-  static Rejection chainsLeft(GenesisPairId pair) {
+  static Rejection chainsLeft(ChainId chain) {
     return Rejection.of(
         SignerRefused.CHAINS_LEFT,
-        "The signer was recovered on later chains, and signs nothing more for " + pair + ".");
+        "The signer was recovered on later chains, and signs nothing more for " + chain + ".");
   }
 
   static Rejection needsCertificate(GenesisPairId pair) {

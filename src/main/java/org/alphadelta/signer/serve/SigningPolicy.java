@@ -68,7 +68,15 @@ record SigningPolicy(
     // A joiner's handshake names the network of its pins, which may have been upgraded since.
     boolean isJoiner = purpose == Purpose.HANDSHAKE && chain.network().number() > network.number();
     if (!isJoiner && !serves(chain.network())) {
-      return Optional.of(new Ruling.Never(SignerRejections.otherNetwork(chain.network())));
+      // A restored node passes through networks that a later recovery has made the signer forget.
+      boolean isLeft =
+          chain.network().number() < network.number()
+              && served.get().chains().stream().anyMatch(one -> one.isLaterThan(chain));
+      return Optional.of(
+          new Ruling.Never(
+              isLeft
+                  ? SignerRejections.chainsLeft(chain)
+                  : SignerRejections.otherNetwork(chain.network())));
     }
     return switch (purpose) {
       case PROPOSAL, PREVOTE, PRECOMMIT -> Optional.empty(); // only a ChainGuard signs these

@@ -198,6 +198,17 @@ class SigningPolicyTest {
   }
 
   @Test
+  void hasLeftTheNetworksBetweenItsFirstAndItsPresentOne() {
+    GenesisPairId mainnet = new GenesisPairId(NetworkId.MAINNET, 0, hash("m"), hash("n"));
+    GenesisPairId testnet = new GenesisPairId(NetworkId.TESTNET, 0, hash("a"), hash("d"));
+    ChainList served = new ChainList(List.of(mainnet.chain(ChainKind.ALPHA)));
+    SigningPolicy recovered =
+        new SigningPolicy(NetworkId.DEVNET, () -> served, id -> Optional.empty(), id -> false);
+    assertThat(recovered.judge(attestation(testnet, KEY, "f")))
+        .isEqualTo(new Ruling.Never(SignerRejections.chainsLeft(testnet.chain(ChainKind.ALPHA))));
+  }
+
+  @Test
   void onlyASyncConfirmationIsSentWithoutTheOperator() {
     for (int seed = 0; seed < 20; seed++) {
       for (Class<?> kind : Samples.leaves(Payload.class)) {
