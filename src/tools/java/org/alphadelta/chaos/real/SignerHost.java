@@ -50,6 +50,9 @@ final class SignerHost {
   /** Whether the operator wants the signer to run. */
   private boolean serving;
 
+  /** The last value of {@code --node}. A fault may end while a node's home is wiped. */
+  private String nodes = "";
+
   private int keys;
 
   /** Moves the key of a validator that has not started yet to a new signer. */
@@ -132,12 +135,8 @@ final class SignerHost {
    * Starts the signer for the present node keys of its machines. A running signer is stopped first.
    */
   synchronized void serve() {
-    kill();
     serving = true;
-    if (!heldDownBy.isEmpty()) {
-      return;
-    }
-    String nodes =
+    nodes =
         ports.entrySet().stream()
             .map(
                 one ->
@@ -145,8 +144,20 @@ final class SignerHost {
                         + "@127.0.0.1:"
                         + route(one.getValue()))
             .collect(Collectors.joining(","));
-    terminal.start(
-        run.processes(), name(), run.log(name()), "signer serve --home %s --node %s", home, nodes);
+    restart();
+  }
+
+  private void restart() {
+    kill();
+    if (heldDownBy.isEmpty()) {
+      terminal.start(
+          run.processes(),
+          name(),
+          run.log(name()),
+          "signer serve --home %s --node %s",
+          home,
+          nodes);
+    }
   }
 
   private int route(int port) {
@@ -182,7 +193,7 @@ final class SignerHost {
 
   synchronized void release(String reason) {
     if (heldDownBy.remove(reason) && serving) {
-      serve();
+      restart();
     }
   }
 
