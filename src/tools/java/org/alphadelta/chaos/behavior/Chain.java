@@ -31,6 +31,7 @@ public final class Chain {
     return memory.height();
   }
 
+  /** Returns the committee of {@link #height}. It is empty once all validators have moved on. */
   public Committee committee() {
     return memory.committee();
   }

@@ -87,7 +87,7 @@ final class FakePolka extends BuiltIn {
   private static PolkaCertificate forged(
       Chain chain, Draws draws, long height, int round, Hash value) {
     List<PublicKey> names = new ArrayList<>(chain.committee().keys());
-    switch (draws.of("flaw").below(3)) {
+    switch (names.isEmpty() ? 0 : draws.of("flaw").below(3)) {
       case 0 -> names = List.of(chain.forger().key());
       case 1 -> names.set(0, new PublicKey(Forger.wrongHash().bytes()));
       default -> {}

@@ -27,6 +27,7 @@ final class Hurry extends BuiltIn {
             vote ->
                 vote.type() == VoteType.PRECOMMIT
                     && message.chain().name().kind() == ChainKind.ALPHA)
+        .filter(vote -> !message.chain().committee().isEmpty())
         .filter(vote -> message.chain().proposer(vote.height() + 1, 0).equals(context.self()))
         .flatMap(
             vote ->

@@ -89,9 +89,11 @@ abstract class KeyAttacks extends BuiltIn {
     /** Puts a key's valid precommit in the place of one member's. */
     private static CertifiedBlock signedBy(Forger old, CertifiedBlock block) {
       CommitCertificate real = block.certificate();
-      List<VoteSignature> signatures = new ArrayList<>(real.signatures());
-      signatures.set(
-          0, new VoteSignature(old.key(), old.sign(real.vote(old.key())).vote().signature()));
+      // Another rule may have emptied the certificate, or swapped in one that has this key.
+      List<VoteSignature> signatures = new ArrayList<>(real.signatures().stream().skip(1).toList());
+      signatures.removeIf(one -> one.validator().equals(old.key()));
+      signatures.add(
+          new VoteSignature(old.key(), old.sign(real.vote(old.key())).vote().signature()));
       return new CertifiedBlock(
           block.block(),
           CommitCertificate.of(real.height(), real.round(), real.value(), signatures));

@@ -33,9 +33,10 @@ final class LockAttacks {
   }
 
   private static boolean isOwnRound(Chain chain, Vote vote) {
-    return Proposers.ROTATING
-        .proposer(vote.height(), vote.round(), chain.committee())
-        .equals(chain.forger().key());
+    return !chain.committee().isEmpty()
+        && Proposers.ROTATING
+            .proposer(vote.height(), vote.round(), chain.committee())
+            .equals(chain.forger().key());
   }
 
   /**
