@@ -1,10 +1,15 @@
 package org.alphadelta.chaos.check;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.Block;
@@ -12,8 +17,20 @@ import org.alphadelta.ledger.CertifiedBlock;
 
 /** Checks each block by executing it, and each node's copy by its certificate. */
 final class ValidBlocks extends NamedProperty {
+  private record Height(ChainName chain, long height) {}
+
+  private record Follower(String node, PairName pair) {}
+
   /** The copies whose committee is not known yet, because an earlier block is reported late. */
   private final List<Event.BlockStored> waiting = new ArrayList<>();
+
+  private final Map<Height, Hash> first = new HashMap<>();
+
+  /** The nodes whose blocks are not those that are executed here, because liars have forked. */
+  private final Set<Follower> forked = new HashSet<>();
+
+  /** The invalid blocks of abandoned chains. A fork that explains them may be reported later. */
+  private final List<FinalBlock> doubtful = new ArrayList<>();
 
   ValidBlocks() {
     super(
@@ -24,6 +41,12 @@ final class ValidBlocks extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.BlockStored stored && run.isHonest(stored.node())) {
+      long height = stored.block().block().height();
+      Hash hash = stored.block().certificate().value();
+      if (!first.computeIfAbsent(new Height(stored.chain(), height), any -> hash).equals(hash)
+          && run.life().isAbandoned(stored.chain(), height)) {
+        forked.add(new Follower(stored.node(), stored.chain().pair()));
+      }
       waiting.add(stored);
       waiting.removeIf(copy -> check(copy, run.chain(copy.chain()), findings));
     }
@@ -59,6 +82,14 @@ final class ValidBlocks extends NamedProperty {
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
+    if (block.defect().isPresent() && run.life().isAbandoned(block.chain(), block.height())) {
+      doubtful.add(block);
+    } else {
+      report(block, findings);
+    }
+  }
+
+  private static void report(FinalBlock block, PropertyFindings findings) {
     block
         .defect()
         .ifPresent(why -> report(block.node(), block.chain(), block.height(), why, findings));
@@ -72,6 +103,9 @@ final class ValidBlocks extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
+    doubtful.stream()
+        .filter(block -> !forked.contains(new Follower(block.node(), block.chain().pair())))
+        .forEach(block -> report(block, findings));
     for (ObservedChain chain : run.chains()) {
       if (chain.height() > 0 && chain.genesis().parameters().stored().isPresent()) {
         findings.unknown(
