@@ -252,7 +252,10 @@ final class Homes {
     }
   }
 
-  /** Everybody dials the members. Only a joiner also dials outsiders, and nobody dials a joiner. */
+  /**
+   * Everybody dials the members, or their sentries if all are private. Only a joiner also dials
+   * outsiders, and nobody dials a joiner.
+   */
   private boolean dials(String from, String to) {
     if (Stream.of(from, to).anyMatch(scenario.deployment().sentries()::containsKey)) {
       return false;
@@ -271,8 +274,16 @@ final class Homes {
       case GOVERNOR, VALIDATOR, NEWCOMER ->
           !scenario.nodeOf(original(from)).equals(scenario.nodeOf(original(to)));
       case OUTSIDER -> part(from) == Roster.Part.JOINER;
-      case JOINER -> false;
+      case JOINER -> scenario.deployment().allSentries().contains(to) && findsAllPrivate(from);
     };
+  }
+
+  /** Returns whether all running validators are behind sentries when a node arrives. */
+  private boolean findsAllPrivate(String name) {
+    return arrival(name)
+        .map(one -> scenario.stageAfter(scenario.life().indexOf(one)).signing())
+        .filter(scenario.deployment().sentries().keySet()::containsAll)
+        .isPresent();
   }
 
   private List<String> settings(String name) {
