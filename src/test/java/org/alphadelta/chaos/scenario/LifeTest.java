@@ -44,6 +44,24 @@ class LifeTest {
     assertThat(last.committee().clustered()).containsExactly("v4");
   }
 
+  @Test
+  void aFormerValidatorStaysIfItHasJoinedWithThatSetting() {
+    Stage last =
+        read("""
+        life = [
+          { does = upgrade, newcomers = [n1] }
+          { does = join, node = n1, pins = latest, stays = true }
+          { does = leave, node = n1 }
+          { does = leave, node = v4 }
+          { does = upgrade }
+        ]
+        """)
+            .stageAfter(5);
+    assertThat(last.places())
+        .containsEntry("n1", PairName.TARGET)
+        .containsEntry("v4", PairName.THIRD);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -24,8 +24,8 @@ import org.alphadelta.governance.Progression;
  * @param pair the newest chains
  * @param committee the validators of the newest chains
  * @param places the chains of each node that has been started. A cluster is one node here.
- * @param observers the joiners and former validators that follow upgrades, as far as their build
- *     can
+ * @param following the nodes that follow upgrades while they are not validators, as far as their
+ *     build can. Sentries go with their validator instead.
  * @param older the chains that upgrades have left
  * @param backups the nodes that have a backup
  * @param proposed the upgrade that awaits its activation height
@@ -37,7 +37,7 @@ public record Stage(
     Scenario.Network committee,
     Deployment deployment,
     Map<String, PairName> places,
-    Set<String> observers,
+    Set<String> following,
     Map<PairName, OlderChains> older,
     Set<String> stopped,
     Set<String> backups,
@@ -58,7 +58,7 @@ public record Stage(
         deployment,
         Maps.toMap(
             Iterables.concat(founders.members(), deployment.allSentries()), any -> PairName.SOURCE),
-        Set.of(),
+        Set.copyOf(founders.members()),
         Map.of(),
         Set.of(),
         Set.of(),
@@ -103,6 +103,14 @@ public record Stage(
   public List<String> stayers() {
     return places.keySet().stream()
         .filter(node -> place(node) != pair && members(place(node)).contains(node))
+        .toList();
+  }
+
+  /** Returns the joiners and former validators that follow upgrades. */
+  public List<String> observers() {
+    return places.keySet().stream()
+        .filter(node -> following.contains(node) && !committee.members().contains(node))
+        .filter(node -> !members(place(node)).contains(node))
         .toList();
   }
 
@@ -182,7 +190,7 @@ public record Stage(
         committee,
         deployment,
         places,
-        observers,
+        following,
         older,
         Set.copyOf(nowStopped),
         Set.copyOf(saved),
@@ -220,16 +228,12 @@ public record Stage(
 
   private Stage changing(Change change) {
     List<String> newcomer = change.newcomer().stream().toList();
-    return placing(newcomer, pair, change.applyTo(committee), List.of(change.node()));
+    return placing(newcomer, pair, change.applyTo(committee), newcomer);
   }
 
-  /**
-   * Puts nodes on a pair of chains. The {@code followers} become observers, unless they are
-   * validators.
-   */
+  /** Puts nodes on a pair of chains, and adds the {@code followers} to {@link #following}. */
   private Stage placing(
       List<String> nodes, PairName place, Scenario.Network members, List<String> followers) {
-    Set<String> observing = Sets.difference(Set.copyOf(followers), Set.copyOf(members.members()));
     Map<String, PairName> next = new LinkedHashMap<>(places);
     nodes.forEach(node -> next.put(node, place));
     return new Stage(
@@ -238,7 +242,7 @@ public record Stage(
         members,
         deployment,
         next,
-        Set.copyOf(Sets.union(observers, observing)),
+        Set.copyOf(Sets.union(following, Set.copyOf(followers))),
         older,
         stopped,
         backups,
@@ -299,7 +303,7 @@ public record Stage(
           committee,
           deployment,
           places,
-          observers,
+          following,
           older,
           stopped,
           backups,
@@ -311,7 +315,7 @@ public record Stage(
     List<String> moving =
         Stream.concat(
                 upgrade.yes().stream(),
-                observers.stream()
+                observers().stream()
                     .filter(node -> target != NetworkId.MAINNET && places.get(node) == pair))
             .toList();
     Map<PairName, OlderChains> left = new TreeMap<>(older);
@@ -325,7 +329,7 @@ public record Stage(
             committee,
             deployment,
             places,
-            observers,
+            following,
             left,
             stopped,
             Set.copyOf(
@@ -386,7 +390,7 @@ public record Stage(
           idle.or(
               () ->
                   unless(
-                      observers.contains(node) && deployment.relays(),
+                      observers().contains(node) && deployment.relays(),
                       "Only an observer behind relays can lag. Name a joiner, and remove 'network.relays'."));
       case BACKUP ->
           homeless.or(
