@@ -17,6 +17,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -24,6 +25,9 @@ import org.alphadelta.wire.PeerMessage;
  * the store's requests for certificates.
  */
 final class GenesisGossip {
+  /** The number of ticks between two requests for attestations that are still needed. */
+  static final int REPEAT_TICKS = 5_000 / ParameterRequests.TICK_MILLIS;
+
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
 
   /** The committee of each running pair whose validators have changed. An upgrade adds a pair. */
@@ -32,6 +36,7 @@ final class GenesisGossip {
   private final AttestationPool pool;
   private final Runnable changed;
   private final Consumer<DoubleAttestation> contradicted;
+  private long ticks;
 
   /**
    * Creates the gossip for a pool of attestations.
@@ -53,6 +58,23 @@ final class GenesisGossip {
 
   void closed(PeerConnection connection) {
     connections.remove(connection);
+  }
+
+  /**
+   * Advances time by one tick of {@link ParameterRequests}. An attestation is gossiped only once,
+   * and a validator that has too few cannot vote Yes, so it keeps asking.
+   */
+  void tick() {
+    if (++ticks % REPEAT_TICKS != 0) {
+      return;
+    }
+    for (GenesisPairId id : pool.ids()) {
+      if (pool.served(id, List.of()).orElseThrow().attestationsNeeded() > 0) {
+        connections.stream()
+            .filter(of -> !of.inbound() || of.peerClass() != PeerClass.UNTRUSTED)
+            .forEach(of -> askAttestations(of, id));
+      }
+    }
   }
 
   Set<PeerConnection> connections() {

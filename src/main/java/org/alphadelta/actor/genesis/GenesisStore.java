@@ -316,6 +316,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           served.replyTo().tell(pool.served(served.pair(), certificates.proven()));
       case AwaitUpgrade await -> intake.await(await);
       case FetchDue due -> {
+        gossip.tick();
         intake.tick(gossip.connections());
         updateFiles(files::tick);
         gateways.tick(requests.files(), files::isUrgent);

@@ -394,6 +394,26 @@ class GenesisStoreTest extends RestartedActorTest {
   }
 
   @Test
+  void repeatsItsRequestUntilItHasEnoughAttestations() {
+    hold(Pairs.attestations(HELD, 1, 3));
+    FakePeer peer = peer("peer");
+    peer.hears(AttestationsRequest.class);
+    awaitRepetition();
+    peer.hears(AttestationsRequest.class);
+    peer.says(new Attestations(Pairs.attestations(HELD, 4, 4)));
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> served(HELD).size() == 4);
+    awaitRepetition();
+    peer.hearsNothing();
+  }
+
+  private void awaitRepetition() {
+    for (int i = 0; i < GenesisGossip.REPEAT_TICKS; i++) {
+      life.time.timePasses(TICK);
+      assertThat(served(HELD)).isNotEmpty();
+    }
+  }
+
+  @Test
   void servesOnlyAttestationsOfTheRequestedGeneration() {
     hold(Pairs.attestations(HELD, 1, 4));
     FakePeer peer = peer("joiner");
