@@ -63,6 +63,19 @@ class LifeTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"v3, false", "v4, true"})
+  void anUpgradeNeedsTheYesOfItsNewGovernors(String promoted, boolean rejected) {
+    Scenario life =
+        read(
+            """
+            network { governors = 1, validators = 3 }
+            life = [{ does = upgrade, no = [v4], kept = [v4], promoted = [%s] }]
+            """
+                .formatted(promoted));
+    assertThat(life.stageAfter(1).rejected()).isEqualTo(rejected);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '"',

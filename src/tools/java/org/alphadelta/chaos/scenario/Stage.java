@@ -257,13 +257,21 @@ public record Stage(
             .filter(node -> !upgrade.arguments().list("no").contains(node))
             .filter(node -> !upgrade.arguments().list("absent").contains(node))
             .toList();
-    return with(stopped, backups, Optional.of(new Proposal(upgrade, yes, approves(yes))));
+    Stage voted = with(stopped, backups, Optional.of(new Proposal(upgrade, yes, false)));
+    // A validator that is promoted without its Yes counts against the new governors' majority.
+    return approves(yes) && approves(voted.successors(), yes)
+        ? with(stopped, backups, Optional.of(new Proposal(upgrade, yes, true)))
+        : voted;
   }
 
   /**
    * Returns whether these nodes include enough governors to approve a proposal or attest a genesis.
    */
   public boolean approves(List<String> voters) {
+    return approves(committee, voters);
+  }
+
+  private static boolean approves(Scenario.Network committee, List<String> voters) {
     return voters.stream().filter(committee.governors()::contains).count()
         >= Quorum.governanceNeeded(committee.governors().size());
   }
