@@ -19,6 +19,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisPair;
@@ -65,6 +66,7 @@ final class SnapshotSearch {
    */
   static final int MAX_EMPTY_OFFERS = 3;
 
+  private final NodeEnvironment environment;
   private final SnapshotFiles files;
   private final GenesisPair pair;
   private final HistorySearch history;
@@ -125,6 +127,7 @@ final class SnapshotSearch {
       GenesisPair pair,
       HistorySearch history,
       BiConsumer<PeerConnection, Rejection> drop) {
+    this.environment = environment;
     this.files = new SnapshotFiles(environment.disk(), environment.home());
     this.pair = pair;
     this.history = history;
@@ -170,6 +173,9 @@ final class SnapshotSearch {
       return Optional.empty();
     }
     Optional<Rejection> wrong = check.verify(snapshot);
+    if (wrong.isEmpty() && hasLeft(snapshot.delta()) && !history.anySupply(BlockSupply::isPruned)) {
+      return Optional.empty();
+    }
     Offer offer =
         new Offer(
             snapshot,
@@ -180,6 +186,19 @@ final class SnapshotSearch {
       ticks = Math.clamp(ticks, OFFER_TIMEOUT_TICKS - CHOICE_TICKS, OFFER_TIMEOUT_TICKS);
     }
     return wrong;
+  }
+
+  /**
+   * Returns whether this validator had left the chain before a verified snapshot. Only the stayers
+   * vouch for such a snapshot, so it is a last resort. Delta's snapshot is the later one of a pair.
+   */
+  private boolean hasLeft(StateSnapshot snapshot) {
+    CommitteeHistory committees = history.proofs(snapshot.header().chain()).trust().committees();
+    return snapshot
+        .split()
+        .filter(split -> environment.validatorIn(split.stayers()).isEmpty())
+        .flatMap(split -> environment.validatorIn(committees.at(split.header().height())))
+        .isPresent();
   }
 
   /** Names what the search still lacks, for the operator. */
