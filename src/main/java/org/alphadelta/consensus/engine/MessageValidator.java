@@ -313,7 +313,11 @@ final class MessageValidator {
       }
     }
     for (SignedVote vote : answer.votes()) {
-      if (!refused && vote.vote().height() == height.number && !height.isClosed()) {
+      // A peer that is a height behind cannot know which keys have left the committee.
+      if (!refused
+          && vote.vote().height() == height.number
+          && !height.isClosed()
+          && height.committee.contains(vote.vote().validator())) {
         onVote(height, peer, vote);
       }
     }

@@ -158,10 +158,13 @@ class BoundsTest {
     assertThat(reconnecting(stage, new ConsensusMessage.ValueRequest(1, EngineStage.A)))
         .hasSize(PeerLimits.MAX_ANSWERS);
     SignedVote foreign = stage.vote(VoteType.PREVOTE, 1, 0, Optional.empty(), 4);
+    SignedVote unsigned =
+        new SignedVote(
+            stage.vote(VoteType.PREVOTE, 1, 0, Optional.empty(), 1).vote(), foreign.signature());
     assertThat(
             reconnecting(
                 stage,
-                new ConsensusMessage.HeightAnswer(1, List.of(), List.of(foreign), List.of())))
+                new ConsensusMessage.HeightAnswer(1, List.of(), List.of(unsigned), List.of())))
         .hasSize(PeerLimits.MAX_ANSWERS);
     var forged =
         new SignedProposal(

@@ -44,6 +44,20 @@ public class EngineStories {
   }
 
   @Test
+  void rule25_anAnswerMayHoldTheVoteOfAKeyThatHasJustLeft() {
+    EngineStage stage = new EngineStage(4, 3).start(1);
+    int before = logged(stage);
+    stage.answers(
+        1,
+        0,
+        List.of(
+            stage.vote(VoteType.PREVOTE, 1, 0, NIL, 4),
+            stage.vote(VoteType.PREVOTE, 1, 0, NIL, 1)));
+    assertThat(refusals(stage)).isEmpty();
+    assertThat(logged(stage) - before).isOne();
+  }
+
+  @Test
   void rule13_aVoteWithABadSignatureIsRefusedAndNotLogged() {
     EngineStage stage = new EngineStage(4, 3).ready();
     stage.order.clear();
