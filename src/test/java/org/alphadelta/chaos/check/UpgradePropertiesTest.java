@@ -9,6 +9,7 @@ import static org.alphadelta.chaos.scenario.ChainName.DELTA;
 import static org.alphadelta.chaos.scenario.ChainName.NEW_ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.behavior.Forger;
@@ -179,6 +180,22 @@ class UpgradePropertiesTest {
                 HandMadeRun.SOURCE.alpha().header().chain(), vote, ACTIVATION)));
     assertThat(run.verdict("departed-keys-silent")).isEqualTo(silent);
     assertThat(run.verdict("no-false-accusation")).isEqualTo(accusation);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, VALID", "false, INVALID"})
+  void aFormerOwnerMayPassOnTheVoteOfAThiefInAnAnswer(boolean marked, Verdict silent) {
+    split();
+    run.withBehaviour("retired-keys", "v2");
+    run.add(new Event.ChainLeft("v1", ALPHA, ACTIVATION));
+    SignedVote vote =
+        run.vote(
+            "v1", ALPHA, prevote(ACTIVATION + 1, 0), marked ? Forger.THIEF_MARK : HandMadeRun.A);
+    run.send(
+        "v1",
+        ALPHA,
+        new ConsensusMessage.HeightAnswer(ACTIVATION + 1, List.of(), List.of(vote), List.of()));
+    assertThat(run.verdict("departed-keys-silent")).isEqualTo(silent);
   }
 
   @ParameterizedTest

@@ -22,6 +22,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
@@ -404,7 +405,16 @@ public final class RunFacts {
     lastSent = sent;
     ChainName chain = ChainName.of(sent.pair(), frame.chain());
     if (!sameBroadcast && has(chain)) {
-      see(chain, Signatures.statedIn(frame.message()), Optional.of(sent.from()), news);
+      // An answer also passes on what its sender has received, which may be a thief's work with its
+      // key.
+      boolean isAnswer = frame.message() instanceof ConsensusMessage.HeightAnswer;
+      see(
+          chain,
+          Signatures.statedIn(frame.message()).stream()
+              .filter(one -> !isAnswer || !isStolen(one))
+              .toList(),
+          Optional.of(sent.from()),
+          news);
       see(chain, Signatures.attachedTo(frame.message()), Optional.empty(), news);
     }
   }
