@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.Json;
@@ -100,14 +101,18 @@ public final class RemoteGenesis {
    * node's upgrade certificates. Fails with exit code 3 if the genesis is unproven or disputed.
    */
   public static LightClient verified(NodeHttpClient node, Path pins) throws ConfigException {
-    return verified(node, pins, true);
+    return verified(node, pins, true, List.of());
   }
 
-  private static LightClient verified(NodeHttpClient node, Path pins, boolean needsAttestations)
+  private static LightClient verified(
+      NodeHttpClient node, Path pins, boolean needsAttestations, List<UpgradeCertificate> own)
       throws ConfigException {
     GenesisPair pair = pair(node);
     SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
-    Trust trust = Trust.of(PinFile.read(pins)).withCertificates(upgrades(node), verifier);
+    Trust trust =
+        Trust.of(PinFile.read(pins))
+            .withCertificates(
+                Stream.concat(own.stream(), upgrades(node).stream()).toList(), verifier);
     LightClient.require(trust.dispute(), node);
     Pins governors = governors(node, pair.id(), trust);
     WrongPins.requireMatch(node, pair, governors, pins);
@@ -124,7 +129,13 @@ public final class RemoteGenesis {
    * genesis hashes. This is for a governor whose own attestation may be the missing one.
    */
   public static LightClient certified(NodeHttpClient node, Path pins) throws ConfigException {
-    return verified(node, pins, false);
+    return certified(node, pins, List.of());
+  }
+
+  /** Like {@link #certified(NodeHttpClient, Path)}, with certificates that the node may lack. */
+  public static LightClient certified(NodeHttpClient node, Path pins, List<UpgradeCertificate> own)
+      throws ConfigException {
+    return verified(node, pins, false, own);
   }
 
   /** Returns a client that trusts a genesis and knows the node's upgrade certificates. */

@@ -107,7 +107,7 @@ final class CertifiedHeights {
     for (NodeHttpClient node : named) {
       try {
         upgrades.addAll(RemoteGenesis.upgrades(node));
-        clients.put(node, RemoteGenesis.certified(node, pins));
+        clients.put(node, RemoteGenesis.certified(node, pins, stored));
       } catch (OperatorError failure) {
         skip(node, failure);
       }

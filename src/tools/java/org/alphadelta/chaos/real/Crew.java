@@ -60,6 +60,7 @@ final class Crew {
   private volatile long excusedMillis;
   private String lastRefusal = "";
   private long nextTryMillis;
+  private int refusals;
 
   Crew(RunContext run, Nodes nodes, Services services) {
     this.run = run;
@@ -109,6 +110,7 @@ final class Crew {
     excuse();
     lastRefusal = "";
     nextTryMillis = 0;
+    refusals = 0;
     while (!Waiting.until(POLL, POLL, condition)) {
       if (Thread.interrupted()) {
         throw new CancellationException();
@@ -141,6 +143,7 @@ final class Crew {
       run.terminal().comment(outcome.complaint());
     }
     lastRefusal = refusal;
+    refusals += done ? 0 : 1;
     nextTryMillis = run.loop().nowMillis() + (done ? RESEND_MILLIS : RETYPE_MILLIS);
     return done;
   }
@@ -211,6 +214,12 @@ final class Crew {
         .sorted(Comparator.comparing(node -> !isMember(node)))
         .map(this::holder)
         .filter(node -> node.member().status().isPresent());
+  }
+
+  /** Chooses a node to name in a command. After a refusal, the operator tries the next one. */
+  Optional<NodeHome> choose(Stream<NodeHome> nodes) {
+    List<NodeHome> first = nodes.limit(refusals + 1L).toList();
+    return first.stream().skip(refusals % Math.max(1, first.size())).findFirst();
   }
 
   /** Returns the chains on which a node belongs now. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.StatusJson;
@@ -169,15 +170,17 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   private Terminal.Outcome typeFollow(Stage next) {
     signer().ifPresent(SignerHost::approveAll);
     List<String> options = new ArrayList<>();
-    crew.witnesses(next.pair())
-        .filter(other -> !other.node().key().equals(node.node().key()))
-        .findFirst()
+    crew.choose(others(next.pair()))
         .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
     if (next.network() == NetworkId.MAINNET
         && crew.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
       options.add("--skip-closing");
     }
     return crew.type(node.name(), "upgrade follow %s --timeout 5s --yes", options);
+  }
+
+  private Stream<NodeHome> others(PairName pair) {
+    return crew.witnesses(pair).filter(other -> !other.node().key().equals(node.node().key()));
   }
 
   private boolean isOn(PairName pair) {
@@ -411,11 +414,16 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
             crew.canDecide(pair, run.scenario().nodeOf(node.name()))
                 ? List.of()
                 : List.of("--accept-double-signing"));
-    crew.witnesses(pair)
-        .filter(other -> !other.node().key().equals(node.node().key()))
-        .filter(
-            other -> other.member().status().flatMap(StatusJson::pair).map(PairJson::id).equals(id))
-        .findFirst()
+    crew.choose(
+            others(pair)
+                .filter(
+                    other ->
+                        other
+                            .member()
+                            .status()
+                            .flatMap(StatusJson::pair)
+                            .map(PairJson::id)
+                            .equals(id)))
         .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
     return options;
   }
