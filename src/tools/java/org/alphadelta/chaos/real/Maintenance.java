@@ -18,9 +18,11 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.store.disk.FileDisk;
@@ -235,7 +237,26 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     }
     saveKeys();
     run.homes().rebuilt(node);
+    signer().ifPresent(this::supplyCertificate);
     signer().ifPresent(SignerHost::serve);
+  }
+
+  /** A new home has no certificate for a signer that has missed the upgrade to its chains. */
+  private void supplyCertificate(SignerHost host) {
+    GenesisPair pair = requireNonNull(run.homes().pairs().get(crew.stage().place(node.name())));
+    List<PublicKey> keys = run.homes().roster().find(node.name()).orElseThrow().keys();
+    if (host.origin().hasStates(pair.id()) || keys.stream().noneMatch(pair.committee()::contains)) {
+      return;
+    }
+    run.homes().nodes().stream()
+        .map(other -> new CertificateStore(new FileDisk(), other.layout()))
+        .flatMap(
+            store ->
+                store.all().stream()
+                    .filter(one -> UpgradeCertificates.successor(one.terms()).equals(pair.id()))
+                    .map(store::path))
+        .findFirst()
+        .ifPresent(host::approveCertificate);
   }
 
   private void init(Path pins) {

@@ -224,6 +224,10 @@ final class SignerHost {
     run.terminal().type("signer approve %s --home %s --yes", request, home);
   }
 
+  void approveCertificate(Path file) {
+    run.terminal().type("signer approve --certificate %s --home %s --yes", file, home);
+  }
+
   void dismiss(String request) {
     run.terminal().type("signer dismiss %s --home %s", request, home);
   }
