@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
@@ -63,6 +64,7 @@ final class Homes {
   private final List<Integer> ports;
   private final Map<String, NodeHome> nodes = new ConcurrentHashMap<>();
   private final Map<PairName, GenesisPair> pairs = new ConcurrentSkipListMap<>();
+  private final Set<String> rebuilt = ConcurrentHashMap.newKeySet();
   private final ScenarioGenesisFiles genesis;
   private final List<KeyPair> clients;
   private volatile Roster roster;
@@ -245,8 +247,9 @@ final class Homes {
         : List.of();
   }
 
-  /** Tells a node's relay that the node has a new home, with a new node key. */
+  /** Notes that a node has a new home, and tells its relay the new node key. */
   void rebuilt(NodeHome node) {
+    rebuilt.add(node.name());
     if (scenario.deployment().relays()) {
       relays.admit(node.backend());
     }
@@ -322,6 +325,16 @@ final class Homes {
 
   boolean isPruned(String name) {
     return scenario.deployment().pruned().contains(scenario.nodeOf(name));
+  }
+
+  /**
+   * Returns whether a node that keeps all blocks may still begin with a snapshot. A validator with
+   * a new home does so if the peers that it trusts have pruned the first blocks.
+   */
+  boolean mayBeginWithSnapshot(String name) {
+    return part(name) == Roster.Part.JOINER
+        || (!scenario.deployment().pruned().isEmpty()
+            && (part(name) == Roster.Part.NEWCOMER || rebuilt.contains(name)));
   }
 
   private static void replaceValidatorKey(HomeLayout home, KeyPair keys) {

@@ -170,7 +170,7 @@ final class NodeWatcher implements AutoCloseable {
 
   private boolean mayLackFirstBlocks(ChainName chain) {
     return run.homes().isPruned(node.name())
-        || (node.node().part() == Roster.Part.JOINER && fetched.getOrDefault(chain, 0L) == 0);
+        || (run.homes().mayBeginWithSnapshot(node.name()) && fetched.getOrDefault(chain, 0L) == 0);
   }
 
   private void followJournal() {

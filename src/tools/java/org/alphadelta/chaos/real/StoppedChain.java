@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -54,7 +53,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
         } else if (homes.isPruned(node.name()) && next <= store.height() - Homes.KEPT_BLOCKS) {
           height = from - 1; // Pruning spares a few old blocks, so the unbroken range begins later.
         } else if (!homes.isPruned(node.name())
-            && (height >= from || from > 1 || node.node().part() != Roster.Part.JOINER)) {
+            && (height >= from || from > 1 || !homes.mayBeginWithSnapshot(node.name()))) {
           break; // Only pruning leaves gaps, between the blocks that prove changes and upgrades.
         }
       }
