@@ -396,15 +396,13 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     return settings.ticks().millis();
   }
 
-  /**
-   * A sentry cannot dial its validator, which may be its only source for the genesis of an upgrade.
-   */
+  /** A search does not dial the peers to which it has a connection already. */
   private void search(Optional<Recipient<?>> to) {
     boolean begins = to.isPresent() && !served.isSearching();
     served.search(to);
     if (begins) {
       open.all().stream()
-          .filter(PeerConnection::isPrivatePeer)
+          .filter(served::isForSearch)
           .forEach(peer -> introduce(peer, List.of(to.orElseThrow())));
     }
   }

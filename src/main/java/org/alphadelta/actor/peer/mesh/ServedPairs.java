@@ -251,11 +251,20 @@ final class ServedPairs {
         .toList();
   }
 
+  /**
+   * Returns whether the search for a genesis uses a connection. A sentry cannot dial its validator,
+   * which may be its only source for the genesis of an upgrade.
+   */
+  boolean isForSearch(PeerConnection connection) {
+    return (!connection.inbound() && connection.pair().filter(this::serves).isEmpty())
+        || connection.isPrivatePeer();
+  }
+
   List<Recipient<?>> recipients(PeerConnection connection) {
     List<Recipient<?>> recipients = new ArrayList<>();
     Optional<Peers.Serve> serve = connection.pair().map(served::get);
     serve.ifPresent(s -> recipients.addAll(s.recipients()));
-    if ((serve.isEmpty() && !connection.inbound()) || connection.isPrivatePeer()) {
+    if (isForSearch(connection)) {
       search.ifPresent(recipients::add);
     }
     genesisStore.ifPresent(recipients::add);

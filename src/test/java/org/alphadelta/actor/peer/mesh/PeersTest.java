@@ -103,6 +103,25 @@ class PeersTest extends ActorSystemTest {
   }
 
   @Test
+  void aSearchLearnsOfAConnectionThatWasDialedForAGenesisBeforeItBegan() {
+    PeerConnection dialed =
+        Records.with(
+            Records.with(
+                connection(Scope.BOOTSTRAP), "wanted", new Wanted.Unknown(PAIR.id().network(), 0)),
+            "inbound",
+            false);
+    TestProbe<PeerConnection.Event> search = life.probe();
+    peers.tell(new Peers.Reported(new PeerReport.Established(dialed)));
+
+    peers.tell(
+        new Peers.Bootstrap(
+            Optional.of(
+                Recipient.of(Destination.GENESIS_SEARCH, search.getRef(), event -> event))));
+
+    assertThat(search.receiveMessage()).isEqualTo(new PeerConnection.Opened(dialed));
+  }
+
+  @Test
   void aPeerComesWithItsFirstConnectionAndLeavesWithItsLast() {
     List<PeerChange> changes = new CopyOnWriteArrayList<>();
     peers.tell(new Peers.Report(changes::add));
