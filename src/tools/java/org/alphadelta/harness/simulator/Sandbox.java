@@ -81,7 +81,6 @@ public final class Sandbox extends URLClassLoader {
     // Loading starts real threads, so it happens outside. The copy then notes the result in a run
     // of its own.
     new LoadNatives().apply("");
-    TlsSignatures.install();
     Sandbox sandbox = new Sandbox(jars.stream().map(Sandbox::url).toArray(URL[]::new));
     sandbox.run(0, LoadNatives.class, "");
     return sandbox;
