@@ -45,6 +45,7 @@ class WallClockTest {
           Map.entry(
               "org.alphadelta.actor.peer.mesh.SavedEndpoints",
               "whether an address is dated in the future"),
+          Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
           Map.entry("org.alphadelta.bench.PlayedChain", "the time of a block"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),

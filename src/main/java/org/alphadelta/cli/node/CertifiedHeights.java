@@ -39,10 +39,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Progression;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.OwnSignatures;
@@ -152,7 +152,7 @@ final class CertifiedHeights {
 
   /** The node of a former validator stays on the old chains at a handover, like any observer. */
   private boolean isPassedBy(UpgradeCertificate upgrade) {
-    return upgrade.terms().targetNetwork() == NetworkId.MAINNET
+    return Progression.isFinal(upgrade.terms().targetNetwork())
         && !isIn(upgrade.committee())
         && !isIn(upgrade.terms().successor());
   }
