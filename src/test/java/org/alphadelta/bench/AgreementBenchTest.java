@@ -54,7 +54,8 @@ class AgreementBenchTest {
         adn_peer_messages_total{direction="sent",kind="vote"} 24.0
         """;
     NetworkSample from =
-        new NetworkSample(new ProcessorTime(0, 0, -1, 0), 0, 0, 0, 0, PeerTraffic.parse(metrics));
+        new NetworkSample(
+            new ProcessorTime(0, 0, -1, 0), 0, 0, 0, 0, 0, PeerTraffic.parse(metrics));
     NetworkSample to =
         new NetworkSample(
             new ProcessorTime(0, 0, -1, 1_000_000_000),
@@ -62,6 +63,7 @@ class AgreementBenchTest {
             2,
             4,
             100,
+            70_000,
             PeerTraffic.parse(metrics + metrics));
     LoadResult result =
         LoadResult.of(from, to, new LoadGenerator.Progress(100, 20_000, 1, 0, 5, 9, 2, 1), 1);
@@ -84,7 +86,7 @@ class AgreementBenchTest {
             """
             {"tx_per_second":100.0,"blocks_per_second":2.0,"p50_ms":5.00,"p99_ms":9.00,
              "cpu_us_per_tx":0,"cores_per_validator":0.000,
-             "syncs_per_block":2.00,"checks_per_tx":1.00,"others_busy":null,
+             "syncs_per_block":2.00,"checks_per_tx":1.00,"written_bytes_per_tx":700,"others_busy":null,
              "delta_blocks_per_second":2.0,"refused":1,"unsent":0,"bytes_per_tx":200,
              "blocks":2,"second_round_blocks":1,
              "traffic":{"received_bytes_per_tx":410.0,"proposal_bytes_per_tx":10.0,

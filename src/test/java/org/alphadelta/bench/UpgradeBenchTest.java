@@ -7,7 +7,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -18,9 +17,7 @@ class UpgradeBenchTest {
     StringWriter err = new StringWriter();
     CommandLine bench = BenchMain.commandLine().setErr(new PrintWriter(err, true));
     assertThat(bench.execute("upgrade", "--situation", "nobody")).isEqualTo(2);
-    assertThat(err.toString())
-        .isEqualToIgnoringNewLines(
-            "adn: --situation: found 'nobody', expected one of all-present, one-dead, one-no");
+    assertThat(err.toString()).contains("--situation", "all-present", "one-dead");
   }
 
   @Test
@@ -30,30 +27,5 @@ class UpgradeBenchTest {
     CommandLine bench = BenchMain.commandLine().setErr(new PrintWriter(err, true));
     assertThat(bench.execute("upgrade", "--dir", file.toString())).isEqualTo(1);
     assertThat(err.toString().lines()).hasSize(2).last().asString().startsWith("adn: ");
-  }
-
-  private static UpgradeTimes pause(UpgradeScenario situation, int accounts, long millis) {
-    return new UpgradeTimes(situation, accounts, millis, 0, 0);
-  }
-
-  @Test
-  void theTargetComparesTheFewestAndTheMostAccountsWithAllValidatorsPresent() {
-    UpgradeTimes few = pause(UpgradeScenario.ALL_PRESENT, 10, 1_000);
-    UpgradeTimes other = pause(UpgradeScenario.ONE_DEAD, 1, 9_000);
-    assertThat(PauseTarget.of(List.of(few, other))).isEmpty();
-    assertThat(PauseTarget.of(List.of(pause(UpgradeScenario.ALL_PRESENT, 99, 4_000), few, other)))
-        .contains(new PauseTarget(10, 99, 3_000, 3_000, true));
-    assertThat(PauseTarget.of(List.of(few, pause(UpgradeScenario.ALL_PRESENT, 99, 4_001))))
-        .contains(new PauseTarget(10, 99, 3_001, 3_000, false));
-  }
-
-  @Test
-  void theNewCommitteeCanStartInEverySituation() {
-    List<Integer> validators = List.of(1, 2, 3, 4);
-    for (UpgradeScenario situation : UpgradeScenario.values()) {
-      int leaving = situation.leavers(validators).size();
-      int alive = leaving - (situation.oneDies() ? 1 : 0);
-      assertThat(3 * alive).as(situation.label()).isGreaterThan(2 * leaving);
-    }
   }
 }

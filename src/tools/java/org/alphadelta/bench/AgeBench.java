@@ -3,12 +3,10 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,10 +20,9 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
@@ -52,12 +49,16 @@ final class AgeBench extends Benchmark {
   private static final int MAX_DAYS = 400;
   private static final int MAX_TRANSFERS = 5_000;
   private static final int ACCOUNTS = 1_000;
+  private static final String JOBS =
+      "restart, backup, second-backup, proof, catch-up, join, pruned-join";
 
   /**
    * The second backup comes after the last of so many parts of the age, and the proof is of the
    * last block of the first.
    */
   private static final int PARTS = 5;
+
+  private static final int KEPT_BLOCKS = 10_000;
 
   /** Catching up is measured on at most so many blocks of each chain. */
   private static final long CAUGHT_UP_BLOCKS = 4_500;
@@ -68,14 +69,18 @@ final class AgeBench extends Benchmark {
   private static final Duration STALL = Duration.ofMinutes(5);
 
   /** Enables the optimizing compiler, as {@code adn start} does. Test networks disable it. */
-  private static final List<String> OPTIMIZING = List.of("-XX:TieredStopAtLevel=4");
+  static final List<String> OPTIMIZING = List.of("-XX:TieredStopAtLevel=4");
 
   enum Job implements Labeled {
     RESTART,
     BACKUP,
+    /** Lets the chains grow, and backs them up beside the first backup. */
+    SECOND_BACKUP,
     PROOF,
     CATCH_UP,
-    JOIN
+    JOIN,
+    /** A joiner that prunes starts from a snapshot, whatever the age. */
+    PRUNED_JOIN
   }
 
   @Option(
@@ -97,13 +102,14 @@ final class AgeBench extends Benchmark {
       names = "--only",
       split = ",",
       paramLabel = "JOB",
-      description = "Measure only these jobs: restart, backup, proof, catch-up, join.")
+      description = "Measure only these jobs: " + JOBS + ".")
   private List<String> only = List.of();
 
   @Option(
       names = "--keep",
       paramLabel = "DIR",
-      description = "Keep the homes and logs in this new directory. The aged home is v1.")
+      description =
+          "Keep the homes and logs in this directory. The aged home is v1. A later run with the same options goes on with it, and need not write it again.")
   private Optional<Path> keep = Optional.empty();
 
   private final Set<Job> jobs = EnumSet.noneOf(Job.class);
@@ -136,7 +142,8 @@ final class AgeBench extends Benchmark {
       Optional<BigDecimal> restartCpuSeconds,
       Optional<BigDecimal> catchUpCpuMicrosPerBlock,
       Optional<BigDecimal> proofKb,
-      Optional<BigDecimal> joinCpuSeconds) {}
+      Optional<BigDecimal> joinCpuSeconds,
+      Optional<BigDecimal> prunedJoinCpuSeconds) {}
 
   private interface Measurement<T> {
     T take() throws IOException;
@@ -151,13 +158,27 @@ final class AgeBench extends Benchmark {
     requireWithin("--transfers", transfers, 0, MAX_TRANSFERS);
     for (String job : only) {
       jobs.add(
-          Labeled.of(Job.class, job)
-              .orElseThrow(() -> wrong("--only", job, "restart, backup, proof, catch-up or join")));
+          Labeled.of(Job.class, job).orElseThrow(() -> wrong("--only", job, "one of " + JOBS)));
     }
-    if (keep.filter(Files::exists).isPresent()) {
+    if (jobs.isEmpty()) {
+      jobs.addAll(EnumSet.allOf(Job.class));
+    }
+    if (jobs.contains(Job.SECOND_BACKUP)) {
+      jobs.add(Job.BACKUP);
+    }
+    if (keep.filter(Files::exists).isPresent() && !isWritten()) {
       throw OperatorError.usage(
-          "--keep: " + keep.get() + " already exists. Choose a new directory.");
+          "--keep: " + keep.get() + " holds no network of these options. Choose a new directory.");
     }
+  }
+
+  /** Returns the file that marks a directory as written with these options. */
+  private Path marker(Path directory) {
+    return directory.resolve("aged-" + blocks() + "-" + validators + "-" + transfers);
+  }
+
+  private boolean isWritten() {
+    return keep.map(this::marker).filter(Files::exists).isPresent();
   }
 
   private long blocks() {
@@ -167,63 +188,92 @@ final class AgeBench extends Benchmark {
   @Override
   Report measure() throws IOException {
     new Training(this::say).beforeBenchmark();
-    SecureRandom random = new SecureRandom();
-    List<KeyPair> accounts = Senders.accounts(ACCOUNTS);
-    List<KeyPair> others =
-        Stream.generate(() -> KeyPair.generate(random)).limit(validators - 1L).toList();
+    List<KeyPair> keys = Senders.accounts(ACCOUNTS + validators - 1);
+    List<KeyPair> accounts = keys.subList(0, ACCOUNTS);
+    List<KeyPair> others = keys.subList(ACCOUNTS, keys.size());
     try (TemporaryFolder scratch = TemporaryFolder.create();
         LiveNetwork network =
-            MemberBench.found(keep.orElse(scratch.path()).toAbsolutePath(), accounts, others)) {
+            isWritten()
+                ? LiveNetwork.open(keep.orElseThrow().toAbsolutePath())
+                : MemberBench.found(
+                    keep.orElse(scratch.path()).toAbsolutePath(), accounts, others)) {
       Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), accounts, 1);
-      long first =
-          System.currentTimeMillis() - AgedChains.INTERVAL.multipliedBy(blocks()).toMillis();
-      return measure(network, new AgedChains(network, others, senders, transfers, first));
+      long age = AgedChains.INTERVAL.multipliedBy(blocks()).toMillis();
+      long first = System.currentTimeMillis() - age;
+      return measure(network, new AgedChains(network, others, senders, transfers, first, age));
     }
   }
 
   private Report measure(LiveNetwork network, AgedChains chains) throws IOException {
     LiveMember aged = network.members().getFirst();
-    // A node refuses a home that has blocks but no journal.
-    start(network, aged, 0, 0);
-    network.stop(List.of(aged));
-
-    say("writing " + blocks() + " blocks of each chain");
-    chains.growTo(blocks() - blocks() / PARTS);
+    long growth = jobs.contains(Job.SECOND_BACKUP) ? blocks() / PARTS : 0;
+    if (!isWritten()) {
+      // A node refuses a home that has blocks but no journal.
+      start(network, aged, 0, 0);
+      network.stop(List.of(aged));
+      say("writing " + blocks() + " blocks of each chain");
+      chains.growBy(blocks() - growth);
+      Files.createFile(marker(network.directory()));
+    }
+    Path backups = network.directory().resolve("backups");
+    Directories.delete(backups);
+    // The first command of a build writes its class archive.
+    Consumption.ofCommand("journal verify --help");
     long earlier = bytes(aged.home());
-    Optional<BackupCost> firstBackup = run(Job.BACKUP, () -> backUp(network, "first", earlier));
-    chains.growTo(blocks());
+    Optional<BackupCost> firstBackup =
+        run(Job.BACKUP, () -> backUp(aged, backups.resolve("first"), earlier));
+    long height = chains.growBy(growth);
     long size = bytes(aged.home());
     Optional<BackupCost> secondBackup =
-        run(Job.BACKUP, () -> backUp(network, "second", size - earlier));
+        run(Job.SECOND_BACKUP, () -> backUp(aged, backups.resolve("second"), size - earlier));
 
-    // Without a snapshot, the first node has to catch up block by block.
-    double restart = start(network, aged, blocks(), 0);
+    // Without a snapshot, a new node has to catch up block by block.
+    Directories.delete(new HomeLayout(aged.home()).state());
+    double restart = start(network, aged, height, 0);
     Optional<BigDecimal> catchUp = run(Job.CATCH_UP, () -> catchUp(network));
-    network.stop(List.of(aged));
-    start(network, aged, blocks(), blocks());
+    if (jobs.contains(Job.JOIN) || jobs.contains(Job.PRUNED_JOIN)) {
+      network.stop(List.of(aged));
+      start(network, aged, height, height);
+    }
     Path pins = network.directory().resolve("recent-pins.json");
-    type(
+    Files.deleteIfExists(pins);
+    Consumption.ofCommand(
         "genesis pin %s --pins %s --node %s",
         pins,
         network.directory().resolve("genesis/pins.json"),
         "http://127.0.0.1:" + aged.restPort());
+    long proven = height - blocks() + blocks() / PARTS;
     return new Report(
-        blocks(),
+        height,
         Rounded.to(1, size / 1e6),
         firstBackup,
         secondBackup,
         run(Job.RESTART, () -> Rounded.to(1, restart)),
         catchUp,
-        run(Job.PROOF, () -> prove(network, pins)),
-        run(Job.JOIN, () -> join(network, pins)));
+        run(Job.PROOF, () -> prove(network, proven, pins)),
+        run(Job.JOIN, () -> join(network, height, pins, 0)),
+        run(Job.PRUNED_JOIN, () -> join(network, height, pins, KEPT_BLOCKS)));
   }
 
   private <T> Optional<T> run(Job job, Measurement<T> measurement) throws IOException {
-    if (!jobs.isEmpty() && !jobs.contains(job)) {
+    if (!jobs.contains(job)) {
       return Optional.empty();
     }
     say("measuring: " + job.label());
     return Optional.of(measurement.take());
+  }
+
+  private static void configure(LiveMember node, String key, long value) throws IOException {
+    Files.writeString(
+        new HomeLayout(node.home()).config(),
+        key + " = " + value + "\n",
+        StandardOpenOption.APPEND);
+  }
+
+  /** Creates the home of an observer, in place of that of an earlier run. */
+  private static LiveMember observer(LiveNetwork network, String name) throws IOException {
+    Directories.delete(network.directory().resolve(name));
+    return network.newcomer(name, List.of("--observer"));
   }
 
   /**
@@ -232,10 +282,7 @@ final class AgeBench extends Benchmark {
    */
   private static double start(
       LiveNetwork network, LiveMember node, long height, long snapshotHeights) throws IOException {
-    Files.writeString(
-        new HomeLayout(node.home()).config(),
-        "adn.state.snapshot-heights = " + snapshotHeights + "\n",
-        StandardOpenOption.APPEND);
+    configure(node, "adn.state.snapshot-heights", snapshotHeights);
     network.start(node, Main.class, OPTIMIZING);
     awaitHeight(network, node, height);
     double seconds = Consumption.of(network.pid(node)).cpuSeconds();
@@ -252,20 +299,19 @@ final class AgeBench extends Benchmark {
     return seconds;
   }
 
-  private static BackupCost backUp(LiveNetwork network, String name, long sourceBytes)
+  private static BackupCost backUp(LiveMember node, Path backup, long sourceBytes)
       throws IOException {
-    Path backup = Files.createDirectories(network.directory().resolve("backups")).resolve(name);
-    Consumption used =
-        type("backup create %s --home %s", backup, network.members().getFirst().home());
+    Files.createDirectories(backup.getParent());
+    Consumption used = Consumption.ofCommand("backup create %s --home %s", backup, node.home());
     return new BackupCost(
         Rounded.to(1, sourceBytes / 1e6),
         Rounded.to(1, used.childrenCpuSeconds()),
         Rounded.ratio(1, used.childrenCpuSeconds(), sourceBytes / 1e9),
-        Rounded.to(1, used.writtenBytes() / 1e6));
+        Rounded.to(1, Math.max(used.writtenBytes(), used.diskBytes()) / 1e6));
   }
 
   private BigDecimal catchUp(LiveNetwork network) throws IOException {
-    LiveMember node = network.newcomer("behind", List.of("--observer"));
+    LiveMember node = observer(network, "behind");
     start(network, node, 1, 0);
     Consumption before = Consumption.of(network.pid(node));
     long from = bothHeights(node);
@@ -280,42 +326,23 @@ final class AgeBench extends Benchmark {
     return node.height(ChainKind.ALPHA) + node.height(ChainKind.DELTA);
   }
 
-  private BigDecimal prove(LiveNetwork network, Path pins) throws IOException {
+  private BigDecimal prove(LiveNetwork network, long height, Path pins) throws IOException {
     LiveMember aged = network.members().getFirst();
     Consumption before = Consumption.of(network.pid(aged));
-    type(
+    Consumption.ofCommand(
         "block show %s --pins %s --node %s --timeout 1h",
-        blocks() / PARTS, pins, "http://127.0.0.1:" + aged.restPort());
+        height, pins, "http://127.0.0.1:" + aged.restPort());
     return Rounded.to(1, Consumption.of(network.pid(aged)).since(before).writtenBytes() / 1e3);
   }
 
-  private BigDecimal join(LiveNetwork network, Path pins) throws IOException {
-    LiveMember joiner = network.newcomer("joiner", List.of("--observer"));
+  private BigDecimal join(LiveNetwork network, long height, Path pins, int keptBlocks)
+      throws IOException {
+    LiveMember joiner = observer(network, "joiner");
+    configure(joiner, "adn.ledger.keep-blocks", keptBlocks);
     Files.copy(pins, new HomeLayout(joiner.home()).pins(), StandardCopyOption.REPLACE_EXISTING);
-    double seconds = start(network, joiner, blocks(), 0);
+    double seconds = start(network, joiner, height, 0);
     network.stop(List.of(joiner));
     return Rounded.to(1, seconds);
-  }
-
-  /**
-   * Runs a command in a process of its own, through the launcher if there is one, and returns what
-   * it has used.
-   */
-  private static Consumption type(String line, Object... values) throws IOException {
-    Launch launch = Launch.ofBuiltJar();
-    List<String> words = Terminal.words(line, values);
-    List<String> command =
-        Path.of(launch.launcher()).isAbsolute()
-            ? Stream.concat(Stream.of(launch.launcher()), words.stream()).toList()
-            : launch.adn(words, false);
-    long self = ProcessHandle.current().pid();
-    Consumption before = Consumption.of(self);
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.onExit().join().exitValue() != 0) {
-      throw new IOException("'adn " + String.join(" ", words) + "' failed: " + output.strip());
-    }
-    return Consumption.of(self).since(before);
   }
 
   private static void awaitHeight(LiveNetwork network, LiveMember node, long wanted)

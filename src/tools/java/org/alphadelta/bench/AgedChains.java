@@ -34,14 +34,20 @@ import org.alphadelta.store.disk.HomeLayout;
  * @param others the keys of all other members, which must be a quorum
  * @param transfers the number of transfers in each Alpha block
  * @param firstMillis the time of the first block, since the epoch
+ * @param ageMillis the time since then. Blocks that would be later follow each other at once.
  */
 record AgedChains(
-    LiveNetwork network, List<KeyPair> others, Senders senders, int transfers, long firstMillis) {
+    LiveNetwork network,
+    List<KeyPair> others,
+    Senders senders,
+    int transfers,
+    long firstMillis,
+    long ageMillis) {
   /** The default block interval, at which both chains make empty blocks. */
   static final Duration INTERVAL = Duration.ofSeconds(2);
 
-  /** Extends both chains to a height. */
-  void growTo(long height) throws IOException {
+  /** Extends both chains by so many blocks, and returns their height. */
+  long growBy(long blocks) throws IOException {
     HomeLayout home = new HomeLayout(network.members().getFirst().home());
     GenesisPair genesis = network.genesis();
     try (LevelBlockStore alphaStore =
@@ -53,6 +59,7 @@ record AgedChains(
       ChainHead delta =
           ChainHead.restore(deltaStore.begun(genesis.delta()).orElseThrow(), deltaStore);
       AlphaView view = new StoredAlphaView(alpha.origin(), alphaStore);
+      long height = alpha.height() + blocks;
       while (alpha.height() < height) {
         List<SignedTransaction> signed =
             LongStream.range(alpha.height() * transfers, alpha.nextHeight() * transfers)
@@ -62,12 +69,14 @@ record AgedChains(
         alpha = next(alpha, view, signed).storeIn(alphaStore);
         delta = next(delta, view, List.of()).storeIn(deltaStore);
       }
+      return height;
     }
   }
 
   private LedgerStep.Applied next(ChainHead head, AlphaView alpha, List<SignedTransaction> signed) {
     KeyPair proposer = others.get((int) (head.height() % others.size()));
-    long millis = firstMillis + head.height() * INTERVAL.toMillis();
+    long millis =
+        Math.min(firstMillis + head.height() * INTERVAL.toMillis(), firstMillis + ageMillis);
     if (!(BlockBuilder.build(head, alpha, proposer.publicKey(), millis, signed, BenchChain.TRUSTING)
             instanceof BuiltBlock.Built built)
         || built.block().transactions().size() != signed.size()) {

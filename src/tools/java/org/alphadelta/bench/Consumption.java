@@ -2,17 +2,24 @@ package org.alphadelta.bench;
 
 import com.google.common.base.Splitter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.core.Digits;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.Terminal;
 
 /**
  * What a process and its ended children have used so far, as Linux counts it in {@code /proc}.
  *
  * @param writtenBytes to files and sockets, whether or not they have reached a device
+ * @param diskBytes the pages that it has made the kernel write to devices, also through mapped
+ *     files
  */
-record Consumption(double cpuSeconds, double childrenCpuSeconds, long writtenBytes) {
+record Consumption(
+    double cpuSeconds, double childrenCpuSeconds, long writtenBytes, long diskBytes) {
   private static final double TICKS_PER_SECOND = 100;
 
   /**
@@ -20,6 +27,10 @@ record Consumption(double cpuSeconds, double childrenCpuSeconds, long writtenByt
    * {@code cutime} and {@code cstime} (proc(5)).
    */
   private static final int USER_TIME = 11;
+
+  static boolean isAvailable() {
+    return Files.exists(Path.of("/proc/self/io"));
+  }
 
   static Consumption of(long pid) throws IOException {
     Path folder = Path.of("/proc", String.valueOf(pid));
@@ -33,7 +44,8 @@ record Consumption(double cpuSeconds, double childrenCpuSeconds, long writtenByt
     return new Consumption(
         seconds(fields, USER_TIME),
         seconds(fields, USER_TIME + 2),
-        Digits.toLong(io.getOrDefault("wchar", "0")));
+        Digits.toLong(io.getOrDefault("wchar", "0")),
+        Digits.toLong(io.getOrDefault("write_bytes", "0")));
   }
 
   private static double seconds(List<String> fields, int user) {
@@ -45,6 +57,28 @@ record Consumption(double cpuSeconds, double childrenCpuSeconds, long writtenByt
     return new Consumption(
         cpuSeconds - before.cpuSeconds,
         childrenCpuSeconds - before.childrenCpuSeconds,
-        writtenBytes - before.writtenBytes);
+        writtenBytes - before.writtenBytes,
+        diskBytes - before.diskBytes);
+  }
+
+  /**
+   * Runs a command in a process of its own, through the launcher if there is one, and returns what
+   * it has used.
+   */
+  static Consumption ofCommand(String line, Object... values) throws IOException {
+    Launch launch = Launch.ofBuiltJar();
+    List<String> words = Terminal.words(line, values);
+    List<String> command =
+        Path.of(launch.launcher()).isAbsolute()
+            ? Stream.concat(Stream.of(launch.launcher()), words.stream()).toList()
+            : launch.adn(words, false);
+    long self = ProcessHandle.current().pid();
+    Consumption before = of(self);
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IOException("'adn " + String.join(" ", words) + "' failed: " + output.strip());
+    }
+    return of(self).since(before);
   }
 }

@@ -8,6 +8,7 @@ import org.alphadelta.api.json.Json.Numeric;
  * The throughput, latency and resource use of a network under load, over one measurement period.
  *
  * @param checksPerTx the signatures that each validator verified per transfer
+ * @param writtenBytesPerTx what each validator wrote to its disk per transfer
  * @param othersBusy the fraction of the machine's CPU that unrelated processes used, if known
  * @param secondRoundBlocks how many of the {@code blocks} of the loaded chain needed more than one
  *     round
@@ -21,6 +22,7 @@ record LoadResult(
     BigDecimal coresPerValidator,
     BigDecimal syncsPerBlock,
     BigDecimal checksPerTx,
+    BigDecimal writtenBytesPerTx,
     Optional<BigDecimal> othersBusy,
     BigDecimal deltaBlocksPerSecond,
     @Numeric long refused,
@@ -42,6 +44,7 @@ record LoadResult(
         Rounded.to(3, micros / 1e6 / seconds / validators),
         Rounded.to(2, to.syncsPerBlock(from, validators)),
         Rounded.ratio(2, (double) (to.checks() - from.checks()), done * validators),
+        Rounded.ratio(0, (double) (to.diskBytes() - from.diskBytes()), done * validators),
         to.processor().others(from.processor()).map(share -> Rounded.to(2, share)),
         Rounded.to(1, (to.delta() - from.delta()) / seconds),
         progress.refused(),

@@ -12,19 +12,31 @@ import org.alphadelta.harness.LiveNetwork;
  *
  * @param syncs the disk syncs of all nodes, excluding LevelDB's
  * @param checks the signatures that all nodes have verified
+ * @param diskBytes what all nodes have written to devices; 0 on other systems than Linux
  */
 record NetworkSample(
-    ProcessorTime processor, long alpha, long delta, long syncs, long checks, PeerTraffic traffic) {
+    ProcessorTime processor,
+    long alpha,
+    long delta,
+    long syncs,
+    long checks,
+    long diskBytes,
+    PeerTraffic traffic) {
   static NetworkSample of(LiveNetwork network, List<LiveMember> members) throws IOException {
     LiveMember first = members.getFirst();
     List<MeteredNode.Counts> counts =
         members.stream().map(m -> MeteredNode.read(counts(m))).toList();
+    long diskBytes = 0;
+    for (LiveMember member : Consumption.isAvailable() ? members : List.<LiveMember>of()) {
+      diskBytes += Consumption.of(network.pid(member)).diskBytes();
+    }
     return new NetworkSample(
         ProcessorTime.of(members.stream().map(network::pid).toList()),
         first.height(ChainKind.ALPHA),
         first.height(ChainKind.DELTA),
         counts.stream().mapToLong(MeteredNode.Counts::syncs).sum(),
         counts.stream().mapToLong(MeteredNode.Counts::checks).sum(),
+        diskBytes,
         PeerTraffic.of(members));
   }
 

@@ -1,211 +1,182 @@
 package org.alphadelta.bench;
 
-import static com.google.common.base.Strings.lenientFormat;
-
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Json.Numeric;
-import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.OperatorError;
+import org.alphadelta.app.Main;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.harness.ToolCommand;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.standin.Footprint;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * The {@code adn bench upgrade} command. It measures the time from an upgrade's activation height
- * to the first blocks of the new chains that the upgrade creates.
- */
+/** The {@code adn bench upgrade} command. It measures the pause and the cost of one upgrade. */
 @Command(
     name = "upgrade",
     description =
-        "Measure how long the Alpha and Delta chains pause during an upgrade of four "
-            + "real validators. Runs three scenarios: all validators take part, one has "
-            + "crashed, and one votes No. The new chains inherit their accounts, and the first "
-            + "scenario shows how much the pause depends on their number.",
+        "Measure how long Alpha and Delta pause during an upgrade of real validators, and the CPU time and disk space that it takes. "
+            + "The new chains inherit their accounts, and have default timing. Needs Linux.",
     footer = {
       "  adn bench upgrade --situation one-dead",
-      "  adn bench upgrade --situation all-present --accounts 1000,100000"
+      "  adn bench upgrade --situation alone --accounts 100000 --rehearse"
     })
-final class UpgradeBench extends ToolCommand {
-  private static final Duration PAUSE = Duration.ofMillis(100);
-
-  /**
-   * The voting period of the upgrade proposal, in blocks. To save time, the benchmark makes the
-   * validators produce most of these blocks without waiting for the block interval.
-   */
-  private static final long VOTING_PERIOD = 200;
-
-  /** The voting period is one block longer for this many accounts, so that nodes can copy them. */
-  private static final int ACCOUNTS_PER_BLOCK = 2_500;
-
+final class UpgradeBench extends Benchmark {
   private static final int MAX_ACCOUNTS = 5_000_000;
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration POLL = Duration.ofMillis(500);
 
-  /** The time that nodes get to load their genesis accounts. */
-  private static final Duration FIRST_START = Duration.ofMinutes(10);
+  /** A node has no work left in the background once it uses so few CPU seconds in such a period. */
+  private static final double IDLE_SECONDS = 0.3;
 
-  /**
-   * The benchmark speeds up block production until this many blocks before the upgrade's activation
-   * height. The remaining blocks come at the normal rate.
-   */
-  private static final long UNHURRIED_BLOCKS = 15;
+  private static final Duration IDLE_PERIOD = Duration.ofSeconds(2);
 
-  private record Report(
-      @Numeric long blockIntervalMillis,
-      @Numeric long deltaMinAlphaBlocks,
-      List<UpgradeTimes> upgrades,
-      Optional<PauseTarget> target) {}
+  /** The source chains make blocks only on demand, so that the vote costs next to nothing. */
+  private static final ChainTiming SOURCE = ChainTiming.ON_DEMAND;
+
+  /** The target chains would otherwise take over the timing of the source chains. */
+  private static final List<String> TARGET =
+      Terminal.words(
+          "--inherit-accounts --block-interval-ms 2000 --min-block-interval-ms 1900 --delta-min-alpha-blocks 10");
 
   @Option(
       names = "--situation",
-      description = "Run only this scenario: all-present, one-dead or one-no. May be repeated.")
-  private List<String> only = List.of();
+      description =
+          "Of four validators, all take part (all-present), one has crashed (one-dead) or one votes No (one-no); "
+              + "or there is only one (alone). Default: ${DEFAULT-VALUE}.")
+  private UpgradeScenario situation = UpgradeScenario.ALL_PRESENT;
 
   @Option(
       names = "--accounts",
-      split = ",",
-      description =
-          "Numbers of inherited accounts, separated by commas. The scenario all-present runs "
-              + "with each, and the others with the first (default: 1000,1000000).")
-  private List<Integer> accounts = List.of(1_000, 1_000_000);
+      description = "Number of accounts on each chain (default: ${DEFAULT-VALUE}).")
+  private int accounts = 1_000;
 
-  @Option(
-      names = "--block-interval-ms",
-      description =
-          "Milliseconds that a proposer waits before it proposes an empty block "
-              + "(default ${DEFAULT-VALUE}).")
-  private long blockInterval = 400;
-
-  @Option(
-      names = "--patience",
-      description = "Timeout in seconds for each awaited block (default ${DEFAULT-VALUE}).")
-  private int patienceSeconds = 180;
+  @Option(names = "--rehearse", description = "Also measure 'adn upgrade rehearse'.")
+  private boolean rehearse;
 
   @Mixin private final HomesOption homes = new HomesOption();
 
+  /**
+   * The figures of an upgrade. A pause runs from the time of the activation block to that of the
+   * target chain's first block.
+   *
+   * @param cpuSeconds of one validator, from the proposal until it is idle on the target chains
+   * @param addedMb the most by which its home grew meanwhile, in millions of bytes
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  record Report(
+      @Numeric long alphaPauseMs,
+      @Numeric long deltaPauseMs,
+      BigDecimal cpuSeconds,
+      BigDecimal addedMb,
+      Optional<BigDecimal> rehearsalCpuSeconds) {}
+
   @Override
-  public Integer call() throws IOException {
-    List<UpgradeScenario> situations = situations();
-    accounts.forEach(count -> Benchmark.requireWithin("--accounts", count, 1, MAX_ACCOUNTS));
-    Path base = homes.directory("adn-bench");
-    say("homes and logs: " + base);
-
-    Consumer<String> lines = wantsJson() ? this::say : this::print;
-    List<UpgradeTimes> measured = new ArrayList<>();
-    for (UpgradeScenario situation : situations) {
-      for (int count : accounts(situation)) {
-        Path where = base.resolve(situation.label() + "-" + count);
-        measured.add(measure(situation, count, where));
-        lines.accept(measured.getLast().line());
-      }
-    }
-    Optional<PauseTarget> target = PauseTarget.of(measured);
-    target.map(PauseTarget::line).ifPresent(lines);
-    if (wantsJson()) {
-      Report report = new Report(blockInterval, ChainTiming.DELTA_GATE, measured, target);
-      print(Json.tree(report).toPrettyString());
-    }
-    return ExitCode.DONE;
+  void checkOptions() {
+    requireWithin("--accounts", accounts, 1, MAX_ACCOUNTS);
   }
 
-  private List<UpgradeScenario> situations() {
-    List<UpgradeScenario> situations = new ArrayList<>(List.of(UpgradeScenario.values()));
-    List<String> labels = situations.stream().map(UpgradeScenario::label).toList();
-    for (String wanted : only) {
-      if (!labels.contains(wanted)) {
-        throw OperatorError.usage(
-            "--situation: found '" + wanted + "', expected one of " + String.join(", ", labels));
-      }
-    }
-    situations.removeIf(situation -> !only.isEmpty() && !only.contains(situation.label()));
-    return situations;
-  }
-
-  private List<Integer> accounts(UpgradeScenario situation) {
-    return situation == UpgradeScenario.ALL_PRESENT
-        ? accounts.stream().distinct().toList()
-        : List.of(accounts.getFirst());
-  }
-
-  private UpgradeTimes measure(UpgradeScenario situation, int count, Path where)
-      throws IOException {
-    ChainTiming timing = new ChainTiming(blockInterval, VOTING_PERIOD + count / ACCOUNTS_PER_BLOCK);
+  @Override
+  Report measure() throws IOException {
+    Path directory = homes.directory("adn-bench");
+    say("homes and logs: " + directory);
+    new Training(this::say).beforeBenchmark();
     try (LiveNetwork network =
         LiveNetwork.found(
-            where,
-            UpgradeScenario.VALIDATORS,
-            IntStream.range(0, count).mapToObj(BenchChain::key).toList(),
-            timing.options(NetworkId.DEVNET))) {
-      List<LiveMember> nodes = network.members();
-      nodes.forEach(network::start);
-      LoadedNetwork.awaitBlocks(network, nodes, FIRST_START);
-      List<LiveMember> leavers = situation.leavers(nodes);
-      ProposedUpgrade upgrade =
-          ProposedUpgrade.submit(network, network.pair(), timing, leavers, timing.inheriting());
-      nodes.stream()
-          .filter(node -> !leavers.contains(node))
-          .forEach(node -> upgrade.vote(node, "no"));
-      upgrade.approve(leavers);
-      long unhurried = upgrade.activation() - UNHURRIED_BLOCKS;
-      // A real vote takes hours. Skipping it must not take away the time for the early copy.
-      Waiting.until(
-          FIRST_START,
-          PAUSE,
-          () ->
-              leavers.stream().allMatch(network::hasStagedAccounts)
-                  || nodes.getFirst().newestHeight() >= unhurried);
-      upgrade.trigger().advanceTo(unhurried);
-      if (situation.oneDies()) {
-        network.kill(nodes.getLast());
-      }
-      return times(situation, count, nodes.getFirst(), upgrade.activation());
+            directory,
+            situation.validators(),
+            IntStream.range(0, accounts).mapToObj(BenchChain::key).toList(),
+            SOURCE.options(NetworkId.DEVNET))) {
+      network.members().forEach(node -> network.start(node, Main.class, AgeBench.OPTIMIZING));
+      network.trigger(network.pair().chain(ChainKind.ALPHA)).runTo(ChainTiming.DELTA_GATE + 1);
+      LoadedNetwork.awaitBlocks(network, network.members(), PATIENCE);
+      return measure(network);
     }
   }
 
-  /** Returns a block's timestamp, or empty if the node does not have the block yet. */
-  private static Optional<Long> blockTime(
-      LiveMember node, String chain, long height, int generation) {
-    return node.ask("/network/" + chain + "/block/" + height + "?generation=" + generation)
-        .map(block -> Json.read(block, BlockJson.class).header().timeMillis());
+  private Report measure(LiveNetwork network) throws IOException {
+    LiveMember absent = network.proposer(0);
+    LiveMember measured = network.proposer(1);
+    long pid = network.pid(measured);
+    List<LiveMember> leavers =
+        network.members().stream()
+            .filter(node -> situation != UpgradeScenario.ONE_NO || !node.equals(absent))
+            .toList();
+    awaitIdle(pid, new Footprint(measured.home()));
+    Footprint footprint = new Footprint(measured.home());
+    double before = cpuSeconds(pid);
+
+    ProposedUpgrade upgrade =
+        ProposedUpgrade.submit(network, network.pair(), SOURCE, leavers, TARGET);
+    upgrade.awaitRebuild(measured);
+    Optional<BigDecimal> rehearsal = Optional.empty();
+    if (rehearse) {
+      before -= cpuSeconds(pid); // The node's wait for the rehearsal does not count.
+      Consumption used = Consumption.ofCommand("upgrade rehearse --home %s", measured.home());
+      rehearsal = Optional.of(Rounded.to(1, used.childrenCpuSeconds()));
+      before += cpuSeconds(pid);
+    }
+    if (situation == UpgradeScenario.ONE_NO) {
+      upgrade.vote(absent, "no");
+    }
+    upgrade.approve(leavers);
+    awaitIdle(pid, footprint); // A real vote takes hours, in which a node may prepare.
+    if (situation == UpgradeScenario.ONE_DEAD) {
+      upgrade.holdBeforeActivation(absent);
+      network.kill(absent);
+    }
+    upgrade.activate();
+    long alpha = blockTime(measured, "alpha", 1, 1);
+    long delta = blockTime(measured, "delta", 1, 1);
+    long activated = blockTime(measured, "alpha", upgrade.activation(), 0);
+    awaitIdle(pid, footprint);
+    return new Report(
+        alpha - activated,
+        delta - activated,
+        Rounded.to(1, cpuSeconds(pid) - before),
+        Rounded.to(1, footprint.addedDiskBytes() / 1e6),
+        rehearsal);
   }
 
-  private UpgradeTimes times(
-      UpgradeScenario situation, int count, LiveMember leaver, long activation) {
-    long began = until("the activation block", () -> blockTime(leaver, "alpha", activation, 0));
-    long alpha = until("the target Alpha's first block", () -> blockTime(leaver, "alpha", 1, 1));
-    long gate =
-        until(
-            "the Alpha block that lets Delta start",
-            () -> blockTime(leaver, "alpha", ChainTiming.DELTA_GATE, 1));
-    long delta = until("the target Delta's first block", () -> blockTime(leaver, "delta", 1, 1));
-    return new UpgradeTimes(situation, count, alpha - began, delta - began, delta - gate);
+  private static double cpuSeconds(long pid) throws IOException {
+    return Consumption.of(pid).cpuSeconds();
   }
 
-  private <T> T until(String what, Supplier<Optional<T>> query) {
-    Waiting.until(Duration.ofSeconds(patienceSeconds), PAUSE, () -> query.get().isPresent());
-    return query
-        .get()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    lenientFormat(
-                        "timed out after %s s while waiting for %s. Use --patience to wait longer.",
-                        patienceSeconds, what)));
+  private static void awaitIdle(long pid, Footprint footprint) throws IOException {
+    for (long i = 0; i < PATIENCE.dividedBy(IDLE_PERIOD); i++) {
+      double before = cpuSeconds(pid);
+      Uninterruptibles.sleepUninterruptibly(IDLE_PERIOD);
+      footprint.sample(pid);
+      if (cpuSeconds(pid) - before <= IDLE_SECONDS) {
+        return;
+      }
+    }
+    throw new IOException("the node is still busy after " + PATIENCE.toMinutes() + " minutes");
+  }
+
+  /** Waits for a block, and returns its time. */
+  private static long blockTime(LiveMember node, String chain, long height, int generation)
+      throws IOException {
+    String path = "/network/" + chain + "/block/" + height + "?generation=" + generation;
+    Waiting.until(PATIENCE, POLL, () -> node.ask(path).isPresent());
+    return node.ask(path, BlockJson.class)
+        .orElseThrow(() -> new IOException(node.name() + " has no block at " + path))
+        .header()
+        .timeMillis();
   }
 }

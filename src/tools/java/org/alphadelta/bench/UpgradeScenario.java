@@ -1,38 +1,17 @@
 package org.alphadelta.bench;
 
-import java.util.List;
 import org.alphadelta.core.Labeled;
 
-/** The scenarios in which an upgrade of four validators is measured. */
+/** The situations in which an upgrade is measured. */
 enum UpgradeScenario implements Labeled {
-  ALL_PRESENT(4, false),
-  ONE_DEAD(4, true),
-  ONE_NO(3, false);
+  ALL_PRESENT,
+  /** One validator is killed after its Yes, and before the activation. */
+  ONE_DEAD,
+  ONE_NO,
+  ALONE;
 
-  static final int VALIDATORS = 4;
-
-  private final int leaving;
-  private final boolean oneDies;
-
-  UpgradeScenario(int leaving, boolean oneDies) {
-    this.leaving = leaving;
-    this.oneDies = oneDies;
-  }
-
-  /**
-   * Returns the validators that vote Yes on the upgrade and move to the new chains. All other
-   * validators vote No.
-   */
-  <T> List<T> leavers(List<T> validators) {
-    return validators.subList(0, leaving);
-  }
-
-  /**
-   * Returns whether this scenario kills one validator after it has voted Yes and before the upgrade
-   * activates.
-   */
-  boolean oneDies() {
-    return oneDies;
+  int validators() {
+    return this == ALONE ? 1 : 4;
   }
 
   @Override

@@ -12,19 +12,19 @@ import java.util.stream.Stream;
 import org.alphadelta.harness.Memory;
 
 /** Samples how much disk space and memory one node needs during an upgrade. */
-final class Footprint {
+public final class Footprint {
   private final Path home;
   private final long firstBytes;
   private long maxBytes;
   private long maxResidentMib;
 
-  Footprint(Path home) {
+  public Footprint(Path home) {
     this.home = home;
     this.firstBytes = bytes(home, new HashSet<>());
     this.maxBytes = firstBytes;
   }
 
-  void sample(long pid) {
+  public void sample(long pid) {
     maxBytes = Math.max(maxBytes, bytes(home, new HashSet<>()));
     try {
       maxResidentMib = Math.max(maxResidentMib, Memory.of(pid).nowMib());
@@ -33,7 +33,7 @@ final class Footprint {
     }
   }
 
-  long addedDiskBytes() {
+  public long addedDiskBytes() {
     return maxBytes - firstBytes;
   }
 
