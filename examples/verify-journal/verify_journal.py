@@ -639,7 +639,7 @@ GenesisPairId network:0-2 generation:u32 alpha:hash delta:hash
 GenesisHeader network:0-2 generation:u32 kind:1-2 predecessor:hash? parameters:hash committee:hash state_root:hash
     delta_min_alpha_blocks:u64 anchor:Anchor?
 BlockHeader chain:ChainId height:u64 time:u64 previous:hash transaction_root:hash state_root:hash committee:hash
-    next_committee:hash proposer:key upgrade:hash? anchor:Anchor? inherited:hash? epoch:u32
+    next_committee:hash proposer:key upgrade:hash? anchor:Anchor? inherited:hash? epoch:u32 ancestor_root:hash
 
 Rationale title:text reason:text
 ProposalTerms source_network:0-2 target_network:0-2 target_generation:u32 activation_height:u64 alpha_expected_hash:hash

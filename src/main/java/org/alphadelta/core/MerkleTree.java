@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Computes Merkle tree hashes (RFC 6962, section 2.1). */
@@ -124,7 +125,27 @@ public final class MerkleTree {
     return parents;
   }
 
-  private static Hash node(Hash left, Hash right) {
+  /**
+   * Returns the root that an audit path leads to, or empty if the path has the wrong length (RFC
+   * 9162, section 2.1.3.2).
+   *
+   * @param index the leaf's position, from 0 to {@code size - 1}
+   */
+  public static Optional<Hash> rootOfPath(Hash leaf, long index, long size, List<Hash> path) {
+    Iterator<Hash> siblings = path.iterator();
+    Hash root = leaf;
+    for (long at = index, last = size - 1; last > 0; at >>= 1, last >>= 1) {
+      if ((at ^ 1) <= last) {
+        if (!siblings.hasNext()) {
+          return Optional.empty();
+        }
+        root = (at & 1) == 1 ? node(siblings.next(), root) : node(root, siblings.next());
+      }
+    }
+    return siblings.hasNext() ? Optional.empty() : Optional.of(root);
+  }
+
+  public static Hash node(Hash left, Hash right) {
     return Sha256.plain(NODE, left.bytes(), right.bytes());
   }
 }

@@ -61,6 +61,7 @@ public final class BlockBuilder {
         executed.upgrade(),
         anchor,
         head.nextInherited(),
-        head.nextEpoch());
+        head.nextEpoch(),
+        head.tree().root());
   }
 }

@@ -65,6 +65,7 @@ public final class BlockRules {
     return same("chain", header.chain(), head.chain())
         .or(() -> same("height", header.height(), head.nextHeight()))
         .or(() -> same("previous", header.previous(), head.hash()))
+        .or(() -> same("ancestor-root", header.ancestorRoot(), head.tree().root()))
         .or(() -> same("inherited", header.inherited(), head.nextInherited()))
         .or(() -> checkTime(head, header))
         .or(() -> same("committee", header.committee(), head.committee().hash()))

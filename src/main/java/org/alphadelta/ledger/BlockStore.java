@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
@@ -76,6 +78,27 @@ public interface BlockStore {
 
   /** Returns the header at a height. This is cheaper than {@link #block(long)}. */
   Optional<Header> header(long height);
+
+  /**
+   * Returns the nodes of the block tree that a block {@linkplain BlockTree#completedBy completed}.
+   * The height must be above {@link #pruned}, or else one of the {@link BlockTree#ends} of that
+   * height, for which only the first hash may be there.
+   */
+  List<Hash> subtrees(long height);
+
+  /**
+   * Proves the block at a height to somebody who knows the later block at {@code under}. Returns
+   * empty unless {@code pruned() < height < under <= height()}.
+   */
+  default Optional<AncestorProof> prove(long height, long under) {
+    return height <= pruned() || height >= under
+        ? Optional.empty()
+        : header(under)
+            .flatMap(
+                known ->
+                    header(height)
+                        .map(block -> AncestorProof.of(Anchor.of(block), known, this::subtrees)));
+  }
 
   Optional<CertifiedBlock> block(Hash hash);
 

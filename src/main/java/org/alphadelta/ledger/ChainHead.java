@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -28,6 +29,7 @@ import org.alphadelta.core.chain.Header;
  * @param anchor the Alpha block that the latest block refers to; present only for Delta
  * @param split the height of the last block before an upgrade changed the committee, or empty if no
  *     upgrade has; on Alpha this is the upgrade's activation height
+ * @param ancestors the tree of the blocks before the latest one
  */
 public record ChainHead(
     ChainOrigin origin,
@@ -37,7 +39,8 @@ public record ChainHead(
     ChainState state,
     CommitteeHistory committees,
     Optional<Anchor> anchor,
-    OptionalLong split) {
+    OptionalLong split,
+    BlockTree ancestors) {
   public static ChainHead genesis(ChainOrigin origin) {
     return new ChainHead(
         origin,
@@ -47,14 +50,15 @@ public record ChainHead(
         origin.state(),
         CommitteeHistory.of(origin.founders()),
         origin.genesis().anchor(),
-        OptionalLong.empty());
+        OptionalLong.empty(),
+        BlockTree.EMPTY);
   }
 
   /**
    * Loads the chain's latest block, state and committee from a block store.
    *
    * @throws IllegalArgumentException if the store is damaged: an entry cannot be decoded, the state
-   *     does not match the latest header, or a committee is missing
+   *     or the block tree does not match the latest header, or a committee is missing
    */
   public static ChainHead restore(ChainOrigin origin, BlockStore store) {
     if (store.height() == 0) {
@@ -82,6 +86,11 @@ public record ChainHead(
         committees.current().hash().equals(header.nextCommittee()),
         "the block store is damaged: its validator changes do not lead to the committee after height %s",
         header.height());
+    BlockTree ancestors = BlockTree.read(header.height() - 1, store::subtrees);
+    checkArgument(
+        ancestors.precedes(header),
+        "the block store is damaged: its block tree does not match the header at height %s",
+        header.height());
     return new ChainHead(
         origin,
         header.height(),
@@ -90,7 +99,8 @@ public record ChainHead(
         state,
         committees,
         header.anchor(),
-        split);
+        split,
+        ancestors);
   }
 
   /** Returns the new chain head after a block that this node has validated and executed. */
@@ -104,7 +114,8 @@ public record ChainHead(
         executed.state(),
         next.equals(committee()) ? committees : committees.after(header.height(), next),
         header.anchor(),
-        executed.upgrade().isPresent() ? OptionalLong.of(header.height()) : split);
+        executed.upgrade().isPresent() ? OptionalLong.of(header.height()) : split,
+        tree());
   }
 
   /**
@@ -112,7 +123,13 @@ public record ChainHead(
    * content but reads it from the block store on demand. Used after the block has been stored.
    */
   ChainHead in(ChainState stored) {
-    return new ChainHead(origin, height, hash, timeMillis, stored, committees, anchor, split);
+    return new ChainHead(
+        origin, height, hash, timeMillis, stored, committees, anchor, split, ancestors);
+  }
+
+  /** Returns the tree of all blocks so far, whose root the next header must have. */
+  public BlockTree tree() {
+    return height == 0 ? ancestors : ancestors.with(hash);
   }
 
   /** Returns the committee of the next height; empty if all validators have left in an upgrade. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
@@ -16,14 +17,18 @@ import org.alphadelta.core.codec.Field;
  * earlier blocks. The roots are in the order of {@link Mappings#of}. If an upgrade has changed the
  * chain's committee, {@code split} proves that change. Validator changes travel separately, because
  * their number has no limit.
+ *
+ * @param ancestors the tree of the blocks before this one, without which a node could not check the
+ *     next header
  */
 public record StateSnapshot(
     @Field(1) CertifiedBlock block,
     @Field(value = 2, max = MAX_TREES) List<Hash> trees,
-    @Field(3) Optional<SplitProof> split)
+    @Field(3) Optional<SplitProof> split,
+    @Field(4) BlockTree ancestors)
     implements Canonical {
   public static final int MAX_BYTES =
-      CertifiedBlock.MAX_BYTES + SplitProof.MAX_BYTES + 2 * Codec.SMALL_BYTES;
+      CertifiedBlock.MAX_BYTES + SplitProof.MAX_BYTES + BlockTree.MAX_BYTES + 2 * Codec.SMALL_BYTES;
 
   static final int MAX_TREES = 16;
 
@@ -35,8 +40,8 @@ public record StateSnapshot(
   }
 
   public static StateSnapshot of(
-      CertifiedBlock block, ChainState state, Optional<SplitProof> split) {
-    return new StateSnapshot(block, state.roots(), split);
+      CertifiedBlock block, ChainState state, Optional<SplitProof> split, BlockTree ancestors) {
+    return new StateSnapshot(block, state.roots(), split, ancestors);
   }
 
   public Header header() {
@@ -51,7 +56,7 @@ public record StateSnapshot(
   /**
    * Verifies the snapshot, and returns empty if a node may start from it. {@code trust} must have
    * followed the chain's validator changes at least up to the snapshot. The snapshot must also name
-   * the committee of the next block, and hold the transactions of its own block.
+   * the committee of the next block, and hold the transactions and the ancestors of its own block.
    */
   public Optional<Rejection> check(ChainTrust trust) {
     Header header = header();
@@ -61,6 +66,10 @@ public record StateSnapshot(
         || !block.block().transactionRoot().equals(header.transactionRoot())) {
       return Optional.of(
           wrong("Block " + header.height() + " has the wrong next committee or transactions."));
+    }
+    if (!ancestors.precedes(header)) {
+      return Optional.of(
+          wrong("Its tree of earlier blocks does not match block " + header.height() + "."));
     }
     return trust
         .checkState(header, block.certificate(), trees, split)

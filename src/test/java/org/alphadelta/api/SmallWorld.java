@@ -11,6 +11,7 @@ import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
@@ -225,7 +226,11 @@ final class SmallWorld {
             Optional.empty(),
             anchor,
             Optional.empty(),
-            0);
+            0,
+            MerkleTree.root(
+                before.stream()
+                    .map(earlier -> MerkleTree.leaf(earlier.block().hash().bytes()))
+                    .toList()));
     List<PublicKey> keys = signers.stream().map(Actors::v).toList();
     return TestChains.certify(chain(kind), new Block(header, transactions), keys);
   }

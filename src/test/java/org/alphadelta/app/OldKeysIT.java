@@ -17,11 +17,13 @@ import java.util.function.Supplier;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.GenesisPeer;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.KeyFile;
@@ -229,6 +231,7 @@ class OldKeysIT {
             first.network(),
             first.kind(),
             Collections.nCopies(Mappings.of(first.kind()).size(), StateTree.EMPTY));
+    BlockTree ancestors = Forger.ancestors(height);
     Header header =
         new Header(
             first.chain(),
@@ -243,11 +246,13 @@ class OldKeysIT {
             Optional.empty(),
             anchor,
             Optional.empty(),
-            0);
+            0,
+            ancestors.root());
     return StateSnapshot.of(
         new CertifiedBlock(new Block(header, List.of()), TestChains.commit(header, founder)),
         state,
-        Optional.empty());
+        Optional.empty(),
+        ancestors);
   }
 
   private static PairSnapshot stopAtSnapshot(SoleValidator sole, GenesisPair genesis, int epoch) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -94,8 +95,16 @@ class SnapshotJoinIT {
       }
     }
     return new PairSnapshot(
-        StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), alphaSplit),
-        StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state(), deltaSplit));
+        StateSnapshot.of(
+            chains.alphaBlocks.getLast(),
+            chains.alpha.state(),
+            alphaSplit,
+            chains.alpha.ancestors()),
+        StateSnapshot.of(
+            chains.deltaBlocks.getLast(),
+            chains.delta.state(),
+            deltaSplit,
+            chains.delta.ancestors()));
   }
 
   /**
@@ -242,7 +251,12 @@ class SnapshotJoinIT {
     CommitCertificate ofStayer = certified(real.header(), stayer).certificate();
     Header early =
         Records.with(
-            Records.with(right.header(), "height", 5L), "committee", PAIR.committee().hash());
+            Records.with(
+                Records.with(right.header(), "height", 5L),
+                "ancestorRoot",
+                Forger.ancestors(5).root()),
+            "committee",
+            PAIR.committee().hash());
 
     CertifiedBlock withoutVotes =
         certified(Records.with(right.header(), "stateRoot", noVotesRoot), stayer);
@@ -256,12 +270,23 @@ class SnapshotJoinIT {
                 concealed,
                 Records.with(right, "split", Optional.empty()),
                 Records.with(right, "split", selfCertified),
-                new StateSnapshot(certified(ofOther, other.keys()), right.trees(), otherStayers),
-                new StateSnapshot(withoutVotes, noVotes, alphaSplit),
-                new StateSnapshot(withoutVotes, noVotes, otherTrees),
                 new StateSnapshot(
-                    certified(early, PAIR.committee().keys()), right.trees(), alphaSplit),
-                new StateSnapshot(certified(right.header(), stayer), right.trees(), alphaSplit)))
+                    certified(ofOther, other.keys()),
+                    right.trees(),
+                    otherStayers,
+                    right.ancestors()),
+                new StateSnapshot(withoutVotes, noVotes, alphaSplit, right.ancestors()),
+                new StateSnapshot(withoutVotes, noVotes, otherTrees, right.ancestors()),
+                new StateSnapshot(
+                    certified(early, PAIR.committee().keys()),
+                    right.trees(),
+                    alphaSplit,
+                    Forger.ancestors(5)),
+                new StateSnapshot(
+                    certified(right.header(), stayer),
+                    right.trees(),
+                    alphaSplit,
+                    right.ancestors())))
         .filteredOn(one -> one.check(trust(ChainKind.ALPHA)).isEmpty())
         .containsExactly(right, right);
   }

@@ -123,7 +123,8 @@ class UpgradeCertificatesTest {
             Optional.of(id),
             Optional.empty(),
             Optional.empty(),
-            0);
+            0,
+            OTHER);
 
     UpgradeCertificate certificate =
         UpgradeCertificates.assemble(

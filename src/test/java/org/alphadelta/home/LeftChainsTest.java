@@ -201,8 +201,16 @@ class LeftChainsTest {
         .forEach(tree -> files.trees().write(tree, () -> {}));
     PairSnapshot snapshot =
         new PairSnapshot(
-            StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty()),
-            StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty()));
+            StateSnapshot.of(
+                chains.alphaBlocks.getLast(),
+                chains.alpha.state(),
+                Optional.empty(),
+                chains.alpha.ancestors()),
+            StateSnapshot.of(
+                chains.deltaBlocks.getLast(),
+                chains.delta.state(),
+                Optional.empty(),
+                chains.delta.ancestors()));
     files.offer(pair.id(), snapshot);
     return snapshot;
   }

@@ -34,6 +34,7 @@ class BlockRulesTest {
         Arguments.of("wrong-height", "height", 4L),
         Arguments.of("wrong-height", "height", 2L),
         Arguments.of("wrong-previous", "previous", OTHER),
+        Arguments.of("wrong-ancestor-root", "ancestorRoot", OTHER),
         Arguments.of("time-not-after-parent", "timeMillis", 1400L),
         Arguments.of("wrong-committee", "committee", OTHER),
         Arguments.of("proposer-not-a-member", "proposer", v(6)),

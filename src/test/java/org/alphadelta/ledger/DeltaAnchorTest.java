@@ -221,7 +221,8 @@ class DeltaAnchorTest {
             selection.executed().upgrade(),
             Optional.of(alpha.anchor()),
             head.nextInherited(),
-            head.nextEpoch()),
+            head.nextEpoch(),
+            head.tree().root()),
         List.of());
   }
 

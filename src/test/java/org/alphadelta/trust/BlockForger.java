@@ -111,7 +111,8 @@ record BlockForger(Keyring keys, int index, NamedRandom dice) {
             upgrade,
             anchor,
             chain.origin().inherited().filter(any -> height == 1).map(any -> state.accountsRoot()),
-            dice.chance(4) ? dice.between(0, 5) : chain.epochEnds().size());
+            dice.chance(4) ? dice.between(0, 5) : chain.epochEnds().size(),
+            chain.ancestors(height).root());
     return chain.with(
         new ChainVersion.Step(
             new CertifiedBlock(new Block(header, List.of()), commit(header, committee)),

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
@@ -78,6 +79,19 @@ record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
     return new ChainVersion(origin, more);
   }
 
+  /** Returns the tree of the blocks before a height. The genesis hash fills skipped heights. */
+  BlockTree ancestors(long height) {
+    BlockTree tree = BlockTree.EMPTY;
+    for (long at = 1; at < height; at++) {
+      tree = tree.with(hashAt(at));
+    }
+    return tree;
+  }
+
+  private Hash hashAt(long height) {
+    return at(height).map(step -> step.header().hash()).orElse(id().genesis());
+  }
+
   boolean contains(long height, Hash block) {
     return upTo(height).tip().equals(new Anchor(height, block));
   }
@@ -111,7 +125,8 @@ record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
   }
 
   Optional<StateSnapshot> snapshot() {
-    return last().map(step -> StateSnapshot.of(step.block(), step.state(), split()));
+    return last()
+        .map(step -> StateSnapshot.of(step.block(), step.state(), split(), ancestors(height())));
   }
 
   /** Pins the last block. */

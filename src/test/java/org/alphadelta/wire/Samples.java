@@ -16,6 +16,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.DisplayName;
@@ -106,6 +107,10 @@ public final class Samples {
           of(Block.class), bytes(CompactBlock.SALT_BYTES), signed -> random.nextBoolean());
     } else if (raw == Payload.TransferPublic.class) {
       return transfer();
+    } else if (raw == BlockTree.class) {
+      long height = number(Long.MAX_VALUE);
+      return new BlockTree(
+          height, Stream.generate(() -> of(Hash.class)).limit(Long.bitCount(height)).toList());
     } else if (raw == Manifest.class) {
       return manifest();
     } else if (raw == Transaction.class) {

@@ -152,7 +152,8 @@ final class BenchChain {
             Optional.empty(),
             Optional.empty(),
             head.nextInherited(),
-            head.nextEpoch());
+            head.nextEpoch(),
+            head.tree().root());
     return new Block(header, transfers);
   }
 }

@@ -224,7 +224,8 @@ final class SwapWorld {
             Optional.of(approved.id()),
             Optional.empty(),
             Optional.empty(),
-            0);
+            0,
+            Sha256.plain(Bytes.utf8("blocks before H")));
     List<VoteSignature> signatures =
         List.of(1, 2, 3, 4).stream().map(v -> precommit(header, key(v))).toList();
     return UpgradeCertificates.assemble(

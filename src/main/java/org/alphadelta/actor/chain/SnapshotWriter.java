@@ -245,7 +245,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     if (split.isPresent() != view.head().split().isPresent()) {
       throw new IllegalArgumentException("the store has no proof of the committee split");
     }
-    return StateSnapshot.of(block, view.state(), split);
+    return StateSnapshot.of(block, view.state(), split, view.head().ancestors());
   }
 
   private void write(ChainState state) {

@@ -22,6 +22,7 @@ import org.alphadelta.core.codec.Field;
  *     present exactly in block 1 of a chain that {@linkplain GenesisHeader#inherits inherits}
  * @param epoch the number of earlier blocks that changed the committee. It keeps anybody from
  *     omitting a change from a history, or inserting one.
+ * @param ancestorRoot the root of the {@link BlockTree} of all earlier blocks
  */
 public record Header(
     @Field(1) ChainId chain,
@@ -36,7 +37,8 @@ public record Header(
     @Field(10) Optional<Hash> upgrade,
     @Field(11) Optional<Anchor> anchor,
     @Field(12) Optional<Hash> inherited,
-    @Field(13) int epoch)
+    @Field(13) int epoch,
+    @Field(14) Hash ancestorRoot)
     implements Canonical {
   public static final Codec<Header> CODEC =
       Codec.of(Header.class, "block header", Codec.SMALL_BYTES);

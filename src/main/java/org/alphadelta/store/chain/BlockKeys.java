@@ -93,6 +93,11 @@ final class BlockKeys {
     return numbered('h', height);
   }
 
+  /** Returns the key of the nodes of the block tree that a block has completed. */
+  static byte[] subtrees(long height) {
+    return numbered('e', height);
+  }
+
   static byte[] heightOf(Hash block) {
     return named('i', block);
   }

@@ -182,6 +182,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
           batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
           putCommittee(batch, genesis.parameters().committee());
           putBlock(batch, after.block(), signers.keys());
+          TreeRecords.begin(batch, after.ancestors(), header);
           putChanges(batch, changes);
           after.split().ifPresent(split -> putSplit(batch, split));
           state.begin(batch, first, header.height(), loaded);
@@ -220,6 +221,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     database.commit(
         batch -> {
           putBlock(batch, block, members);
+          TreeRecords.put(batch, header, this::subtrees);
           LevelAccountIndex.Changes indexed = putIndex(batch, block.block());
           if (header.endsEpoch()) {
             putCommittee(batch, next);
@@ -296,6 +298,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       throw database.damaged(key, "is missing");
     }
     return value;
+  }
+
+  @Override
+  public List<Hash> subtrees(long at) {
+    byte[] key = BlockKeys.subtrees(at);
+    return TreeRecords.unpack(get(key).orElseThrow(() -> database.damaged(key, "is missing")));
   }
 
   @Override

@@ -34,7 +34,7 @@ export const GenesisHeader = message({
 export const Header = message({
   chain: ChainId, height: uint64, timeMillis: uint64, previous: hash, transactionRoot: hash,
   stateRoot: hash, committee: hash, nextCommittee: hash, proposer: key, upgrade: optional(hash),
-  anchor, inherited: optional(hash), epoch: uint32,
+  anchor, inherited: optional(hash), epoch: uint32, ancestorRoot: hash,
 }, (header) => header.height >= 1n
   && (header.anchor !== null) === (header.chain.kind === DELTA)
   && (header.inherited === null || header.height === 1n));

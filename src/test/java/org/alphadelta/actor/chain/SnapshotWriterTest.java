@@ -153,9 +153,16 @@ class SnapshotWriterTest extends ActorSystemTest {
     files.prepare(
         PAIR.id(),
         new PairSnapshot(
-            StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty()),
             StateSnapshot.of(
-                chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty())));
+                chains.alphaBlocks.getLast(),
+                chains.alpha.state(),
+                Optional.empty(),
+                chains.alpha.ancestors()),
+            StateSnapshot.of(
+                chains.deltaBlocks.getLast(),
+                chains.delta.state(),
+                Optional.empty(),
+                chains.delta.ancestors())));
     files.trees().write(StatePartitioner.divide(accounts.leaves(), files.trees()::write));
     pay();
     chains.alphaTo(10);

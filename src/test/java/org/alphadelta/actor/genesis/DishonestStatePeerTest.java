@@ -306,8 +306,16 @@ class DishonestStatePeerTest {
               });
     }
     return new PairSnapshot(
-        StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty()),
-        StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty()));
+        StateSnapshot.of(
+            chains.alphaBlocks.getLast(),
+            chains.alpha.state(),
+            Optional.empty(),
+            chains.alpha.ancestors()),
+        StateSnapshot.of(
+            chains.deltaBlocks.getLast(),
+            chains.delta.state(),
+            Optional.empty(),
+            chains.delta.ancestors()));
   }
 
   private void search() {
@@ -770,7 +778,8 @@ class DishonestStatePeerTest {
         new Server("liar")
             .offering(
                 new PairSnapshot(
-                    new StateSnapshot(certified, trees, Optional.empty()),
+                    new StateSnapshot(
+                        certified, trees, Optional.empty(), higher.alpha().ancestors()),
                     resigned(
                         higher.delta(),
                         "anchor",

@@ -297,7 +297,8 @@ public final class HandMadeRun {
             Optional.empty(),
             to,
             Optional.empty(),
-            0),
+            0,
+            A),
         List.of(transactions));
   }
 

@@ -52,7 +52,8 @@ public final class SampleBlocks {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            0),
+            0,
+            ANY),
         transactions);
   }
 

@@ -402,7 +402,8 @@ class ChainGuardTest {
             Optional.of(A).filter(id -> upgrades),
             Optional.of(new Anchor(1, A)).filter(anchor -> genesis.kind() == ChainKind.DELTA),
             Optional.empty(),
-            epoch);
+            epoch,
+            A);
     List<SignedVote> precommits =
         by.keys().stream()
             .filter(key -> !committee(1, 5).contains(key))

@@ -145,7 +145,10 @@ class ChainStartTest {
     head.state().trees().forEach(tree -> files().write(tree, () -> {}));
     StateSnapshot snapshot =
         StateSnapshot.of(
-            executed.block(head.height()).orElseThrow(), head.state(), Optional.empty());
+            executed.block(head.height()).orElseThrow(),
+            head.state(),
+            Optional.empty(),
+            head.ancestors());
     GenesisPair pair = ChangedUpgrade.SOURCE;
     snapshots().beginWith(pair.id(), new PairSnapshot(snapshot, snapshot));
 

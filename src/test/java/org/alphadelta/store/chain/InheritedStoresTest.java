@@ -281,7 +281,9 @@ class InheritedStoresTest {
   void aStoreCanBeginFromALaterSnapshotInstead() {
     ChainState state = NEW.alphaHeads.get(2).state();
     state.trees().forEach(this::writeChunks);
-    StateSnapshot snapshot = StateSnapshot.of(NEW.alphaBlocks.get(1), state, Optional.empty());
+    StateSnapshot snapshot =
+        StateSnapshot.of(
+            NEW.alphaBlocks.get(1), state, Optional.empty(), NEW.alphaHeads.get(2).ancestors());
     snapshots().beginWith(TARGET.id(), new PairSnapshot(snapshot, snapshot));
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
       execute(origin(store), store, NEW);

@@ -101,7 +101,12 @@ class LevelAccountIndexTest {
   void beginsAfterTheBlockOfASnapshot() {
     ChainState state = CHAINS.alphaHeads.get(7).state();
     state.trees().forEach(tree -> snapshots().trees().write(tree, () -> {}));
-    StateSnapshot snapshot = StateSnapshot.of(CHAINS.alphaBlocks.get(6), state, Optional.empty());
+    StateSnapshot snapshot =
+        StateSnapshot.of(
+            CHAINS.alphaBlocks.get(6),
+            state,
+            Optional.empty(),
+            CHAINS.alphaHeads.get(7).ancestors());
     snapshots().beginWith(PAIR.id(), new PairSnapshot(snapshot, snapshot));
     run(new Retention(1, 4, 0, true), 10);
     assertThat(assertComplete(10)).isEqualTo(7);

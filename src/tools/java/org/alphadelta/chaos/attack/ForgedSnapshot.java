@@ -62,6 +62,7 @@ final class ForgedSnapshot extends Attack {
     CommitCertificate certificate =
         new Forger(chain, signer)
             .forgedCommit(block.header(), genesis.parameters().committee().keys());
-    return StateSnapshot.of(new CertifiedBlock(block, certificate), state, Optional.empty());
+    return StateSnapshot.of(
+        new CertifiedBlock(block, certificate), state, Optional.empty(), Forger.ancestors(HEIGHT));
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
@@ -154,7 +155,8 @@ final class Forgeries {
             Optional.empty(),
             anchor,
             Optional.empty(),
-            0),
+            0,
+            Forger.ancestors(height).root()),
         List.of());
   }
 
@@ -208,7 +210,8 @@ final class Forgeries {
             Optional.of(id),
             Optional.empty(),
             Optional.empty(),
-            0);
+            0,
+            Forger.ancestors(height).root());
     Payload yes = new Payload.CastVote(id, Ballot.YES);
     return new UpgradeCertificate(
         genesis,

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.behavior;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.BoundedMap;
@@ -20,6 +21,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
@@ -170,7 +172,8 @@ public final class Forger {
             Optional.empty(),
             h.anchor(),
             Optional.empty(),
-            h.nextEpoch()),
+            h.nextEpoch(),
+            h.ancestorRoot()),
         List.of());
   }
 
@@ -190,7 +193,13 @@ public final class Forger {
             h.upgrade(),
             anchor,
             h.inherited(),
-            h.epoch()),
+            h.epoch(),
+            h.ancestorRoot()),
         block.transactions());
+  }
+
+  /** Returns an invented tree of the blocks before a height. */
+  public static BlockTree ancestors(long height) {
+    return new BlockTree(height - 1, Collections.nCopies(Long.bitCount(height - 1), wrongHash()));
   }
 }

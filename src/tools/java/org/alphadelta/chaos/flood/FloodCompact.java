@@ -50,7 +50,8 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            0);
+            0,
+            any);
     byte[] ids = new byte[BlockLimits.MAX_TRANSACTIONS * CompactBlock.ID_BYTES];
     random.nextBytes(ids);
     Bytes salt = any.bytes().slice(0, CompactBlock.SALT_BYTES);

@@ -121,7 +121,8 @@ record HostileRequests(
             Optional.of(Forger.wrongHash()),
             last.anchor(),
             Optional.empty(),
-            last.nextEpoch());
+            last.nextEpoch(),
+            last.ancestorRoot());
     return new CommitteeChange(
         split,
         CommitCertificate.of(split.height(), 0, split.hash(), head.certificate().signatures()),

@@ -9,6 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.BlockStore;
@@ -25,6 +27,7 @@ import org.alphadelta.ledger.TransactionLocation;
  */
 public class SimStore implements BlockStore {
   private final List<CertifiedBlock> blocks = new ArrayList<>();
+  private final List<List<Hash>> subtrees = new ArrayList<>();
   private final SortedMap<Hash, Committee> committees = new TreeMap<>();
   private final List<CommitteeChange> changes = new ArrayList<>();
   private final TreeSet<Long> changeHeights = new TreeSet<>();
@@ -33,6 +36,7 @@ public class SimStore implements BlockStore {
   @Override
   public ChainOrigin initialize(ChainOrigin origin) {
     blocks.clear();
+    subtrees.clear();
     changes.clear();
     split = Optional.empty();
     changeHeights.clear();
@@ -47,6 +51,7 @@ public class SimStore implements BlockStore {
           "expected height " + (height() + 1) + ", found " + block.block().height());
     }
     blocks.add(block);
+    subtrees.add(BlockTree.completedBy(Anchor.of(block.block().header()), this::subtrees));
     split = split.or(() -> SplitProof.of(block, next, state));
     CommitteeChange.of(block, next).ifPresent(changes::add);
     if (!block.block().header().committee().equals(block.block().header().nextCommittee())) {
@@ -76,6 +81,11 @@ public class SimStore implements BlockStore {
   @Override
   public Optional<Header> header(long height) {
     return block(height).map(b -> b.block().header());
+  }
+
+  @Override
+  public List<Hash> subtrees(long height) {
+    return subtrees.get((int) height - 1);
   }
 
   @Override

@@ -1,0 +1,42 @@
+package org.alphadelta.store.chain;
+
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockTree;
+import org.alphadelta.core.chain.Header;
+import org.iq80.leveldb.WriteBatch;
+
+/**
+ * Stores the nodes of a chain's {@link BlockTree}. Each block has one record with the hashes that
+ * it {@linkplain BlockTree#completedBy completes}, which take 64 bytes on average.
+ */
+final class TreeRecords {
+  private TreeRecords() {}
+
+  /** Adds the record of the next block. {@code stored} reads an earlier record. */
+  static void put(WriteBatch batch, Header header, LongFunction<List<Hash>> stored) {
+    put(batch, header.height(), BlockTree.completedBy(Anchor.of(header), stored));
+  }
+
+  /** Adds the records with which a store begins at the block of a snapshot. */
+  static void begin(WriteBatch batch, BlockTree ancestors, Header header) {
+    LongFunction<List<Hash>> frontier = end -> List.of(ancestors.subtree(end));
+    BlockTree.ends(ancestors.height()).forEach(end -> put(batch, end, frontier.apply(end)));
+    put(batch, header, frontier);
+  }
+
+  private static void put(WriteBatch batch, long height, List<Hash> roots) {
+    batch.put(
+        BlockKeys.subtrees(height), Bytes.join(roots.stream().map(Hash::bytes).toList()).toArray());
+  }
+
+  static List<Hash> unpack(byte[] record) {
+    return IntStream.range(0, record.length / Hash.LENGTH)
+        .mapToObj(i -> new Hash(Bytes.between(record, i * Hash.LENGTH, (i + 1) * Hash.LENGTH)))
+        .toList();
+  }
+}
