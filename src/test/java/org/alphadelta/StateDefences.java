@@ -126,6 +126,21 @@ final class StateDefences {
               "actor.genesis.DishonestStatePeerTest#anOutlineWhoseChunksNobodySendsIsReplaced",
               edit("actor.genesis.StateDownload", "askForAnother(peers);", "")),
           row(
+              "SECTION_FITS_ITS_PART",
+              "actor.genesis.StateDownloadTest#anOutlineThatNamesAnotherSectionIsReplacedAndNobodyIsBlamed",
+              edit("ledger.tree.StatePart", "outline.isOf(this)", "true")),
+          row(
+              "SECTION_VERIFIED_BEFORE_THE_NEXT",
+              "actor.genesis.StateDownloadTest#aRestartFetchesOnlyWhatIsWrongInAnEarlierSection",
+              edit(
+                  "actor.genesis.StateDownload",
+                  "!sections.isEmpty() && verifyCurrent()",
+                  "!sections.isEmpty() && requests.complete()")),
+          row(
+              "GENESIS_HAS_NO_SECTIONS",
+              "actor.genesis.StateDownloadTest#theAccountsOfAGenesisIgnoreAStoredOutlineWithSections",
+              edit("actor.genesis.StateDownload", ".filter(admission::admits)", "")),
+          row(
               "ACCOUNTS_COUNT",
               "actor.genesis.DishonestStatePeerTest#accountsBeyondTheCountOfTheGenesisAreUnusable",
               edit("genesis.AccountsCheck", "return count == expected.count()", "return true")),

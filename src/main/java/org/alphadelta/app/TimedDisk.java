@@ -3,6 +3,7 @@ package org.alphadelta.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.metrics.DiskMetrics;
@@ -49,6 +50,11 @@ record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implement
   @Override
   public List<String> list(Path directory) {
     return disk.list(directory);
+  }
+
+  @Override
+  public List<String> list(Path directory, Predicate<String> wanted) {
+    return disk.list(directory, wanted);
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
@@ -112,6 +113,11 @@ public final class SharedDisk implements Disk {
   @Override
   public List<String> list(Path directory) {
     return local.list(directory);
+  }
+
+  @Override
+  public List<String> list(Path directory, Predicate<String> wanted) {
+    return local.list(directory, wanted);
   }
 
   @Override

@@ -92,6 +92,9 @@ final class AccountsDownload implements StateDownload.Admission {
 
   @Override
   public boolean admits(StateOutline outline) {
+    if (outline.hasSections()) {
+      return false;
+    }
     long count = wanted.named().count();
     // A peer can lie about the size of a part, but the part's hash shows whether it is empty.
     if (outline.parts().stream().filter(part -> part.entries() > 0).count() > count) {
@@ -143,7 +146,7 @@ final class AccountsDownload implements StateDownload.Admission {
 
   /** Validates the next stored chunk. After the last one, records that the accounts are valid. */
   void checkNext() {
-    List<StatePart> parts = unchecked.orElseGet(() -> download.complete().orElseThrow().parts());
+    List<StatePart> parts = unchecked.orElseGet(() -> download.complete().orElseThrow());
     if (parts.isEmpty()) {
       invalid = check.end();
       valid = invalid.isEmpty();

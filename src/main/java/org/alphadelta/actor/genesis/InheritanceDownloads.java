@@ -31,9 +31,6 @@ import org.alphadelta.wire.StateMessage;
  * up, because a chain's proof may not exist yet.
  */
 final class InheritanceDownloads {
-  /** The number of chunks from an earlier run that are verified per timer tick. */
-  private static final int CHUNKS_PER_TICK = 16;
-
   private record Wanted(InheritanceSearch search, Set<ActorRef<InheritanceFound>> waiting) {}
 
   private final NodeEnvironment environment;
@@ -130,7 +127,7 @@ final class InheritanceDownloads {
     for (Hash root : roots) {
       StateDownload download = downloads.computeIfAbsent(root, this::start);
       download.tick(peers);
-      if (download.verify(CHUNKS_PER_TICK)) {
+      if (download.verify()) {
         List.copyOf(wanted.keySet()).forEach(chain -> finish(chain, root));
       }
     }

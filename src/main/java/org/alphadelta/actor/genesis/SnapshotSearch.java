@@ -344,7 +344,7 @@ final class SnapshotSearch {
     }
     // Chunks from an earlier download were only checked by file name, so read them now.
     for (StateDownload download : downloads) {
-      for (StatePart part : download.complete().orElseThrow().parts()) {
+      for (StatePart part : download.complete().orElseThrow()) {
         if (download.stored(part).flatMap(chunk -> download.mismatch(part, chunk)).isPresent()) {
           abandon(peers);
           return false;

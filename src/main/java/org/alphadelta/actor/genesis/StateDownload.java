@@ -1,6 +1,9 @@
 package org.alphadelta.actor.genesis;
 
+import com.google.common.collect.Iterables;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +33,9 @@ import org.alphadelta.wire.StateMessage;
  * <p>A tree can be split into chunks in many ways. If a peer supplies an unusual outline, no other
  * peer has the matching chunks, and that peer can slow the download. So while progress is slow,
  * other peers are asked for their outlines, round-robin.
+ *
+ * <p>If the outline has sections, their outlines are fetched first, like chunks. The download then
+ * completes and verifies one section at a time, so its memory does not grow with the tree.
  */
 final class StateDownload {
   /**
@@ -54,6 +60,9 @@ final class StateDownload {
 
   /** The number of node keys that a download remembers. A peer can have any number of them. */
   private static final int MAX_REMEMBERED = 2_048;
+
+  /** The number of chunks from an earlier run that are verified per timer tick. */
+  private static final int CHUNKS_PER_TICK = 16;
 
   /** Limits what a download stores. It is asked only about data that matches the tree's root. */
   interface Admission {
@@ -82,6 +91,13 @@ final class StateDownload {
   private final StateFiles files;
   private final Hash tree;
   private Optional<StateOutline> outline;
+
+  /** The outline whose parts are being fetched: that of the tree, and then that of each section. */
+  private StateOutline current = new StateOutline(List.of());
+
+  /** The sections that follow {@link #current}. */
+  private final Deque<StatePart> sections = new ArrayDeque<>();
+
   private Map<Hash, StatePart> parts = Map.of();
   private ChunkRequests<PeerConnection, Hash> requests;
   private final Set<PeerConnection> askedForAnother = new HashSet<>();
@@ -112,22 +128,34 @@ final class StateDownload {
     this.admission = admission;
     this.files = files;
     this.tree = tree;
-    this.outline = files.outline(tree);
-    this.requests = requests();
+    this.outline = files.outline(tree).filter(admission::admits);
+    this.requests = fromStart();
   }
 
-  /**
-   * Returns the requests for the data that is still missing: the state tree's outline (its list of
-   * chunks) if that is unknown, and otherwise the missing chunks.
-   */
-  private ChunkRequests<PeerConnection, Hash> requests() {
-    treeBytes = outline.map(files::bytes).orElse(0L);
+  /** Returns the requests for the tree's outline if that is unknown, and else for its parts. */
+  private ChunkRequests<PeerConnection, Hash> fromStart() {
+    sections.clear();
+    outline.ifPresent(
+        all -> all.parts().stream().filter(StatePart::isSection).forEach(sections::add));
+    return outline
+        .map(this::fetch)
+        .orElseGet(() -> new ChunkRequests<>(List.of(tree), peer -> false));
+  }
+
+  /** Turns to an outline, and returns the requests for its missing parts. */
+  private ChunkRequests<PeerConnection, Hash> fetch(StateOutline next) {
+    current = next;
+    proven.clear();
+    treeBytes = storedBytes();
     parts =
-        outline.stream()
-            .flatMap(all -> files.missing(all).stream())
+        files.missing(next).stream()
             .collect(
-                Collectors.toMap(StatePart::hash, part -> part, (one, same) -> one, HashMap::new));
-    return new ChunkRequests<>(outline.isPresent() ? parts.keySet() : List.of(tree), peer -> false);
+                Collectors.toMap(StatePart::file, part -> part, (one, same) -> one, HashMap::new));
+    return new ChunkRequests<>(parts.keySet(), peer -> false);
+  }
+
+  private long storedBytes() {
+    return current.parts().stream().mapToLong(files::bytes).sum();
   }
 
   /**
@@ -135,8 +163,11 @@ final class StateDownload {
    */
   void tick(Collection<PeerConnection> connected) {
     List<PeerConnection> peers = usable(connected);
+    if (!sections.isEmpty() && verifyCurrent()) {
+      requests = files.section(sections.remove()).map(this::fetch).orElseGet(this::fromStart);
+    }
     if (++ticks % PERIOD_TICKS == 0) {
-      if (outline.isPresent() && !requests.complete() && arrived - arrivedBefore < LITTLE_BYTES) {
+      if (outline.isPresent() && complete().isEmpty() && arrived - arrivedBefore < LITTLE_BYTES) {
         askForAnother(peers);
       }
       arrivedBefore = arrived;
@@ -194,7 +225,7 @@ final class StateDownload {
     return tree.equals(root);
   }
 
-  /** Returns the total size of the chunks that this download has stored, in bytes. */
+  /** Returns the bytes of the chunks that this download has stored, or found intact on disk. */
   long arrived() {
     return arrived;
   }
@@ -206,11 +237,13 @@ final class StateDownload {
   }
 
   /**
-   * Returns the tree's outline (its list of chunks) if all of these chunks are stored, and
-   * otherwise empty.
+   * Returns empty until all chunks are stored. Then it returns the chunks that may still need to be
+   * verified, which are all of them unless the tree has sections.
    */
-  Optional<StateOutline> complete() {
-    return outline.filter(all -> requests.complete());
+  Optional<List<StatePart>> complete() {
+    return outline
+        .filter(all -> requests.complete() && sections.isEmpty())
+        .map(all -> current.parts());
   }
 
   /**
@@ -222,7 +255,7 @@ final class StateDownload {
         files.chunk(part).filter(one -> mismatch(part, one).isEmpty() || one.hashesTo(part.hash()));
     if (chunk.isEmpty()) {
       files.remove(part);
-      treeBytes = outline.map(files::bytes).orElse(0L);
+      treeBytes = storedBytes();
       proven.remove(part);
       parts.put(part.hash(), part);
       requests.lost(part.hash());
@@ -246,17 +279,28 @@ final class StateDownload {
   }
 
   /**
-   * Verifies up to {@code most} chunks that an earlier download has left, once no chunk is missing.
-   * Returns whether the whole tree is stored and verified.
+   * Verifies a few chunks that an earlier download has left, once no chunk is missing. Returns
+   * whether the whole tree is stored and verified.
    */
-  boolean verify(int most) {
-    List<StatePart> all = complete().map(StateOutline::parts).orElse(List.of());
-    for (StatePart part : all.stream().filter(one -> !proven.contains(one)).limit(most).toList()) {
-      if (stored(part).flatMap(chunk -> mismatch(part, chunk)).isPresent()) {
+  boolean verify() {
+    return complete().isPresent() && verifyCurrent();
+  }
+
+  private boolean verifyCurrent() {
+    if (!requests.complete()) {
+      return false;
+    }
+    List<StatePart> unproven =
+        current.parts().stream()
+            .filter(part -> !part.isSection() && !proven.contains(part))
+            .toList();
+    for (StatePart part : Iterables.limit(unproven, CHUNKS_PER_TICK)) {
+      if (stored(part).filter(chunk -> mismatch(part, chunk).isEmpty()).isEmpty()) {
         return false;
       }
+      arrived += files.bytes(part);
     }
-    return complete().isPresent() && proven.containsAll(all);
+    return unproven.size() <= CHUNKS_PER_TICK;
   }
 
   /** Returns whether this download has verified a part's chunk in its place, and stored it. */
@@ -266,7 +310,8 @@ final class StateDownload {
 
   /** Returns the part with this hash, if this peer was asked for its chunk. */
   Optional<StatePart> requested(PeerConnection from, Hash part) {
-    return Optional.ofNullable(parts.get(part)).filter(known -> requests.expects(from, part));
+    return Optional.ofNullable(parts.get(part))
+        .filter(known -> !known.isSection() && requests.expects(from, part));
   }
 
   /**
@@ -282,7 +327,7 @@ final class StateDownload {
                   ? outline(from, response.content())
                   : Optional.empty();
           case StateAnswer.Outline response ->
-              askedForAnother.remove(from) && !response.content().isEmpty() && !requests.complete()
+              askedForAnother.remove(from) && !response.content().isEmpty() && complete().isEmpty()
                   ? outline(from, response.content())
                   : Optional.empty();
           case StateAnswer.Chunk response ->
@@ -332,18 +377,28 @@ final class StateDownload {
     }
     files.write(all);
     askedForAnother.clear();
-    proven.clear();
     outline = Optional.of(all);
     slow.addAll(agreeing);
     agreeing.clear();
     agreeing.add(from.nodeKey());
     ticks = 0;
-    requests = requests();
+    requests = fromStart();
     return Optional.empty();
   }
 
   private Optional<Rejection> chunk(PeerConnection from, StateAnswer.Chunk response) {
-    return switch (response.verify(Objects.requireNonNull(parts.get(response.part())))) {
+    StatePart part = Objects.requireNonNull(parts.get(response.part()));
+    if (part.isSection()) {
+      // A misfit proves nothing against its sender, because the outline's author chose the name.
+      if (part.open(response.content()).isEmpty()) {
+        requests.lacks(from, part.file());
+      } else if (requests.delivered(from, part.file())) {
+        files.writeEncoded(part, response.content());
+        arrived += response.content().length();
+      }
+      return Optional.empty();
+    }
+    return switch (response.verify(part)) {
       case StateAnswer.Verdict.Forged forged -> Optional.of(forged.why());
       case StateAnswer.Verdict.Genuine genuine -> {
         if (requests.delivered(from, response.part())) {

@@ -3,9 +3,11 @@ package org.alphadelta.ledger.tree;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -16,16 +18,16 @@ import org.alphadelta.ledger.tree.StateNode.Stored;
  * The table of contents for downloading a {@link StateTree}. It lists, from left to right, the
  * subtrees (parts) that together hold all entries. A node verifies the outline against the tree's
  * root hash, then downloads each subtree as one chunk and verifies it against the outline.
+ *
+ * <p>A tree of more than {@link #MAX_PARTS} chunks is divided into sections. Each is a part with an
+ * outline of its own, which lists only chunks. A node needs one section in memory at a time.
  */
 public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> parts)
     implements Canonical {
-  /**
-   * The maximum number of subtrees that the outline of a state tree may list, enough for 25 million
-   * accounts.
-   */
+  /** So many chunks hold about 25 million accounts, and so many sections about 70 billion. */
   public static final int MAX_PARTS = 16 * 1024;
 
-  public static final int MAX_BYTES = 96 * MAX_PARTS;
+  public static final int MAX_BYTES = 128 * MAX_PARTS;
 
   public static final Codec<StateOutline> CODEC =
       Codec.of(StateOutline.class, "state outline", MAX_BYTES);
@@ -40,7 +42,7 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
    * @throws IllegalArgumentException if the subtrees overlap or leave a gap
    */
   public Hash root() {
-    return tree(part -> new Stored(0, part.hash())).hash();
+    return tree(StateOutline::stub).hash();
   }
 
   /**
@@ -55,6 +57,35 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
     }
   }
 
+  /** Returns whether this outline divides a section into chunks. */
+  boolean isOf(StatePart section) {
+    try {
+      return !hasSections() && subtree(section, StateOutline::stub).hash().equals(section.hash());
+    } catch (IllegalArgumentException notATree) {
+      return false;
+    }
+  }
+
+  /** Describes the subtree at {@code depth} that these parts make up. */
+  StatePart asSection(int depth) {
+    Hash prefix = parts.getFirst().prefix();
+    StateNode top = new Walk(parts, prefix.bytes().toArray(), StateOutline::stub).whole(depth);
+    return new StatePart(
+        prefix,
+        depth,
+        Math.toIntExact(entries()),
+        top.hash(),
+        Optional.of(Sha256.plain(canonical())));
+  }
+
+  private static StateNode stub(StatePart part) {
+    return new Stored(0, part.hash());
+  }
+
+  public boolean hasSections() {
+    return parts.stream().anyMatch(StatePart::isSection);
+  }
+
   /** Returns the number of entries in the tree. */
   public long entries() {
     return parts.stream().mapToLong(StatePart::entries).sum();
@@ -65,7 +96,12 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
    * {@code nodes} supplies each subtree and is called from left to right.
    */
   public StateNode tree(Function<StatePart, StateNode> nodes) {
-    return new Walk(parts, nodes).whole();
+    return new Walk(parts, new byte[Hash.LENGTH], nodes).whole(0);
+  }
+
+  /** Like {@link #tree}, for the outline of a section. */
+  public StateNode subtree(StatePart section, Function<StatePart, StateNode> nodes) {
+    return new Walk(parts, section.prefix().bytes().toArray(), nodes).whole(section.depth());
   }
 
   @Override
@@ -80,17 +116,18 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
   private static final class Walk {
     private final List<StatePart> parts;
     private final Function<StatePart, StateNode> nodes;
-    private final byte[] prefix = new byte[Hash.LENGTH];
+    private final byte[] prefix;
     private int next;
     private long entries;
 
-    Walk(List<StatePart> parts, Function<StatePart, StateNode> nodes) {
+    Walk(List<StatePart> parts, byte[] prefix, Function<StatePart, StateNode> nodes) {
+      this.prefix = prefix;
       this.parts = parts;
       this.nodes = nodes;
     }
 
-    StateNode whole() {
-      StateNode root = node(0);
+    StateNode whole(int depth) {
+      StateNode root = node(depth);
       if (next < parts.size()) {
         throw new IllegalArgumentException(
             "the state outline has the extra part "

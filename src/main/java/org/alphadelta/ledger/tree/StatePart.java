@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -14,14 +15,19 @@ import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
  * Describes a subtree of a {@link StateTree} whose entries are transferred as one {@link
- * StateChunk}.
+ * StateChunk}, or as a <em>section</em> of many chunks.
  *
  * @param prefix the path to the subtree; its bits from {@code depth} on are zero
  * @param entries the number of entries that the sender claims; until the chunk arrives, {@code
  *     hash} shows only whether the subtree is empty
+ * @param section if the subtree is a section, the SHA-256 of its own encoded {@link StateOutline}
  */
 public record StatePart(
-    @Field(1) Hash prefix, @Field(2) int depth, @Field(3) int entries, @Field(4) Hash hash)
+    @Field(1) Hash prefix,
+    @Field(2) int depth,
+    @Field(3) int entries,
+    @Field(4) Hash hash,
+    @Field(5) Optional<Hash> section)
     implements Canonical {
   private static final int MAX_DEPTH = Hash.LENGTH * Byte.SIZE;
 
@@ -36,6 +42,28 @@ public record StatePart(
         hash,
         depth,
         entries);
+  }
+
+  /** Creates a part of one chunk. */
+  public StatePart(Hash prefix, int depth, int entries, Hash hash) {
+    this(prefix, depth, entries, hash, Optional.empty());
+  }
+
+  public boolean isSection() {
+    return section.isPresent();
+  }
+
+  /** Returns the name under which the chunk, or the section's outline, is stored and requested. */
+  public Hash file() {
+    return section.orElse(hash);
+  }
+
+  /** Returns this section's outline, or empty if the bytes are anything else. */
+  public Optional<StateOutline> open(Bytes content) {
+    return section
+        .filter(Sha256.plain(content)::equals)
+        .flatMap(named -> StateOutline.CODEC.decode(content).toOptional())
+        .filter(outline -> outline.isOf(this));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.alphadelta.ledger.tree;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -7,21 +8,37 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
  * Divides a {@link StateTree} into the largest subtrees that fit in a {@link StateChunk}. It reads
- * the entries once, ordered by key hash, and keeps only a few chunks in memory.
+ * the entries once, ordered by key hash, and keeps only a few chunks in memory. If the chunks are
+ * too many for one outline, it groups them into sections.
  */
 public final class StatePartitioner {
+  /**
+   * A section has at most this fraction of an outline's parts, so that it is no larger than a
+   * chunk.
+   */
+  static final int SECTIONS_PER_OUTLINE = 4;
+
   private final Iterator<Leaf> sorted;
   private final BiConsumer<StatePart, StateChunk> out;
+  private final BiConsumer<StatePart, StateOutline> sections;
+  private final int maxParts;
   private Optional<Leaf> first;
   private Optional<Leaf> second;
 
-  private StatePartitioner(Iterator<Leaf> sorted, BiConsumer<StatePart, StateChunk> out) {
+  private StatePartitioner(
+      Iterator<Leaf> sorted,
+      BiConsumer<StatePart, StateChunk> out,
+      BiConsumer<StatePart, StateOutline> sections,
+      int maxParts) {
     this.sorted = sorted;
     this.out = out;
+    this.sections = sections;
+    this.maxParts = maxParts;
     this.first = read();
     this.second = read();
   }
@@ -30,9 +47,33 @@ public final class StatePartitioner {
    * Divides a state tree, given as its leaves in order, into subtrees that each fit in one chunk.
    * Returns the list of these subtrees. {@code out} receives each subtree's description and chunk,
    * not necessarily in order.
+   *
+   * @throws OperatorError if the tree needs sections, which the accounts of a genesis cannot have
    */
   public static StateOutline divide(Iterator<Leaf> sorted, BiConsumer<StatePart, StateChunk> out) {
-    StatePartitioner division = new StatePartitioner(sorted, out);
+    return divide(
+        sorted,
+        out,
+        (part, section) -> {
+          throw OperatorError.usage(
+              "A genesis cannot list more than about 25 million accounts. Let it inherit them instead.");
+        },
+        StateOutline.MAX_PARTS);
+  }
+
+  /**
+   * Divides a tree of any size.
+   *
+   * @param sections receives each section and its outline
+   * @param maxParts the number of chunks above which there are sections: {@link
+   *     StateOutline#MAX_PARTS}, except in tests
+   */
+  public static StateOutline divide(
+      Iterator<Leaf> sorted,
+      BiConsumer<StatePart, StateChunk> out,
+      BiConsumer<StatePart, StateOutline> sections,
+      int maxParts) {
+    StatePartitioner division = new StatePartitioner(sorted, out, sections, maxParts);
     Piece all = division.first.isEmpty() ? Open.EMPTY : division.below(0);
     return new StateOutline(division.parts(all, 0, Hash.of(new byte[Hash.LENGTH])));
   }
@@ -91,7 +132,25 @@ public final class StatePartitioner {
     }
     List<StatePart> parts = new ArrayList<>(parts(zero, depth + 1, prefix(path, depth, false)));
     parts.addAll(parts(one, depth + 1, prefix(path, depth, true)));
-    return new Divided(parts);
+    boolean isLarge = parts.size() > maxParts || parts.stream().anyMatch(StatePart::isSection);
+    return new Divided(isLarge ? grouped(parts, depth) : parts);
+  }
+
+  /** Groups the parts of the subtree at {@code depth} into the largest sections that fit. */
+  private List<StatePart> grouped(List<StatePart> parts, int depth) {
+    if (parts.size() == 1) {
+      return parts;
+    }
+    StateOutline outline = new StateOutline(parts);
+    if (parts.size() > maxParts / SECTIONS_PER_OUTLINE || outline.hasSections()) {
+      int middle = Iterables.indexOf(parts, part -> StateTree.bit(part.prefix(), depth));
+      return Stream.of(parts.subList(0, middle), parts.subList(middle, parts.size()))
+          .flatMap(half -> grouped(half, depth + 1).stream())
+          .toList();
+    }
+    StatePart section = outline.asSection(depth);
+    sections.accept(section, outline);
+    return List.of(section);
   }
 
   private List<StatePart> parts(Piece piece, int depth, Hash prefix) {

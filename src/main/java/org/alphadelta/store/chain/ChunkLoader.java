@@ -3,6 +3,7 @@ package org.alphadelta.store.chain;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -55,7 +56,8 @@ final class ChunkLoader implements AutoCloseable {
                     damage(
                         "the outline (list of chunks) is missing for the state tree with root "
                             + root));
-    this.unread = outline.parts().iterator();
+    this.unread =
+        outline.parts().stream().flatMap(part -> chunksOf(part).parts().stream()).iterator();
   }
 
   StateOutline outline() {
@@ -63,7 +65,20 @@ final class ChunkLoader implements AutoCloseable {
   }
 
   /**
-   * Returns the subtree of the outline's next part.
+   * Lists the chunks of a part of the outline.
+   *
+   * @throws StoreDamage if the part is a section whose outline is missing or damaged
+   */
+  StateOutline chunksOf(StatePart part) {
+    return part.isSection()
+        ? files
+            .section(part)
+            .orElseThrow(() -> damage("a section's outline is missing or damaged: " + part.file()))
+        : new StateOutline(List.of(part));
+  }
+
+  /**
+   * Returns the subtree of the next chunk.
    *
    * @throws StoreDamage if its chunk is missing or does not have the part's hash
    */

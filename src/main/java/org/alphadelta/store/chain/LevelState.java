@@ -19,6 +19,7 @@ import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Empty;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
+import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateReader;
 import org.alphadelta.ledger.tree.StateTree;
@@ -212,17 +213,32 @@ final class LevelState {
     // Bypass the cache. These nodes are not read soon, and caching them would burden the garbage
     // collector.
     Writing writing = new Writing(mapping, 0, Optional.empty());
+    StateOutline outline = chunks.outline();
+    StateNode top =
+        outline.hasSections()
+            ? outline.tree(
+                part -> {
+                  StateOutline section = chunks.chunksOf(part);
+                  StateNode below = section.subtree(part, load(section, chunks, writing, to));
+                  return to.write(batch -> writing.put(batch, below, part.depth()));
+                })
+            : outline.tree(load(outline, chunks, writing, to));
+    StateNode root = to.write(batch -> writing.put(batch, top, 0));
+    return StateTree.stored(root, reader(mapping, 0));
+  }
+
+  /** Writes the chunks of an outline, and returns a function that yields their roots in turn. */
+  private static Function<StatePart, StateNode> load(
+      StateOutline outline, ChunkLoader chunks, Writing writing, To to) {
     Deque<StateNode> written = new ArrayDeque<>();
-    for (List<StatePart> parts : Lists.partition(chunks.outline().parts(), PARTS_PER_BATCH)) {
+    for (List<StatePart> parts : Lists.partition(outline.parts(), PARTS_PER_BATCH)) {
       to.write(
           batch -> {
             parts.forEach(part -> written.add(writing.put(batch, chunks.next(), part.depth())));
             return written.getLast();
           });
     }
-    StateNode top = chunks.outline().tree(part -> written.remove());
-    StateNode root = to.write(batch -> writing.put(batch, top, 0));
-    return StateTree.stored(root, reader(mapping, 0));
+    return part -> written.remove();
   }
 
   /**

@@ -145,10 +145,9 @@ public final class SnapshotFiles {
 
   private Set<Hash> treesOfSnapshots(Predicate<String> files) {
     Set<Hash> used = new HashSet<>();
-    for (String name : disk.list(home.state())) {
-      if ((name.endsWith(OFFERED) || name.endsWith(BEGIN))
-          && files.test(name)
-          && file(name).read() instanceof CheckedFile.Content(Bytes content)) {
+    for (String name :
+        disk.list(home.state(), any -> any.endsWith(OFFERED) || any.endsWith(BEGIN))) {
+      if (files.test(name) && file(name).read() instanceof CheckedFile.Content(Bytes content)) {
         PairSnapshot.CODEC
             .decode(content)
             .toOptional()

@@ -1,12 +1,16 @@
 package org.alphadelta.store.chain;
 
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ProcessLocal;
@@ -25,7 +29,8 @@ import org.alphadelta.store.disk.FetchMarks;
 /**
  * Stores state trees as files in one directory. A tree is divided into parts (subtrees). Each part
  * is stored in a chunk file, named by the part's hash, so trees with an equal part share the file.
- * An outline file, named by the tree's root hash, lists the parts.
+ * An outline file, named by the tree's root hash, lists the parts. The outline of a section is
+ * stored like a chunk.
  *
  * <p>A tree can thus be downloaded, served to peers or loaded into a chain's store with only one
  * chunk in memory at a time. The checksummed content of each file starts with the hash in its name,
@@ -35,6 +40,7 @@ public final class StateFiles {
   private static final String OUTLINE = ".outline";
   private static final String CHECKED = ".checked";
   private static final String INHERITED = ".inherited";
+  private static final Pattern CHUNK = Pattern.compile("[0-9a-f]{64}");
 
   /**
    * The lock for writes, because a download and a local snapshot may write the same file at the
@@ -103,10 +109,7 @@ public final class StateFiles {
 
   /** Returns the roots of the trees that were downloaded only for open proposals. */
   public List<Hash> fetched() {
-    return marks.list().stream()
-        .filter(name -> name.matches("[0-9a-f]{64}"))
-        .map(Hash::ofHex)
-        .toList();
+    return marks.list().stream().filter(CHUNK.asMatchPredicate()).map(Hash::ofHex).toList();
   }
 
   /** Makes a tree permanent, so that {@link #fetched} no longer lists it. */
@@ -147,8 +150,7 @@ public final class StateFiles {
     checkedFile(root).delete();
     if (!shared) {
       synchronized (ONE_WRITER) {
-        disk.list(directory).stream()
-            .filter(AtomicFile::isLeftover)
+        disk.list(directory, AtomicFile::isLeftover).stream()
             .filter(name -> isOf(root, name))
             .forEach(name -> disk.delete(directory.resolve(name)));
       }
@@ -160,8 +162,8 @@ public final class StateFiles {
   private boolean isOf(Hash root, String name) {
     return name.startsWith(root.hex())
         || outline(root).stream()
-            .flatMap(all -> all.parts().stream())
-            .anyMatch(part -> name.startsWith(part.hash().hex()));
+            .flatMap(this::files)
+            .anyMatch(part -> name.startsWith(part.file().hex()));
   }
 
   /**
@@ -195,9 +197,9 @@ public final class StateFiles {
     }
   }
 
-  /** Returns the total size in bytes of the stored chunk files that an outline lists. */
-  public long bytes(StateOutline outline) {
-    return outline.parts().stream().mapToLong(part -> chunkFile(part.hash()).size()).sum();
+  /** Returns the size in bytes of a part's file, or 0 if it is missing. */
+  public long bytes(StatePart part) {
+    return chunkFile(part.file()).size();
   }
 
   /**
@@ -228,11 +230,16 @@ public final class StateFiles {
             tree.leaves(),
             (part, chunk) -> {
               beforeChunk.run();
-              Bytes content = chunk.canonical();
-              if (!encodedChunk(part.hash()).equals(Optional.of(content))) {
-                replace(chunkFile(part.hash()), part.hash(), content);
-              }
-            }));
+              writeUnlessStored(part, chunk.canonical());
+            },
+            (part, section) -> writeUnlessStored(part, section.canonical()),
+            StateOutline.MAX_PARTS));
+  }
+
+  private void writeUnlessStored(StatePart part, Bytes content) {
+    if (!encodedChunk(part.file()).equals(Optional.of(content))) {
+      writeEncoded(part, content);
+    }
   }
 
   public void write(StateOutline outline) {
@@ -243,9 +250,9 @@ public final class StateFiles {
     writeEncoded(part, chunk.canonical());
   }
 
-  /** Stores the canonical bytes of a part's chunk, which the caller has verified. */
+  /** Stores the canonical bytes of a part's chunk or section, which the caller has verified. */
   public void writeEncoded(StatePart part, Bytes chunk) {
-    replace(chunkFile(part.hash()), part.hash(), chunk);
+    replace(chunkFile(part.file()), part.file(), chunk);
   }
 
   private static void replace(CheckedFile file, Hash name, Bytes content) {
@@ -288,24 +295,34 @@ public final class StateFiles {
   }
 
   /**
-   * Returns the parts (subtrees) of a state tree that are listed in {@code outline} but have no
-   * chunk file in this directory yet.
+   * Returns the outline of a section, or empty if it is missing or damaged, or the part is none.
    */
-  public List<StatePart> missing(StateOutline outline) {
-    Set<String> here = new HashSet<>(disk.list(directory));
+  public Optional<StateOutline> section(StatePart part) {
+    return part.section().flatMap(this::encodedChunk).flatMap(part::open);
+  }
+
+  /** Streams the parts of a tree that need a file, including those of its stored sections. */
+  private Stream<StatePart> files(StateOutline outline) {
     return outline.parts().stream()
-        .filter(part -> part.entries() > 0 && !here.contains(part.hash().hex()))
+        .flatMap(
+            part -> Stream.concat(Stream.of(part), section(part).stream().flatMap(this::files)))
+        .filter(part -> part.entries() > 0);
+  }
+
+  /** Returns the parts that have no file yet. It does not look for the chunks of sections. */
+  public List<StatePart> missing(StateOutline outline) {
+    return outline.parts().stream()
+        .filter(
+            part ->
+                part.isSection()
+                    ? section(part).isEmpty()
+                    : part.entries() > 0 && !disk.exists(chunkFile(part.hash()).path()))
         .toList();
   }
 
-  /**
-   * Returns the parts (subtrees) of a state tree whose chunk files are missing or damaged. This
-   * reads every chunk file of the tree.
-   */
+  /** Returns the parts of a tree whose files are missing or damaged. This reads every file. */
   public List<StatePart> unreadable(StateOutline outline) {
-    return outline.parts().stream()
-        .filter(part -> part.entries() > 0 && encodedChunk(part.hash()).isEmpty())
-        .toList();
+    return files(outline).filter(part -> encodedChunk(part.file()).isEmpty()).toList();
   }
 
   /**
@@ -317,10 +334,12 @@ public final class StateFiles {
         .ifPresent(
             all -> {
               to.write(all);
-              for (StatePart part : to.missing(all)) {
-                encodedChunk(part.hash())
-                    .ifPresent(chunk -> replace(to.chunkFile(part.hash()), part.hash(), chunk));
-              }
+              files(all)
+                  .filter(part -> !to.disk.exists(to.chunkFile(part.file()).path()))
+                  .forEach(
+                      part ->
+                          encodedChunk(part.file())
+                              .ifPresent(chunk -> to.writeEncoded(part, chunk)));
               checkedFile(root).read(Codec.SMALL_BYTES).ifPresent(to.checkedFile(root)::replace);
             });
   }
@@ -336,21 +355,32 @@ public final class StateFiles {
    * tree that was only partly written.
    */
   void remove(Set<Hash> trees) {
-    List<String> names = disk.list(directory);
-    Set<String> used = new HashSet<>();
-    for (String name : names) {
-      if (name.endsWith(OUTLINE)) {
-        Hash tree = Hash.ofHex(name.substring(0, name.length() - OUTLINE.length()));
-        if (trees.contains(tree) && !isPermanent(tree)) {
-          disk.delete(directory.resolve(name));
-        } else {
-          outline(tree).ifPresent(all -> all.parts().forEach(part -> used.add(part.hash().hex())));
-        }
+    LongStream.Builder listed = LongStream.builder();
+    for (String name : disk.list(directory, any -> any.endsWith(OUTLINE))) {
+      Hash tree = Hash.ofHex(name.substring(0, name.length() - OUTLINE.length()));
+      if (trees.contains(tree) && !isPermanent(tree)) {
+        disk.delete(directory.resolve(name));
+      } else {
+        outline(tree)
+            .ifPresent(all -> files(all).forEach(part -> listed.add(brief(part.file().hex()))));
       }
     }
-    names.stream()
-        .filter(name -> name.length() == 2 * Hash.LENGTH && !used.contains(name))
-        .forEach(name -> disk.delete(directory.resolve(name)));
+    // The names of a million chunks would not fit into the heap, so they are read in 16 passes.
+    long[] used = listed.build().sorted().toArray();
+    for (char first : "0123456789abcdef".toCharArray()) {
+      disk.list(
+              directory,
+              name ->
+                  name.charAt(0) == first
+                      && CHUNK.matcher(name).matches()
+                      && Arrays.binarySearch(used, brief(name)) < 0)
+          .forEach(name -> disk.delete(directory.resolve(name)));
+    }
+  }
+
+  /** Returns the first 64 bits of a file's name. A collision only keeps an unused file. */
+  private static long brief(String name) {
+    return HexFormat.fromHexDigitsToLong(name, 0, 2 * Long.BYTES);
   }
 
   private boolean isPermanent(Hash root) {

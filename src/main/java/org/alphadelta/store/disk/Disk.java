@@ -3,6 +3,7 @@ package org.alphadelta.store.disk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 
 /**
@@ -26,6 +27,11 @@ public interface Disk {
    * entries that file systems add by themselves, such as {@code lost+found}.
    */
   List<String> list(Path directory);
+
+  /** Lists only the wanted names. A real disk holds no others in memory. */
+  default List<String> list(Path directory, Predicate<String> wanted) {
+    return list(directory).stream().filter(wanted).toList();
+  }
 
   /** Creates a directory and its parents and makes their names durable. */
   void mkdirs(Path directory);

@@ -35,8 +35,7 @@ public record FetchMarks(Disk disk, Path directory) {
 
   /** Returns the names of the marked items, sorted. */
   public List<String> list() {
-    return disk.list(directory).stream()
-        .filter(name -> name.endsWith(SUFFIX))
+    return disk.list(directory, name -> name.endsWith(SUFFIX)).stream()
         .map(name -> name.substring(0, name.length() - SUFFIX.length()))
         .toList();
   }

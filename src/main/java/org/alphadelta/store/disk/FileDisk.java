@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 
 /** The real disk, through the JDK's file channels. */
@@ -54,12 +55,22 @@ public final class FileDisk implements Disk {
 
   @Override
   public List<String> list(Path directory) {
+    return list(directory, name -> true);
+  }
+
+  @Override
+  public List<String> list(Path directory, Predicate<String> wanted) {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
     List<String> names = new ArrayList<>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-      entries.forEach(entry -> names.add(String.valueOf(entry.getFileName())));
+      for (Path entry : entries) {
+        String name = String.valueOf(entry.getFileName());
+        if (wanted.test(name)) {
+          names.add(name);
+        }
+      }
     } catch (IOException e) {
       throw new DiskFailure("list", directory, e);
     }

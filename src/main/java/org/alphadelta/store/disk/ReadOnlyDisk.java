@@ -2,6 +2,7 @@ package org.alphadelta.store.disk;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 
 /**
@@ -37,6 +38,11 @@ public final class ReadOnlyDisk implements Disk {
   @Override
   public List<String> list(Path directory) {
     return real.list(directory);
+  }
+
+  @Override
+  public List<String> list(Path directory, Predicate<String> wanted) {
+    return real.list(directory, wanted);
   }
 
   @Override

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
@@ -67,6 +69,25 @@ class StatePartitionerTest {
     assertThat(outline.parts()).hasSizeBetween(8, 16);
     assertThat(chunks.values())
         .allMatch(chunk -> chunk.canonical().length() <= StateChunk.MAX_BYTES);
+  }
+
+  @Test
+  void theLargestOutlineAndTheLargestSectionFitTheirFiles() {
+    Hash any = hash("any");
+    StatePart chunk = new StatePart(any, 256, Integer.MAX_VALUE, any);
+    StatePart section = new StatePart(any, 256, Integer.MAX_VALUE, any, Optional.of(any));
+    assertThat(
+            new StateOutline(Collections.nCopies(StateOutline.MAX_PARTS, section))
+                .canonical()
+                .length())
+        .isLessThan(StateOutline.MAX_BYTES);
+    assertThat(
+            new StateOutline(
+                    Collections.nCopies(
+                        StateOutline.MAX_PARTS / StatePartitioner.SECTIONS_PER_OUTLINE, chunk))
+                .canonical()
+                .length())
+        .isLessThan(StateChunk.MAX_BYTES);
   }
 
   /** An attacker chooses keys whose paths share a long prefix. */

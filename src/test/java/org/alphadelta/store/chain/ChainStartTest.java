@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.Bytes;
@@ -105,6 +107,27 @@ class ChainStartTest {
     Genesis genesis = genesis(accounts);
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
     accounts.parts().forEach(files()::remove);
+    assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
+  }
+
+  @Test
+  void aTreeWithSectionsIsLoaded() {
+    Iterator<Leaf> leaves =
+        Stream.concat(
+                IntStream.range(0, ACCOUNTS).mapToObj(ChainStartTest::leaf),
+                IntStream.range(1, 100)
+                    .mapToObj(i -> Leaf.of(owner(-i).bytes(), Bytes.of(new byte[40_000]))))
+            .sorted(Comparator.comparing(Leaf::path))
+            .iterator();
+    StateOutline outline =
+        StatePartitioner.divide(
+            leaves,
+            files()::write,
+            (part, section) -> files().writeEncoded(part, section.canonical()),
+            16);
+    files().write(outline);
+    assertThat(outline.hasSections()).isTrue();
+    Genesis genesis = genesis(outline);
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
   }
 
