@@ -10,6 +10,9 @@ final class CheckpointDefences {
   private static final String GUARD = "actor.chain.CheckpointGuard";
   private static final String SYNC = "actor.chain.CheckpointSyncTest#";
 
+  private static final String PROOFS =
+      "ledger.sync.AncestorSearchTest#refusesAFalseProofAndATrueProofOfAnotherHeight";
+
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
@@ -17,11 +20,19 @@ final class CheckpointDefences {
               "genesis.DisputedAnchorTest",
               edit("genesis.Trust", "dispute(alpha.chain())", "Optional.<Dispute>empty()")),
           row(
-              "TRAIL_LINKS",
-              "ledger.sync.HeaderTrailTest#refusesAShortOrUnlinkedPage",
-              edit("ledger.sync.HeaderRange", "!header.hash().equals(expected)", "false")),
+              "ANCESTOR_PATH",
+              PROOFS,
+              edit("ledger.sync.AncestorQuery", "proof.check(known)", "Optional.empty()")),
           row(
-              "SYNC_FOLLOWS_TRAIL",
+              "ANCESTOR_HEIGHT",
+              PROOFS,
+              edit("ledger.sync.AncestorQuery", "proven == height", "true")),
+          row(
+              "ANCESTOR_OF_THE_KNOWN_BLOCK",
+              "core.chain.BlockTreeTest#aProofHoldsForNoOtherBlockHeightOrPath",
+              edit("core.chain.AncestorProof", "Anchor.of(descendant).equals(known)", "true")),
+          row(
+              "SYNC_FOLLOWS_PROOF",
               SYNC + "dropsAPeerWithBlocksOfADepartedFounder",
               edit(GUARD, "!proven.get().equals(next.hash())", "false")),
           row(

@@ -1,6 +1,5 @@
 package org.alphadelta.actor;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,13 +7,11 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.sync.HeaderRange;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * The block stores that this node has open, so that it can serve their headers on every connection,
+ * The block stores that this node has open, so that it can prove their blocks on every connection,
  * and prove heights to its signer. Thread-safe.
  */
 public final class OpenStores {
@@ -33,11 +30,6 @@ public final class OpenStores {
     } finally {
       lock.writeLock().unlock();
     }
-  }
-
-  /** Returns the headers of a range newest first, or none if any is missing. Blocks on the disk. */
-  public List<Header> headers(HeaderRange range) {
-    return read(range.chain(), store -> Optional.of(range.read(store::header))).orElse(List.of());
   }
 
   /** Returns the height from which this node has every block of a chain, or 0 if it has none. */

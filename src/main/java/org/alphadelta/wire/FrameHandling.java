@@ -119,12 +119,12 @@ enum FrameHandling {
   CHANGES_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
   CHANGES_RESPONSE(
       GENESIS, REST, answers(CHANGES_REQUEST, CHANGES_BYTES), checks(1), GENESIS_STORE),
-  /** Consecutive headers are neighbours on disk, so one read yields several. */
-  HEADERS_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(64), GENESIS_STORE),
-  HEADERS_RESPONSE(
+  /** A proof reads about one record for each level of the block tree. */
+  ANCESTOR_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(32), GENESIS_STORE),
+  ANCESTOR_RESPONSE(
       GENESIS,
       REST,
-      answers(HEADERS_REQUEST, Limits.HEADERS_BYTES),
+      answers(ANCESTOR_REQUEST, Limits.ANCESTOR_BYTES),
       NOTHING,
       GENESIS_STORE,
       BLOCK_FETCHER),

@@ -23,12 +23,12 @@ import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.alphadelta.wire.PeerMessage.UpgradeScheduled;
+import org.alphadelta.wire.StateMessage.AncestorRequest;
+import org.alphadelta.wire.StateMessage.AncestorResponse;
 import org.alphadelta.wire.StateMessage.ChangesRequest;
 import org.alphadelta.wire.StateMessage.ChangesResponse;
 import org.alphadelta.wire.StateMessage.ChunkRequest;
 import org.alphadelta.wire.StateMessage.ChunkResponse;
-import org.alphadelta.wire.StateMessage.HeadersRequest;
-import org.alphadelta.wire.StateMessage.HeadersResponse;
 import org.alphadelta.wire.StateMessage.InheritanceRequest;
 import org.alphadelta.wire.StateMessage.InheritanceResponse;
 import org.alphadelta.wire.StateMessage.OutlineRequest;
@@ -135,9 +135,10 @@ public enum FrameKind {
   CHANGES_REQUEST(39, FrameHandling.CHANGES_REQUEST, ChangesRequest.CODEC, ChangesRequest.class),
   CHANGES_RESPONSE(
       40, FrameHandling.CHANGES_RESPONSE, ChangesResponse.CODEC, ChangesResponse.class),
-  HEADERS_REQUEST(41, FrameHandling.HEADERS_REQUEST, HeadersRequest.CODEC, HeadersRequest.class),
-  HEADERS_RESPONSE(
-      42, FrameHandling.HEADERS_RESPONSE, HeadersResponse.CODEC, HeadersResponse.class),
+  ANCESTOR_REQUEST(
+      41, FrameHandling.ANCESTOR_REQUEST, AncestorRequest.CODEC, AncestorRequest.class),
+  ANCESTOR_RESPONSE(
+      42, FrameHandling.ANCESTOR_RESPONSE, AncestorResponse.CODEC, AncestorResponse.class),
   COMPACT_BODY(43, FrameHandling.COMPACT_BODY, CompactBody.CODEC, CompactBody.class),
   MISSING_REQUEST(44, FrameHandling.MISSING_REQUEST, MissingRequest.CODEC, MissingRequest.class),
   MISSING_RESPONSE(

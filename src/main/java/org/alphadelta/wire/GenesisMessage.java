@@ -36,7 +36,7 @@ public sealed interface GenesisMessage extends PeerMessage
           StateMessage.ChunkRequest,
           StateMessage.SnapshotRequest,
           StateMessage.ChangesRequest,
-          StateMessage.HeadersRequest,
+          StateMessage.AncestorRequest,
           StateMessage.InheritanceRequest {}
 
   record AttestationsRequest(@Field(1) NetworkId network, @Field(2) int generation)

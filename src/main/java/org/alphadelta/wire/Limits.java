@@ -3,6 +3,7 @@ package org.alphadelta.wire;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.Attestation;
@@ -16,7 +17,6 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.ledger.sync.ChangePage;
-import org.alphadelta.ledger.sync.HeaderRange;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
@@ -96,8 +96,7 @@ public final class Limits {
   /** The maximum size of a response with one page of validator changes. */
   public static final int CHANGES_BYTES = ChangePage.MAX_BYTES + KIB;
 
-  /** An encoded header takes less than 512 bytes. */
-  public static final int HEADERS_BYTES = HeaderRange.MAX_COUNT * 512 + KIB;
+  public static final int ANCESTOR_BYTES = AncestorProof.MAX_BYTES + KIB;
 
   /** The maximum size of a response that proves which accounts a chain inherits. */
   public static final int INHERITANCE_BYTES = Inheritance.MAX_BYTES + KIB;

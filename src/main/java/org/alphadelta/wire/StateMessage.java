@@ -1,16 +1,16 @@
 package org.alphadelta.wire;
 
-import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.ledger.sync.ChangePage;
-import org.alphadelta.ledger.sync.HeaderRange;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
@@ -125,24 +125,15 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** Requests block headers, which nodes never prune. */
-  record HeadersRequest(@Field(1) HeaderRange range) implements StateMessage, Request {
-    public static final Codec<HeadersRequest> CODEC =
-        Codec.of(HeadersRequest.class, "headers request", Codec.SMALL_BYTES);
+  /** Requests the proof of a block below a checkpoint. */
+  record AncestorRequest(@Field(1) AncestorQuery query) implements StateMessage, Request {
+    public static final Codec<AncestorRequest> CODEC =
+        Codec.of(AncestorRequest.class, "ancestor request", Codec.SMALL_BYTES);
   }
 
-  /** Carries all headers of the requested range, newest first, or none. */
-  record HeadersResponse(
-      @Field(1) HeaderRange range,
-      @Field(value = 2, max = HeaderRange.MAX_COUNT) List<Header> headers)
+  record AncestorResponse(@Field(1) AncestorQuery query, @Field(2) Optional<AncestorProof> proof)
       implements StateMessage {
-    public static final Codec<HeadersResponse> CODEC =
-        Codec.of(HeadersResponse.class, "headers response", Limits.HEADERS_BYTES);
-
-    public HeadersResponse {
-      Bounds.require(
-          headers.size() <= HeaderRange.MAX_COUNT, "a number of headers", headers.size());
-      headers = List.copyOf(headers);
-    }
+    public static final Codec<AncestorResponse> CODEC =
+        Codec.of(AncestorResponse.class, "ancestor response", Limits.ANCESTOR_BYTES);
   }
 }

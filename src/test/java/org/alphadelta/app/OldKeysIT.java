@@ -63,7 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OldKeysIT {
   @TempDir private Path directory;
 
-  /** The honest snapshot is older than the rotation, so the joiner needs the headers too. */
+  /** The honest snapshot is older than the rotation, so the joiner needs an ancestor proof too. */
   @Test
   void aRotatedKeyCannotPutItsOwnDeltaBesideATrueAlpha() throws IOException, ConfigException {
     try (SoleValidator sole = SoleValidator.found(directory)) {

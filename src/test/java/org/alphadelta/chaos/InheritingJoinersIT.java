@@ -187,7 +187,7 @@ class InheritingJoinersIT {
     List.of(replaying, skipping).forEach(network::kill);
   }
 
-  /** This joiner needs headers from the pinned blocks, for block 1 and for every later block. */
+  /** This joiner needs proofs under the pinned blocks, for block 1 and for every later block. */
   private void aPinnedJoinerArrives(LiveNetwork network, LiveMember witness) throws IOException {
     LiveMember joiner = network.newcomer("pinned", List.of("--observer"));
     Path pins = new HomeLayout(joiner.home()).pins();

@@ -5,6 +5,7 @@ import static org.alphadelta.Records.with;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.Actors;
@@ -45,6 +46,7 @@ public record SignedHistory(Block model, Committee founders, List<CommitteeChang
   private CertifiedBlock block(long height, Committee next) {
     Header header = with(with(model.header(), "height", height), "committee", committee().hash());
     header = with(header, "epoch", changes.size());
+    header = with(header, "ancestorRoot", Forger.ancestors(height).root());
     Block block = new Block(with(header, "nextCommittee", next.hash()), model.transactions());
     return TestChains.certify(header.chain(), block, committee().keys());
   }

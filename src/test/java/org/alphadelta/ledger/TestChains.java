@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
+import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
@@ -217,6 +218,15 @@ public final class TestChains {
       ChainHead head = alphaHeads.get((int) block.block().height());
       store.append(block, head.committee(), head.state());
     }
+  }
+
+  /** Returns a store with a chain's blocks so far, which is only good for blocks and proofs. */
+  public BlockStore inMemory(ChainKind kind) {
+    SimStore store = new SimStore();
+    ChainHead head = kind == ChainKind.ALPHA ? alpha : delta;
+    (kind == ChainKind.ALPHA ? alphaBlocks : deltaBlocks)
+        .forEach(block -> store.append(block, head.committee(), head.state()));
+    return store;
   }
 
   public void alphaTo(long height) {

@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MerkleTree;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
@@ -19,6 +22,7 @@ import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.ledger.tree.StateTree;
 
 /** The true or a forged version of one chain. A forged version may skip heights. */
@@ -86,6 +90,22 @@ record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
       tree = tree.with(hashAt(at));
     }
     return tree;
+  }
+
+  /** Proves this version's block under its own later block, whichever block the asker knows. */
+  Optional<AncestorProof> prove(AncestorQuery query) {
+    return at(query.known().height())
+        .map(
+            step -> {
+              List<Hash> leaves =
+                  LongStream.range(1, step.height())
+                      .mapToObj(at -> MerkleTree.leaf(hashAt(at).bytes()))
+                      .toList();
+              return new AncestorProof(
+                  new Anchor(query.height(), hashAt(query.height())),
+                  step.header(),
+                  MerkleTree.paths(leaves).apply((int) query.height() - 1));
+            });
   }
 
   private Hash hashAt(long height) {

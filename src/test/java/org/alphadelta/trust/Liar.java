@@ -9,7 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.SignedAttestation;
@@ -81,7 +83,7 @@ final class Liar implements Remote {
                     GenesisMessage.AttestationsRequest.class,
                     GenesisMessage.CertificatesRequest.class,
                     StateMessage.ChangesRequest.class,
-                    StateMessage.HeadersRequest.class));
+                    StateMessage.AncestorRequest.class));
     arrived.clear();
     connections++;
     return identity.peerClass() == PeerClass.UNTRUSTED
@@ -134,6 +136,20 @@ final class Liar implements Remote {
                           "content",
                           new ChangePage(some(all.changes()), all.split()).canonical()))
               .orElse(page);
+      case StateMessage.AncestorResponse response ->
+          Records.with(
+              response,
+              "proof",
+              response
+                  .proof()
+                  .map(
+                      proof ->
+                          Records.with(
+                              proof,
+                              "ancestor",
+                              new Anchor(
+                                  proof.ancestor().height(),
+                                  new Hash(flipped(proof.ancestor().hash().bytes()))))));
       case GenesisMessage.Attestations all ->
           new GenesisMessage.Attestations(some(all.attestations()));
       case GenesisMessage.Certificates all ->

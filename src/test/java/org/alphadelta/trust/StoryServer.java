@@ -8,10 +8,9 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.ledger.sync.ChangePage;
-import org.alphadelta.ledger.sync.HeaderRange;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.wire.GenesisMessage;
@@ -85,8 +84,9 @@ final class StoryServer {
                       .find(ask.chain())
                       .map(chain -> ChangePage.of(chain.changes(), chain.split(), ask.page()))),
               0);
-      case StateMessage.HeadersRequest(HeaderRange range) ->
-          new StateMessage.HeadersResponse(range, headers(range));
+      case StateMessage.AncestorRequest(AncestorQuery query) ->
+          new StateMessage.AncestorResponse(
+              query, story.find(query.chain()).flatMap(chain -> chain.prove(query)));
       case StateMessage.InheritanceRequest ask ->
           new StateMessage.InheritanceResponse(ask.chain(), bytes(story.inheritance(ask.chain())));
       case StateMessage.OutlineRequest ask ->
@@ -99,16 +99,6 @@ final class StoryServer {
                   .map(any -> chunks.getOrDefault(ask.part(), Bytes.EMPTY))
                   .orElse(Bytes.EMPTY));
     };
-  }
-
-  private List<Header> headers(HeaderRange range) {
-    return story.find(range.chain()).stream()
-        .flatMap(
-            chain ->
-                chain.steps().headMap(range.top().height(), true).descendingMap().values().stream())
-        .limit(range.count())
-        .map(ChainVersion.Step::header)
-        .toList();
   }
 
   private Optional<StateOutline> outline(Hash root) {

@@ -84,7 +84,7 @@ class TrustSearchTest {
         "SnapshotResponse committee-replaced",
         "OutlineResponse state-wrong-outline",
         "ChunkResponse state-wrong-chunk",
-        "HeadersResponse headers-unlinked",
+        "AncestorResponse ancestor-proof-wrong",
         "BlocksResponse not-ancestor",
         "BlocksResponse certificate-too-little-weight",
         "asked for a pin",

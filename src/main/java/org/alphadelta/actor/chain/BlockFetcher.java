@@ -24,8 +24,8 @@ import org.alphadelta.crypto.SpareCores;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SyncRule;
+import org.alphadelta.ledger.sync.AncestorSearch;
 import org.alphadelta.ledger.sync.BlockSync;
-import org.alphadelta.ledger.sync.HeaderTrail;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.GaugeShare;
 import org.alphadelta.store.genesis.TrustStore;
@@ -92,7 +92,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final HeightAnnouncer announcer;
   private final EarlyVerification early;
   private final TrustStore trust;
-  private final HeaderTrail<PeerConnection> trail;
+  private final AncestorSearch<PeerConnection> ancestors;
   private final MemberHeights heights;
   private final GaugeShare lag;
   private ChainHead head;
@@ -141,7 +141,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     sync.endAtSplit(true);
     this.announcer = new HeightAnnouncer(clock, sync, this::status, this::reportClock);
     this.trust = environment.node().trust();
-    this.trail = new HeaderTrail<>(head.chain());
+    this.ancestors = new AncestorSearch<>(head.chain());
     this.early = new EarlyVerification(verifier, SpareCores::execute);
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
@@ -191,7 +191,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       }
       case PeerConnection.Closed closed -> {
         sync.left(connection);
-        trail.left(connection);
+        ancestors.left(connection);
         connection.keys().forEach(memberClocks::left);
       }
       case PeerConnection.Received received -> {
@@ -242,8 +242,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       }
     } else if (message instanceof PeerMessage.BlocksResponse response && sync.awaits(connection)) {
       answered(connection, response);
-    } else if (message instanceof StateMessage.HeadersResponse page) {
-      trail.take(connection, page.range(), page.headers()).ifPresent(why -> drop(connection, why));
+    } else if (message instanceof StateMessage.AncestorResponse response) {
+      ancestors
+          .take(connection, response.query(), response.proof())
+          .ifPresent(why -> drop(connection, why));
       applyNext();
       ask();
     }
@@ -328,7 +330,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private void judge(CertifiedBlock block) {
     CheckpointGuard.Verdict verdict =
-        CheckpointGuard.judge(trust.get(), trail, head, block.block().header());
+        CheckpointGuard.judge(trust.get(), ancestors, head, block.block().header());
     report(
         verdict instanceof CheckpointGuard.Held(Freshness.State why)
             ? Optional.of(why)
@@ -338,9 +340,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
           SyncRule.check(head, block, verifier)
               .ifPresentOrElse(why -> refused(block, why), () -> apply(block));
       case CheckpointGuard.Held waiting ->
-          trail
+          ancestors
               .due(sync.peers(), clock.millis())
-              .forEach(ask -> ask.peer().send(new StateMessage.HeadersRequest(ask.range())));
+              .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
       case CheckpointGuard.Forged(Rejection why) -> refused(block, why);
       case CheckpointGuard.AgainstPin(Rejection why) ->
           ledger.tell(new ChainLedger.PinContradicted(why));

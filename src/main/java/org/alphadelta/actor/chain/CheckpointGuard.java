@@ -3,16 +3,17 @@ package org.alphadelta.actor.chain;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.sync.HeaderTrail;
+import org.alphadelta.ledger.sync.AncestorSearch;
 
 /**
  * Applies {@link Trust} to block sync. Up to a checkpoint, a commit certificate may come from keys
- * that have left since, so a block counts only if a {@link HeaderTrail} proves its hash.
+ * that have left since, so a block counts only if an {@link AncestorSearch} proves its hash.
  */
 final class CheckpointGuard {
   sealed interface Verdict {}
@@ -31,20 +32,20 @@ final class CheckpointGuard {
 
   private CheckpointGuard() {}
 
-  /** Judges the block after {@code head}. Sets the goal of the trail if a hash is missing. */
-  static Verdict judge(Trust trust, HeaderTrail<?> trail, ChainHead head, Header next) {
+  /** Judges the block after {@code head}. Sets the goal of the search if a hash is missing. */
+  static Verdict judge(Trust trust, AncestorSearch<?> ancestors, ChainHead head, Header next) {
     Optional<Anchor> checkpoint = trust.checkpoint(head.chain(), head.nextHeight());
     boolean disputed = trust.dispute(head.chain()).isPresent();
     if (disputed || checkpoint.isEmpty()) {
-      trail.clear();
+      ancestors.clear();
       return disputed ? new Held(Freshness.State.DISPUTED) : new Passed();
     }
-    Optional<Hash> proven = trail.hashAt(head.nextHeight(), checkpoint.get());
+    Optional<Hash> proven = ancestors.hashAt(head.nextHeight(), checkpoint.get());
     if (proven.isEmpty()) {
-      return new Held(Freshness.State.AWAITS_HEADERS);
+      return new Held(Freshness.State.AWAITS_PROOF);
     }
     if (!proven.get().equals(next.hash())) {
-      return new Forged(HeaderTrail.notAncestor(next, checkpoint.get()));
+      return new Forged(AncestorProof.notAncestor(next, checkpoint.get()));
     }
     return next.previous().equals(head.hash()) ? new Passed() : diverged(trust, head);
   }

@@ -21,8 +21,8 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
     UNDATED,
     /** This node has not reached its pinned block, or a known change of the committee. */
     BELOW_CHECKPOINT,
-    /** This node lacks the headers that link its next block to the checkpoint. */
-    AWAITS_HEADERS,
+    /** This node lacks the proof that its next block precedes the checkpoint. */
+    AWAITS_PROOF,
     /** This node's blocks do not lead to a checkpoint that peers have shown. */
     DIVERGED,
     /** Peers have proven two histories of the chain. */
@@ -85,8 +85,8 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
           "this node has not reached block "
               + checkpointHeight
               + ", which is pinned or changes the committee";
-      case AWAITS_HEADERS ->
-          "this node waits for a peer's headers that link its next block to block "
+      case AWAITS_PROOF ->
+          "this node waits for a peer's proof that its next block precedes block "
               + checkpointHeight;
       case DIVERGED ->
           "this node's blocks do not lead to the change of the committee in block "

@@ -36,7 +36,7 @@ import org.alphadelta.wire.StateMessage;
 
 /**
  * Serves genesis chunks, attestations, parameter files, upgrade certificates, inherited accounts,
- * block headers and state snapshots to peers.
+ * ancestor proofs and state snapshots to peers.
  *
  * <p>Each connection has at most one response in flight. The next response is read from disk only
  * after the previous response has been written. A peer that requests everything and reads nothing
@@ -160,9 +160,12 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
                           chain,
                           orEmpty(() -> snapshots.changes().encoded(chain, ask.page())),
                           stores.blocksFrom(chain)));
-      case StateMessage.HeadersRequest ask ->
-          Stream.of(ask.range())
-              .map(range -> new StateMessage.HeadersResponse(range, stores.headers(range)));
+      case StateMessage.AncestorRequest ask ->
+          Stream.of(ask.query())
+              .map(
+                  query ->
+                      new StateMessage.AncestorResponse(
+                          query, stores.read(query.chain(), query::answer)));
       case StateMessage.InheritanceRequest ask ->
           Stream.of(ask.chain())
               .map(

@@ -87,11 +87,13 @@ final class InheritanceDownloads {
         .flatMap(one -> one.search().offered(from, response.content()));
   }
 
-  /** Handles a page of headers. Returns the reason if the peer should be dropped. */
+  /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
   Optional<Rejection> linked(
-      PeerConnection from, StateMessage.HeadersResponse page, Collection<PeerConnection> peers) {
-    return Optional.ofNullable(wanted.get(page.range().chain()))
-        .flatMap(one -> one.search().linked(from, page, peers));
+      PeerConnection from,
+      StateMessage.AncestorResponse response,
+      Collection<PeerConnection> peers) {
+    return Optional.ofNullable(wanted.get(response.query().chain()))
+        .flatMap(one -> one.search().linked(from, response, peers));
   }
 
   /** Names what the oldest search lacks, for the operator. */

@@ -15,6 +15,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -26,7 +27,7 @@ import org.alphadelta.genesis.Inheritance.FromFirstBlock;
 import org.alphadelta.genesis.Inheritance.FromSource;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.ledger.sync.HeaderTrail;
+import org.alphadelta.ledger.sync.AncestorSearch;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.StateMessage;
 
@@ -35,7 +36,7 @@ import org.alphadelta.wire.StateMessage;
  * preference:
  *
  * <ol>
- *   <li>Block 1 of the chain itself. Its signers may have left since, so headers must link it to
+ *   <li>Block 1 of the chain itself. Its signers may have left since, so a proof must link it to
  *       the chain's first checkpoint, if there is one.
  *   <li>The proof from the source chains that this node already serves.
  *   <li>Such a proof from peers, but only if this validator is in the new committee, because block
@@ -58,7 +59,7 @@ final class InheritanceSearch {
   private final Set<PeerConnection> unanswered = new HashSet<>();
 
   private final MemberOffers members;
-  private final HeaderTrail<PeerConnection> trail;
+  private final AncestorSearch<PeerConnection> ancestors;
 
   /** A validly signed proof. {@code digest} is the hash of its encoding. */
   private record Offer(Hash digest, Hash root, Optional<Inheritance> firstBlock) {}
@@ -84,7 +85,7 @@ final class InheritanceSearch {
     this.pair = pair;
     this.chain = pair.id().chain(kind);
     this.members = new MemberOffers(environment, pair);
-    this.trail = new HeaderTrail<>(chain);
+    this.ancestors = new AncestorSearch<>(chain);
     this.member = environment.validatorIn(pair.committee()).isPresent();
   }
 
@@ -104,7 +105,7 @@ final class InheritanceSearch {
     }
     String block = "block 1 of " + chain;
     return checkpoint()
-        .map(known -> block + ", and the headers that link it to block " + known.height())
+        .map(known -> block + ", and a proof that it precedes block " + known.height())
         .orElseGet(
             () ->
                 member
@@ -136,7 +137,7 @@ final class InheritanceSearch {
   /** Advances time by one tick. Returns whether it is time to {@link #ask} again. */
   boolean tick(Collection<PeerConnection> peers) {
     choose();
-    askHeaders(peers);
+    askProof(peers);
     if (++ticks % REPEAT_TICKS == 0) {
       peers.stream()
           .filter(unanswered::contains)
@@ -145,17 +146,19 @@ final class InheritanceSearch {
     return ticks % ASK_TICKS == 0;
   }
 
-  private void askHeaders(Collection<PeerConnection> peers) {
-    trail
+  private void askProof(Collection<PeerConnection> peers) {
+    ancestors
         .due(peers, ticks * ChunkRequests.TICK_MILLIS)
-        .forEach(ask -> ask.peer().send(new StateMessage.HeadersRequest(ask.range())));
+        .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
   }
 
-  /** Handles a page of headers. Returns the reason if the peer should be dropped. */
+  /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
   Optional<Rejection> linked(
-      PeerConnection from, StateMessage.HeadersResponse page, Collection<PeerConnection> peers) {
-    Optional<Rejection> wrong = trail.take(from, page.range(), page.headers());
-    askHeaders(peers);
+      PeerConnection from,
+      StateMessage.AncestorResponse response,
+      Collection<PeerConnection> peers) {
+    Optional<Rejection> wrong = ancestors.take(from, response.query(), response.proof());
+    askProof(peers);
     return wrong;
   }
 
@@ -218,10 +221,10 @@ final class InheritanceSearch {
           checkpoint()
               .flatMap(
                   known ->
-                      trail
+                      ancestors
                           .hashAt(1, known)
                           .filter(hash -> !hash.equals(first.header().hash()))
-                          .map(hash -> HeaderTrail.notAncestor(first.header(), known)));
+                          .map(hash -> AncestorProof.notAncestor(first.header(), known)));
     };
   }
 
@@ -242,7 +245,7 @@ final class InheritanceSearch {
   void closed(PeerConnection connection) {
     unanswered.remove(connection);
     offers.remove(connection);
-    trail.left(connection);
+    ancestors.left(connection);
   }
 
   /** Judges the present choice again too, because a checkpoint or a dispute may be new. */
@@ -264,7 +267,7 @@ final class InheritanceSearch {
   private boolean isSupported(Inheritance proof) {
     return switch (proof) {
       case FromFirstBlock first ->
-          checkpoint().map(known -> trail.hashAt(1, known).isPresent()).orElse(true);
+          checkpoint().map(known -> ancestors.hashAt(1, known).isPresent()).orElse(true);
       case FromSource source ->
           own.equals(Optional.of(proof))
               || (member && members.vouchFor(source.root()) && checkpoint().isEmpty());

@@ -22,14 +22,13 @@ import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
-import org.alphadelta.ledger.sync.HeaderRange;
-import org.alphadelta.ledger.sync.HeaderTrail;
+import org.alphadelta.ledger.sync.AncestorSearch;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Judges the snapshots that peers offer by the node's {@link Trust}, and fetches the headers that
+ * Judges the snapshots that peers offer by the node's {@link Trust}, and fetches the proofs that
  * link them to a checkpoint.
  */
 final class OfferCheck {
@@ -37,7 +36,7 @@ final class OfferCheck {
 
   record Proven() implements Verdict {}
 
-  /** The headers between this block and a checkpoint have not all arrived yet. */
+  /** No peer has proven yet that this block precedes the next checkpoint. */
   record Unlinked(Header header) implements Verdict {}
 
   record Refuted(Rejection why) implements Verdict {}
@@ -45,8 +44,8 @@ final class OfferCheck {
   private final TrustStore trust;
   private final GenesisPairId pair;
   private final HistorySearch history;
-  private final Map<ChainId, HeaderTrail<PeerConnection>> trails = new LinkedHashMap<>();
-  private List<HeaderRange> missing = List.of();
+  private final Map<ChainId, AncestorSearch<PeerConnection>> searches = new LinkedHashMap<>();
+
   private long nowMillis;
 
   OfferCheck(TrustStore trust, GenesisPairId pair, HistorySearch history) {
@@ -61,9 +60,7 @@ final class OfferCheck {
         .anyMatch(kind -> snapshot.changesNeeded(kind) > proofs(kind).changes().size());
   }
 
-  /**
-   * Runs every check that needs no further headers. Returns the reason if the snapshot is false.
-   */
+  /** Runs every check that needs no ancestor proof. Returns the reason if the snapshot is false. */
   Optional<Rejection> verify(PairSnapshot snapshot) {
     return snapshot
         .check(proofs(ChainKind.ALPHA).trust(), proofs(ChainKind.DELTA).trust())
@@ -97,8 +94,8 @@ final class OfferCheck {
       return new Refuted(doubt.get());
     }
     Anchor checkpoint = now.checkpoint(header.chain(), header.height()).orElseThrow();
-    return trails
-        .computeIfAbsent(header.chain(), HeaderTrail::new)
+    return searches
+        .computeIfAbsent(header.chain(), AncestorSearch::new)
         .hashAt(header.height(), checkpoint)
         .<Verdict>map(
             hash ->
@@ -127,29 +124,23 @@ final class OfferCheck {
     return history.proofs(pair.chain(kind));
   }
 
-  /**
-   * Advances time by one tick, and asks for the missing headers. Returns whether any have arrived
-   * since the last tick.
-   */
-  boolean tick(Collection<PeerConnection> peers) {
+  /** Advances time by one tick, and asks for the missing proofs. */
+  void tick(Collection<PeerConnection> peers) {
     nowMillis += ChunkRequests.TICK_MILLIS;
-    for (HeaderTrail<PeerConnection> trail : trails.values()) {
-      trail
+    for (AncestorSearch<PeerConnection> search : searches.values()) {
+      search
           .due(peers, nowMillis)
-          .forEach(ask -> ask.peer().send(new StateMessage.HeadersRequest(ask.range())));
+          .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
     }
-    List<HeaderRange> before = missing;
-    missing = trails.values().stream().flatMap(trail -> trail.missing().stream()).toList();
-    return !missing.equals(before);
   }
 
-  /** Handles a peer's headers. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> take(PeerConnection from, StateMessage.HeadersResponse response) {
-    return Optional.ofNullable(trails.get(response.range().chain()))
-        .flatMap(trail -> trail.take(from, response.range(), response.headers()));
+  /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
+  Optional<Rejection> take(PeerConnection from, StateMessage.AncestorResponse response) {
+    return Optional.ofNullable(searches.get(response.query().chain()))
+        .flatMap(search -> search.take(from, response.query(), response.proof()));
   }
 
   void closed(PeerConnection peer) {
-    trails.values().forEach(trail -> trail.left(peer));
+    searches.values().forEach(search -> search.left(peer));
   }
 }

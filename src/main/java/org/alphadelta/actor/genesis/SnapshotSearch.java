@@ -207,7 +207,7 @@ final class SnapshotSearch {
         .map(
             header ->
                 lenientFormat(
-                    "the headers that prove the snapshot's block %s of %s",
+                    "a proof that the snapshot's block %s of %s precedes the next checkpoint",
                     header.height(), header.chain()))
         .or(
             () ->
@@ -251,9 +251,10 @@ final class SnapshotSearch {
       }
       case OfferCheck.Unlinked(Header header) -> {
         unlinked = Optional.of(header);
-        ticks = check.tick(peers) ? 0 : ticks;
+        check.tick(peers);
       }
       case OfferCheck.Proven proven -> {
+        ticks = unlinked.isPresent() ? 0 : ticks;
         unlinked = Optional.empty();
         downloads.forEach(download -> download.tick(peers));
       }
@@ -377,9 +378,9 @@ final class SnapshotSearch {
     return download(tree).flatMap(download -> download.take(from, answer, peers));
   }
 
-  /** Handles block headers. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> take(PeerConnection from, StateMessage.HeadersResponse headers) {
-    return check.take(from, headers);
+  /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
+  Optional<Rejection> take(PeerConnection from, StateMessage.AncestorResponse response) {
+    return check.take(from, response);
   }
 
   void closed(PeerConnection connection) {

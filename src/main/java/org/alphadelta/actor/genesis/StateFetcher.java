@@ -332,13 +332,13 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case StateMessage.SnapshotResponse offer ->
           handle(message, () -> snapshot.flatMap(search -> search.offered(from, offer)));
       case StateMessage.ChangesResponse page -> handle(message, () -> history.take(from, page));
-      case StateMessage.HeadersResponse headers ->
+      case StateMessage.AncestorResponse proof ->
           handle(
               message,
               () ->
                   snapshot
-                      .flatMap(search -> search.take(from, headers))
-                      .or(() -> inheritances.linked(from, headers, connections)));
+                      .flatMap(search -> search.take(from, proof))
+                      .or(() -> inheritances.linked(from, proof, connections)));
       case StateMessage.InheritanceResponse offer ->
           handle(message, () -> inheritances.offered(from, offer));
       case StateMessage request -> message.done();

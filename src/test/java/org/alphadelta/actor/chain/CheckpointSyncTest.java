@@ -14,6 +14,7 @@ import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
@@ -29,8 +30,7 @@ import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.ledger.sync.HeaderRange;
-import org.alphadelta.ledger.sync.HeaderTrail;
+import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage;
@@ -119,12 +119,17 @@ class CheckpointSyncTest extends ActorSystemTest {
             chains.alphaBlocks.stream().skip(from - 1).map(CertifiedBlock::canonical).toList()));
   }
 
-  private void sendsTrueHeaders(FakePeer peer) {
-    isHeld(Freshness.State.AWAITS_HEADERS);
-    HeaderRange range = peer.hears(StateMessage.HeadersRequest.class).range();
+  /** Answers the peer's next request for a proof from the true chain. */
+  private void sendsTrueProof(FakePeer peer) {
+    isHeld(Freshness.State.AWAITS_PROOF);
+    answerQuery(peer);
+  }
+
+  private static long answerQuery(FakePeer peer) {
+    AncestorQuery query = peer.hears(StateMessage.AncestorRequest.class).query();
     peer.says(
-        new StateMessage.HeadersResponse(
-            range, range.read(height -> Optional.of(header(REAL, height)))));
+        new StateMessage.AncestorResponse(query, query.answer(REAL.inMemory(ChainKind.ALPHA))));
+    return query.height();
   }
 
   private void isHeld(Freshness.State why) {
@@ -141,18 +146,22 @@ class CheckpointSyncTest extends ActorSystemTest {
   void dropsAPeerWithBlocksOfADepartedFounder() {
     startKnowingTheSplit(REAL, SHARED);
     FakePeer liar = sendsBlocks("liar", FORGED);
-    sendsTrueHeaders(liar);
+    sendsTrueProof(liar);
     assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED))
         .isEqualTo(
-            HeaderTrail.notAncestor(header(FORGED, SHARED + 1), Anchor.of(header(REAL, SPLIT)))
+            AncestorProof.notAncestor(header(FORGED, SHARED + 1), Anchor.of(header(REAL, SPLIT)))
                 .sentence());
     assertThat(store.height()).isEqualTo(SHARED);
-    sendsBlocks("honest", REAL);
+    liar.hangsUp();
+    FakePeer honest = sendsBlocks("honest", REAL);
+    for (long proven = 0; proven < SPLIT - 1; ) {
+      proven = answerQuery(honest);
+    }
     reachesTheSplit();
   }
 
   @Test
-  void theCheckpointItselfNeedsNoHeaders() {
+  void theCheckpointItselfNeedsNoProof() {
     startKnowingTheSplit(REAL, SPLIT - 1);
     sendsBlocks("honest", REAL);
     reachesTheSplit();
@@ -214,7 +223,7 @@ class CheckpointSyncTest extends ActorSystemTest {
   @Test
   void waitsIfItsBlocksDoNotLeadToAShownCheckpoint() {
     startKnowingTheSplit(FORGED, SHARED + 1);
-    sendsTrueHeaders(sendsBlocks("honest", REAL));
+    sendsTrueProof(sendsBlocks("honest", REAL));
     isHeld(Freshness.State.DIVERGED);
   }
 
@@ -223,7 +232,7 @@ class CheckpointSyncTest extends ActorSystemTest {
     BlockPin pin = BlockPin.of(History.of(REAL.alpha.chain()), 20, header(REAL, 20).hash());
     Pins named = Records.with(Pairs.pins(PAIR), "genesis", Optional.of(PAIR.id()));
     start(Records.with(named, "blocks", Map.of(ChainKind.ALPHA, pin)), FORGED, SHARED + 1);
-    sendsTrueHeaders(sendsBlocks("honest", REAL));
+    sendsTrueProof(sendsBlocks("honest", REAL));
     pair.expectMessageClass(ChainLedger.SyncHeld.class);
     assertThat(pair.expectMessageClass(ChainLedger.Contradicted.class).reason())
         .contains("pinned block 20");

@@ -22,6 +22,7 @@ import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -46,6 +47,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.ledger.sync.ChangePage;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
@@ -177,10 +179,9 @@ class DishonestStatePeerTest {
           var page = ChangePage.of(all, Optional.empty(), ask.page());
           yield new ChangesResponse(ask.chain(), page.canonical(), blocksFrom);
         }
-        case StateMessage.HeadersRequest ask ->
-            new StateMessage.HeadersResponse(
-                ask.range(),
-                ask.range().read(height -> header(ask.range().chain().kind(), height)));
+        case StateMessage.AncestorRequest(AncestorQuery query) ->
+            new StateMessage.AncestorResponse(
+                query, query.answer(chains.inMemory(query.chain().kind())));
         default -> new SnapshotResponse(offer);
       };
     }
@@ -379,8 +380,12 @@ class DishonestStatePeerTest {
     Header anchored = Records.with(delta.header(), "anchor", Optional.of(anchor));
     SignedHistory ofDelta = onDelta(history, new Block(anchored, delta.transactions()));
     return new PairSnapshot(
-        Records.with(model.alpha(), "block", history.block(height)),
-        Records.with(model.delta(), "block", ofDelta.block(height)));
+        moved(model.alpha(), history.block(height)), moved(model.delta(), ofDelta.block(height)));
+  }
+
+  private static StateSnapshot moved(StateSnapshot model, CertifiedBlock block) {
+    return new StateSnapshot(
+        block, model.trees(), model.split(), Forger.ancestors(block.block().height()));
   }
 
   /** Returns the Delta that makes the same changes as an Alpha. */
@@ -390,11 +395,6 @@ class DishonestStatePeerTest {
       delta = delta.to(change.next());
     }
     return delta;
-  }
-
-  private Optional<Header> header(ChainKind kind, long height) {
-    return (kind == ChainKind.ALPHA ? chains.alphaBlocks : chains.deltaBlocks)
-        .stream().skip(height - 1).findFirst().map(one -> one.block().header());
   }
 
   /** Lets a validator really leave both chains, and connects a peer that shows that. */

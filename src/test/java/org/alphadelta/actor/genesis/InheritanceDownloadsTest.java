@@ -28,22 +28,23 @@ import org.alphadelta.actor.genesis.GenesisFetcher.FindInheritance;
 import org.alphadelta.actor.genesis.GenesisFetcher.InheritanceFound;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.Inheritance.FromFirstBlock;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.ledger.sync.HeaderRange;
-import org.alphadelta.ledger.sync.HeaderTrail;
+import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
@@ -97,7 +98,7 @@ class InheritanceDownloadsTest {
     boolean silent;
     boolean dropped;
     String goodbye = "";
-    List<Header> headers = List.of();
+    BlockStore blocks = new SimStore();
 
     Server(String name) {
       connection = FakePeer.connection(inbox.getRef(), name, PeerClass.UNTRUSTED);
@@ -155,9 +156,8 @@ class InheritanceDownloadsTest {
             new ChunkResponse(tree, part, chunks.getOrDefault(part, Bytes.EMPTY));
         case InheritanceRequest(var chain) ->
             new InheritanceResponse(chain, proofs.getOrDefault(chain.kind(), Bytes.EMPTY));
-        case StateMessage.HeadersRequest(HeaderRange range) ->
-            new StateMessage.HeadersResponse(
-                range, range.read(height -> headers.stream().skip(height - 1).findFirst()));
+        case StateMessage.AncestorRequest(AncestorQuery query) ->
+            new StateMessage.AncestorResponse(query, query.answer(blocks));
         default -> throw new AssertionError(request);
       };
     }
@@ -374,31 +374,32 @@ class InheritanceDownloadsTest {
         .isEqualTo(trust.rulesOut(RIVAL.fromSource(ALPHA).history()).orElseThrow().sentence());
   }
 
-  /** Makes block 3 of the true chain a known validator change, and returns the headers up to it. */
-  private List<Header> foundersLeave() {
+  /** Makes block 3 of the true chain a known validator change, and returns the blocks up to it. */
+  private BlockStore foundersLeave() {
     TestChains chains = InheritingUpgrade.heirs(ACCOUNTS, ACCOUNTS);
     chains.alphaTo(3);
     History history =
         new History(
             chains.alpha.chain(), List.of(new Anchor(3, chains.alpha.hash())), Optional.empty());
     environment.trust().update(known -> known.shown(history));
-    return chains.alphaBlocks.stream().map(block -> block.block().header()).toList();
+    return chains.inMemory(ALPHA);
   }
 
   @Test
   void blockOneMustLeadToTheFirstCheckpoint() {
     startJoiner();
-    List<Header> headers = foundersLeave();
+    BlockStore blocks = foundersLeave();
     FromFirstBlock forged = firstBlock(ALPHA, STOLEN);
     Server liar = new Server("liar").offering(forged, STOLEN);
     assertWaits();
-    assertThat(missing.orElseThrow()).contains("headers");
+    assertThat(missing.orElseThrow()).contains("precedes block 3");
     Server honest = new Server("honest");
-    honest.headers = headers;
+    honest.blocks = blocks;
     assertDropped(liar);
     assertThat(liar.goodbye)
         .isEqualTo(
-            HeaderTrail.notAncestor(forged.header(), Anchor.of(headers.getLast())).sentence());
+            AncestorProof.notAncestor(forged.header(), Anchor.of(blocks.header(3).orElseThrow()))
+                .sentence());
     honest.offering(FIRST, ACCOUNTS);
 
     assertFetched(FIRST);
