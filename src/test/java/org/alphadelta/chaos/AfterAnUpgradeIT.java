@@ -49,7 +49,6 @@ class AfterAnUpgradeIT {
       first.approve(List.of(governor));
       awaitVotes(governor, first);
       first.activate();
-      network.trigger(first.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
       network.members().forEach(member -> await("first upgrade", member::hasUpgraded));
       ProposedUpgrade second =
           ProposedUpgrade.submit(network, first.target(), TIMING, List.of(governor), RUNNING);

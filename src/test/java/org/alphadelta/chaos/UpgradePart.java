@@ -97,7 +97,6 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
     // This makes the accounts that Delta passes on differ from those of its genesis.
     network.trigger(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
     killBeforeActivation(network, upgrade, node);
-    network.trigger(upgrade.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
     network.members().stream()
         .filter(network::isAlive)
         .forEach(peer -> await("upgrade", peer::hasUpgraded));

@@ -133,7 +133,6 @@ final class ConsoleScene {
 
   void upgrade() {
     proposal().activate();
-    network.trigger(proposal().target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE);
     movers().forEach(mover -> await("upgrade of " + mover.name(), mover::hasUpgraded));
     proposal().trigger().runTo(0);
     network.trigger(proposal().target().chain(ChainKind.DELTA)).advanceTo(2);

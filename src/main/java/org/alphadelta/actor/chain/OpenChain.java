@@ -298,7 +298,9 @@ record OpenChain(
           new EngineConfig(
               chain,
               environment.settings().timeouts(chain.kind(), genesis.parameters().chain()),
-              Proposers.ROTATING),
+              Proposers.ROTATING,
+              genesis.header().quickBlocks(),
+              environment.settings().timeouts()),
           storage,
           environment.node().verifier(),
           held,

@@ -32,7 +32,8 @@ public sealed interface Effect {
   /**
    * Requests a block to propose at this height and round.
    *
-   * @param mayWait whether the block may wait for transactions, because no earlier round has waited
+   * @param mayWait whether the block may wait for transactions, because the height has a block
+   *     interval and no earlier round has waited
    */
   record BuildBlock(long height, int round, boolean mayWait) implements Effect {}
 

@@ -130,7 +130,9 @@ final class EffectWriter {
       case DriverOutput.GetValue o ->
           emit(
               new Effect.BuildBlock(
-                  height.number, o.round(), silent.skipsAllBefore(height, o.round())));
+                  height.number,
+                  o.round(),
+                  !config.isQuick(height.number) && silent.skipsAllBefore(height, o.round())));
       case DriverOutput.Arm o -> arm(height, new Timeout(height.number, o.round(), o.kind()));
       case DriverOutput.EnteredRound o -> {
         height.limits.reset();
@@ -181,8 +183,8 @@ final class EffectWriter {
    * transactions, so the timer is then longer, and starts again with the proposal or a vote.
    */
   private void armRepair(HeightState height, int round) {
-    long usual = config.timeouts().millis(TimeoutKind.REPAIR, round);
-    long idle = config.timeouts().idleMillis(round);
+    long usual = config.timeoutsAt(height.number).millis(TimeoutKind.REPAIR, round);
+    long idle = config.timeoutsAt(height.number).idleMillis(round);
     height.repairDeferred = idle > usual && isIdle(height);
     emit(
         new Effect.Schedule(
@@ -422,7 +424,8 @@ final class EffectWriter {
   void schedule(HeightState height, TimeoutKind kind, int round) {
     emit(
         new Effect.Schedule(
-            new Timeout(height.number, round, kind), config.timeouts().millis(kind, round)));
+            new Timeout(height.number, round, kind),
+            config.timeoutsAt(height.number).millis(kind, round)));
   }
 
   /** Asks a holder for a block body that is still missing, and starts the wait for it. */
@@ -434,7 +437,7 @@ final class EffectWriter {
     emit(
         new Effect.Schedule(
             new Timeout(height.number, request.timer(), TimeoutKind.FETCH),
-            config.timeouts().millis(TimeoutKind.FETCH, height.timedRound())));
+            config.timeoutsAt(height.number).millis(TimeoutKind.FETCH, height.timedRound())));
   }
 
   private static boolean leaves(Effect effect) {

@@ -34,6 +34,9 @@ public record GenesisHeader(
    */
   public static final Hash INHERITED = Sha256.tagged("adn/inherited-state", Bytes.EMPTY);
 
+  /** The most blocks that a chain makes without its block interval. */
+  public static final long MAX_QUICK_BLOCKS = 100;
+
   public static final Codec<GenesisHeader> CODEC =
       Codec.of(GenesisHeader.class, "genesis header", Codec.SMALL_BYTES);
 
@@ -69,6 +72,17 @@ public record GenesisHeader(
    */
   public boolean inherits() {
     return stateRoot.equals(INHERITED);
+  }
+
+  /**
+   * Returns how many of the chain's first blocks come without the block interval (consensus rule
+   * 30). These are the Alpha blocks for which Delta waits in an upgrade. They accept no proposal,
+   * so they are part of no period of governance.
+   */
+  public long quickBlocks() {
+    return kind == ChainKind.ALPHA && predecessor.isPresent()
+        ? Math.min(deltaMinAlphaBlocks, MAX_QUICK_BLOCKS)
+        : 0;
   }
 
   /** Returns the genesis hash, which identifies the chain. */

@@ -58,6 +58,7 @@ public final class EngineStage {
   final List<PublicKey> verified = new ArrayList<>();
   final ValidatorKeys held;
   private final Timeouts timeouts;
+  private final long quickBlocks;
   private long logHeight;
   private long height = 1;
   private Optional<SignRecord> record;
@@ -78,6 +79,11 @@ public final class EngineStage {
   }
 
   EngineStage(int validators, int self, Timeouts timeouts) {
+    this(validators, self, timeouts, 0);
+  }
+
+  EngineStage(int validators, int self, Timeouts timeouts, long quickBlocks) {
+    this.quickBlocks = quickBlocks;
     this.timeouts = timeouts;
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < validators; i++) {
@@ -94,7 +100,12 @@ public final class EngineStage {
 
   private Engine engine() {
     EngineConfig config =
-        new EngineConfig(CHAIN, timeouts, (h, r, c) -> c.keys().get(r % c.size()));
+        new EngineConfig(
+            CHAIN,
+            timeouts,
+            (h, r, c) -> c.keys().get(r % c.size()),
+            quickBlocks,
+            Timeouts.STANDARD);
     return new Engine(
         config,
         new Engine.Storage(new Log(), new State(), remote),

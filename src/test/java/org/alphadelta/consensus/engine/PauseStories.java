@@ -127,6 +127,26 @@ public class PauseStories {
     assertThat(stage.answers(1, 0, List.of()).answers(1, 1, List.of()).votesSaid()).hasSize(1);
   }
 
+  @Test
+  void rule30_aQuickBlockWaitsForNeitherThePauseNorTransactions() {
+    assertThat(new EngineStage(4, 0, TIMEOUTS, 1).ready().effects())
+        .contains(new Effect.BuildBlock(1, 0, false));
+  }
+
+  @Test
+  void rule30_theProposerOfAQuickBlockGetsNoTimeForTheInterval() {
+    assertThat(
+            new EngineStage(4, 3, Timeouts.STANDARD.withBlockInterval(0, 2_000), 1)
+                .ready()
+                .effects())
+        .contains(new Effect.Schedule(new Timeout(1, 0, TimeoutKind.PROPOSE), 1_000));
+  }
+
+  @Test
+  void rule30_thePauseReturnsAfterTheLastQuickBlock() {
+    assertThat(new EngineStage(4, 3, TIMEOUTS, 1).ready().start(2).effects()).contains(pause(2));
+  }
+
   private static EngineStage paused(int validators, int self) {
     return new EngineStage(validators, self, TIMEOUTS).ready();
   }

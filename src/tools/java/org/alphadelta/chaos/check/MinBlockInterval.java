@@ -5,6 +5,7 @@ import java.util.Map;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisHeader;
 
 /**
  * Checks consensus rule 30. The simulator shows exactly when each block became final. Real nodes
@@ -15,6 +16,8 @@ import org.alphadelta.core.chain.ChainKind;
 final class MinBlockInterval extends NamedProperty {
   /** Real timers may be this much faster than the run's clock. */
   private static final double REAL_TOLERANCE = 0.9;
+
+  private static final long MAX_QUICK_BLOCKS = 100;
 
   private record Height(ChainName chain, long height) {}
 
@@ -36,7 +39,7 @@ final class MinBlockInterval extends NamedProperty {
     ObservedChain chain = run.chain(block.chain());
     if (run.isEngineOnly()
         && least(chain) > 0
-        && block.height() > 1
+        && block.height() > Math.max(1, quickBlocks(chain))
         && run.isSound(block.committee())) {
       long apart =
           chain.firstStoredMillis(block.height()).orElseThrow()
@@ -60,6 +63,7 @@ final class MinBlockInterval extends NamedProperty {
     firstPrecommitMillis.putIfAbsent(new Height(chain.name(), height), run.millis());
     Long before = firstPrecommitMillis.get(new Height(chain.name(), height - 1));
     if (before != null
+        && height > quickBlocks(chain)
         && sighting.value().isPresent()
         && sighting.shownBy().isPresent()
         && isUndisturbed(chain, height, run)) {
@@ -80,6 +84,14 @@ final class MinBlockInterval extends NamedProperty {
         && chain.committee(height - 1).size() > 1
         && run.isSound(chain.committee(height))
         && run.scenario().faults().stream().noneMatch(fault -> fault.does().equals("clock-jump"));
+  }
+
+  /** Returns the number of blocks for which the Delta of an upgrade waits, within their bound. */
+  private static long quickBlocks(ObservedChain chain) {
+    GenesisHeader genesis = chain.genesis().header();
+    return genesis.predecessor().isEmpty()
+        ? 0
+        : Math.min(genesis.deltaMinAlphaBlocks(), MAX_QUICK_BLOCKS);
   }
 
   private static long least(ObservedChain chain) {
