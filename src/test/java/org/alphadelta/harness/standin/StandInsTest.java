@@ -127,6 +127,17 @@ class StandInsTest {
   }
 
   @Test
+  void theRootOfTheBalancesIgnoresOnlyTheSequenceNumbersOfTheSenders() {
+    List<GenesisAccount> senders = List.of(new GenesisAccount(key("sender"), 100));
+    Hash genesis = state(Map.of("sender", 7L), 0).accountsRoot();
+
+    assertThat(BalanceCopy.root(state(Map.of("sender", 7L), 3), senders)).isEqualTo(genesis);
+    assertThat(BalanceCopy.root(state(Map.of("sender", 6L), 3), senders)).isNotEqualTo(genesis);
+    assertThat(BalanceCopy.root(state(Map.of("sender", 7L, "other", 1L), 0), senders))
+        .isNotEqualTo(genesis);
+  }
+
+  @Test
   void theRichestAccountPaysWhereTheSupplyCannotGrow() {
     BalanceCopy copy = copy(state(Map.of("rich", Long.MAX_VALUE - 1, "poor", 1L), 0), "new");
 
@@ -153,9 +164,17 @@ class StandInsTest {
   }
 
   @Test
+  void onlyTheAlphaOfAnUpgradeHasQuickBlocksAndAtMostAHundred() {
+    assertThat(plan(10).realTarget().alpha().header().quickBlocks()).isEqualTo(10);
+    assertThat(plan(1_000).realTarget().alpha().header().quickBlocks()).isEqualTo(100);
+    assertThat(plan(10).realTarget().delta().header().quickBlocks()).isZero();
+    assertThat(SOURCE.alpha().header().quickBlocks()).isZero();
+  }
+
+  @Test
   void aLongWaitOfDeltaIsCalculated() {
-    assertThat(plan(1_000).target(ChainKind.DELTA).deltaMinAlphaBlocks()).isEqualTo(15);
-    assertThat(plan(1_000).skippedMillis(ChainKind.DELTA)).isEqualTo(985 * 2_000);
+    assertThat(plan(1_000).target(ChainKind.DELTA).deltaMinAlphaBlocks()).isEqualTo(115);
+    assertThat(plan(1_000).skippedMillis(ChainKind.DELTA)).isEqualTo(885 * 2_000);
   }
 
   @Test

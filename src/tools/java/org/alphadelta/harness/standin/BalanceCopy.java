@@ -76,9 +76,18 @@ public record BalanceCopy(
         payer);
   }
 
-  /** Returns the accounts root of a genesis that has exactly the balances of this state. */
-  static Hash root(ChainState state, Runnable beforeChunk) {
-    return new Walk().divide(state.trees().getFirst(), (part, chunk) -> beforeChunk.run()).root();
+  /**
+   * Returns the accounts root of a genesis that has exactly the balances of this state, if only
+   * these accounts have sent transactions since its own genesis.
+   */
+  static Hash root(ChainState state, List<GenesisAccount> senders) {
+    Map<Bytes, Bytes> unused = new HashMap<>();
+    for (GenesisAccount sender : senders) {
+      state
+          .existing(sender.owner())
+          .ifPresent(account -> unused.put(sender.owner().bytes(), value(account.balance())));
+    }
+    return state.trees().getFirst().with(unused).root().hash();
   }
 
   private static Bytes value(long balance) {

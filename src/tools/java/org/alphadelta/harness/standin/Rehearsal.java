@@ -22,7 +22,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.MissionFailed;
@@ -116,8 +115,7 @@ public final class Rehearsal {
     RehearsalPlan plan = new RehearsalPlan(real.source(), real.target(), StandIns.of(nodes));
     Path genesis = room.directory().resolve("genesis");
     for (ChainKind kind : ChainKind.values()) {
-      copies.put(
-          kind, state.copy(kind, plan.standIns().funded(List.of(BlockTrigger.sender())), genesis));
+      copies.put(kind, state.copy(kind, plan.senders(), genesis));
       heights.put(kind, state.height(kind));
     }
     StandIns.write(genesis, Optional.empty(), kind -> plan.source(kind, copy(kind).stored()));
@@ -147,11 +145,11 @@ public final class Rehearsal {
       }
       progress.accept("Activate, and wait for both new chains");
       nodes.activate(plan.activation(), target);
-      progress.accept("Compare every balance");
+      progress.accept("Compare the balances");
       // A graceful stop could write a class-data archive into the installation.
       network.members().forEach(network::kill);
       HomeLayout home = new HomeLayout(network.members().getFirst().home());
-      compareBalances(real, home);
+      compareBalances(real, plan, home);
       long activated =
           time(
               (real.isHandover() ? home.archive() : home).blocks(network.pair(), ChainKind.ALPHA),
@@ -181,14 +179,15 @@ public final class Rehearsal {
             real, plan, copies.values().stream().mapToLong(BalanceCopy::receipts).sum()));
   }
 
-  private void compareBalances(RealUpgrade real, HomeLayout home) throws IOException {
+  private void compareBalances(RealUpgrade real, RehearsalPlan plan, HomeLayout home)
+      throws IOException {
     try (HomeState after = HomeState.read(home.home(), room)) {
       for (ChainKind kind : ChainKind.values()) {
         Hash expected =
             real.inherits()
                 ? copy(kind).stored().root()
                 : GenesisGenerator.roots(real.target().of(kind).parameters()).getFirst().hash();
-        if (!BalanceCopy.root(after.state(kind), room::check).equals(expected)) {
+        if (!BalanceCopy.root(after.state(kind), plan.senders()).equals(expected)) {
           throw new MissionFailed("balances", "The new " + kind + " has wrong balances.");
         }
       }

@@ -4,9 +4,12 @@ import com.google.common.math.LongMath;
 import java.util.List;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.harness.BlockTrigger;
 import org.alphadelta.harness.ChainTiming;
 
 /** Decides how the chains of a rehearsal differ from the real ones. */
@@ -38,6 +41,11 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
                 0)
             : standIns.fitted(realSource.delta().parameters().chain(), MAX_INTERVAL_MILLIS);
     return standIns.first(realSource.id().network(), kind, chain, List.of()).with(accounts);
+  }
+
+  /** Returns the accounts that send transactions during the rehearsal. */
+  List<GenesisAccount> senders() {
+    return standIns.funded(List.of(BlockTrigger.sender()));
   }
 
   /** Each validator needs a block for its vote, and one for its readiness report. */
@@ -75,7 +83,8 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
 
   private long gate() {
     return Math.min(
-        realTarget.alpha().parameters().deltaMinAlphaBlocks(), MAX_GATE_MILLIS / interval());
+        realTarget.alpha().parameters().deltaMinAlphaBlocks(),
+        GenesisHeader.MAX_QUICK_BLOCKS + MAX_GATE_MILLIS / interval());
   }
 
   private long interval() {
@@ -86,10 +95,11 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
   /** Returns how much longer the real target chain would wait for its first block. */
   long skippedMillis(ChainKind kind) {
     GenesisParameters real = realTarget.alpha().parameters();
-    long realInterval = real.chain().blockIntervalMillis();
-    return kind == ChainKind.ALPHA
-        ? realInterval - interval()
-        : LongMath.saturatedMultiply(real.deltaMinAlphaBlocks(), realInterval)
-            - gate() * interval();
+    boolean gated = kind == ChainKind.DELTA;
+    long quick = realTarget.alpha().header().quickBlocks();
+    long realBlocks = Math.max(0, (gated ? real.deltaMinAlphaBlocks() : 1) - quick);
+    long blocks = Math.max(0, (gated ? gate() : 1) - quick);
+    return LongMath.saturatedMultiply(realBlocks, real.chain().blockIntervalMillis())
+        - blocks * interval();
   }
 }
