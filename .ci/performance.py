@@ -28,11 +28,11 @@ Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs/background"
 WORK = ROOT / "target" / "performance"
-BASELINE = "e1f439b5"
+BASELINE = "ab15dd18"
 SIDES = ("old", "new")
 
 USAGE_ERROR = 2  # an exit code of adn
-RUN_TIMEOUT_SECONDS = 900
+RUN_TIMEOUT_SECONDS = 1800
 MAX_OTHERS_BUSY = 0.1  # the share of the CPU that other processes may use before a run is flagged
 
 # The arguments of `adn bench` for each run. COMPARED runs use both builds, and MEASURED runs only this checkout.
@@ -43,18 +43,33 @@ COMMITTEES = (4, 40, 100)
 RATE, TRANSFER_BYTES = 1000, 256
 MEMBER = f"member --rate {RATE} --warm-up 40 --seconds 12 --committee"
 IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
+P2P = f"{AGREEMENT} --window 1000 --via p2p"
+# An aged home is written once for each build, and kept in the results folder.
+FIVE_DAYS = "age --days 5 --keep {results}/{side}-5 --only"
 COMPARED = {
+    "pause": "upgrade",
+    "upgrade": "upgrade --situation alone --accounts 1000000 --rehearse",
+    "age": f"{FIVE_DAYS} restart,backup,second-backup,proof",
+    "join": f"{FIVE_DAYS} join",
+    "catch-up": "age --days 0.11 --only catch-up",
+    "writes": f"{P2P} --validators 1 --accounts 1000000 --warm-up 10 --seconds 30",
+    "guard": f"{P2P} --warm-up 60 --seconds 15",
+}
+# The old build writes every backup whole. Its joiner takes a snapshot only if it prunes, and gives the cost at the age of a day.
+OLD = {
+    "age": f"{FIVE_DAYS} restart,backup,proof",
+    "join": "age --days 1 --keep {results}/{side}-1 --only pruned-join",
+}
+MEASURED = {
     "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 20",
     "stopped": f"{DISTANT} --chain delta --stopped 1 --window 20 --warm-up 10 --seconds 12",
     "observer": f"{DISTANT} --validators 7 --entry observer --rate 40 --warm-up 6 --seconds 9",
-    "member-40": f"{MEMBER} 40",
     "sole": f"{AGREEMENT} --validators 1 --window 2000 --accounts 4000 --via batch --warm-up 15 --seconds 8",
     "batch": f"{AGREEMENT} --window 50 --via batch --warm-up 25 --seconds 10",
-    "idle-40": f"{IDLE} 40",
-    "million": f"{AGREEMENT} --window 1000 --via p2p --accounts 1000000 --warm-up 35 --seconds 10",
-    "guard": f"{AGREEMENT} --window 1000 --via p2p --warm-up 80 --seconds 15",
+    "million": f"{P2P} --accounts 1000000 --warm-up 35 --seconds 10",
+    **{f"member-{size}": f"{MEMBER} {size}" for size in COMMITTEES},
+    **{f"idle-{size}": f"{IDLE} {size}" for size in COMMITTEES},
 }
-MEASURED = {"member-4": f"{MEMBER} 4", "member-100": f"{MEMBER} 100", "idle-4": f"{IDLE} 4", "idle-100": f"{IDLE} 100"}
 RUNS = COMPARED | MEASURED
 LOADS = {
     "uplink": "7 validators, default timing, 50 ms, uplinks of 1.54 Mbit/s, 100 tx/s offered",
@@ -67,40 +82,37 @@ LOADS = {
 }
 
 # The keys of the reports that docs/background/performance.json keeps.
-FIGURES = """tx_per_second p50_ms p99_ms cpu_us_per_tx cores_per_validator anonymous_mb second_round_blocks received_bytes_per_tx
-             proposal_bytes_per_tx gossip_bytes_per_tx received_kbit disk_mb_per_day others_busy""".split()
+FIGURES = """tx_per_second p50_ms p99_ms cpu_us_per_tx cores_per_validator anonymous_mb received_bytes_per_tx received_kbit
+             disk_mb_per_day written_bytes_per_tx others_busy alpha_pause_ms delta_pause_ms cpu_seconds added_mb rehearsal_cpu_seconds
+             home_mb restart_cpu_seconds first_backup_cpu_seconds_per_gb second_backup_source_mb second_backup_written_mb
+             proof_kb join_cpu_seconds pruned_join_cpu_seconds catch_up_cpu_micros_per_block""".split()
 
 
 class Target(NamedTuple):
-    """A bound (≥ or ≤) on the ratio of new to old, or the value that the new figure must have (=)."""
+    """An upper bound on the ratio of a new figure to the old one, or to the side and figure that `base` names."""
 
     run: str
     label: str
     figure: str
-    sign: str
     must: float
+    base: tuple[str, str] | None = None
 
-    def is_met(self, old: float, new: float) -> bool:
-        if self.sign == "=":
-            return new == self.must
-        # A run that commits nothing reports 0 for each figure per transfer.
-        return old > 0 and new > 0 and (new / old >= self.must if self.sign == "≥" else new / old <= self.must)
+    def rounds(self, summary: Json) -> tuple[list[float], list[float]]:
+        return values(summary, self.run, *(self.base or ("old", self.figure))), values(summary, self.run, "new", self.figure)
 
 
 TARGETS = [
-    Target("uplink", "tx/s", "tx_per_second", "≥", 2),
-    Target("uplink", "proposal bytes per transfer", "proposal_bytes_per_tx", "≤", 0.1),
-    Target("uplink", "blocks with a second round", "second_round_blocks", "=", 0),
-    Target("stopped", "tx/s", "tx_per_second", "≥", 2.5),
-    Target("stopped", "p99, ms", "p99_ms", "≤", 0.25),
-    Target("observer", "gossip bytes per transfer", "gossip_bytes_per_tx", "≤", 0.3),
-    Target("member-40", "CPU per transfer, µs", "cpu_us_per_tx", "≤", 0.7),
-    Target("member-40", "bytes per transfer", "received_bytes_per_tx", "≤", 0.6),
-    Target("sole", "tx/s", "tx_per_second", "≥", 3),
-    Target("batch", "tx/s", "tx_per_second", "≥", 1.2),
-    Target("idle-40", "disk growth a day, MB", "disk_mb_per_day", "≤", 0.7),
-    Target("million", "memory without mapped files, MiB", "anonymous_mb", "≤", 0.6),
-    Target("guard", "CPU per transfer, µs", "cpu_us_per_tx", "≤", 1.05),
+    Target("pause", "of Delta, ms", "delta_pause_ms", 0.25),
+    Target("upgrade", "CPU, s", "cpu_seconds", 0.25),
+    Target("upgrade", "added disk, MB", "added_mb", 0.25),
+    Target("upgrade", "CPU of its rehearsal, s", "rehearsal_cpu_seconds", 0.5),
+    Target("join", "CPU at five days, against a snapshot join at one, s", "join_cpu_seconds", 2, ("old", "pruned_join_cpu_seconds")),
+    Target("catch-up", "CPU per block, µs", "catch_up_cpu_micros_per_block", 0.5),
+    Target("age", "first backup, CPU s per GB", "first_backup_cpu_seconds_per_gb", 0.3),
+    Target("age", "second backup against the growth, MB", "second_backup_written_mb", 2, ("new", "second_backup_source_mb")),
+    Target("age", "proof of an old block, kB", "proof_kb", 0.01),
+    Target("writes", "bytes per transfer", "written_bytes_per_tx", 0.5),
+    Target("guard", "CPU per transfer, µs", "cpu_us_per_tx", 1.05),
 ]
 
 
@@ -166,9 +178,9 @@ def prepare(checkout: Path) -> None:
         say("this JVM cannot use an AOT cache")
 
 
-def command_of(run: str, side: str) -> str:
-    """The baseline has no batch route, so the old side submits one transfer per request."""
-    return RUNS[run].replace("--via batch", "--via rest") if side == "old" else RUNS[run]
+def command_of(run: str, side: str, results: Path) -> list[str]:
+    line = OLD[run] if side == "old" and run in OLD else RUNS[run]
+    return [word.format(results=results.resolve(), side=side) for word in line.split()]
 
 
 # --- results ----------------------------------------------------------------------------------------------------------
@@ -180,13 +192,14 @@ def machine() -> str:
     return f"{os.cpu_count()} cores of {model[1] if model else os.uname().machine}"
 
 
-def record(file: Path, checkout: Path, arguments: str, **key: Any) -> bool:
+def record(file: Path, checkout: Path, **key: Any) -> bool:
     """Runs one benchmark and appends its report to the file. A failure is only printed, so that the other runs go on."""
     title, begun = " ".join(f"{name} {value}" for name, value in key.items()), time.monotonic()
     commit = git(checkout, "describe", "--always", "--abbrev=8", "--dirty", "--exclude=*")
-    say(f"{title}: adn bench {arguments}")
+    arguments = command_of(key["run"], key["side"], file.parent)
+    say(f"{title}: adn bench {' '.join(arguments)}")
     try:
-        report = adn(checkout, "bench", *arguments.split())
+        report = adn(checkout, "bench", *arguments)
     except (subprocess.SubprocessError, OSError, ValueError) as failure:
         say(f"{title}: FAILED: {failure}")
         return False
@@ -208,6 +221,10 @@ def recorded(file: Path) -> list[Json]:
 
 def figures(report: Json) -> Json:
     flat = {"anonymous_mb": max(report.get("anonymous_mb_each_30_s", []), default=None), **report, **report.get("traffic", {})}
+    for backup in ("first_backup", "second_backup"):
+        flat |= {f"{backup}_{name}": value for name, value in report.get(backup, {}).items()}
+    # The reports give whole numbers of 64 bits as strings.
+    flat = {name: int(value) if isinstance(value, str) and value.isdigit() else value for name, value in flat.items()}
     return {name: flat[name] for name in FIGURES if flat.get(name) is not None}
 
 
@@ -247,17 +264,21 @@ def table(head: list[str], rows: list[list[str]]) -> str:
 
 
 def verdict(summary: Json, target: Target) -> str:
-    old, new = (median(summary, target.run, side, target.figure) for side in SIDES)
-    return "not measured" if old is None or new is None else "met" if target.is_met(old, new) else "**missed**"
+    old, new = target.rounds(summary)
+    if not old or not new:
+        return "not measured"
+    # A run that commits nothing reports 0 for each figure per transfer.
+    return "met" if 0 < statistics.median(new) <= target.must * statistics.median(old) else "**missed**"
 
 
 def targets_table(summary: Json) -> str:
     rows = []
     for target in TARGETS:
-        old, new = (median(summary, target.run, side, target.figure) for side in SIDES)
-        ratio = f"{new / old:.3f}" if old and new is not None else ""
-        rounds = [" / ".join(map(number, values(summary, target.run, side, target.figure))) for side in SIDES]
-        rows.append([f"{target.run}: {target.label}", number(old), number(new), ratio, f"{target.sign} {target.must}", verdict(summary, target), *rounds])
+        rounds = target.rounds(summary)
+        old, new = (statistics.median(side) if side else None for side in rounds)
+        ratio = f"{new / old:.3g}" if old and new is not None else ""
+        each = [" / ".join(map(number, side)) for side in rounds]
+        rows.append([f"{target.run}: {target.label}", number(old), number(new), ratio, f"≤ {target.must}", verdict(summary, target), *each])
     return table(["", "old", "new", "ratio", "must", "verdict", "old rounds", "new rounds"], rows) + "\n" + origin(summary)
 
 
@@ -329,7 +350,7 @@ def page_parts(summary: Json) -> dict[str, str]:
 
 
 def compare(given: argparse.Namespace) -> bool:
-    """run the old and the new build in turn, and print the table (about 15 minutes a round on two cores)"""
+    """run the old and the new build in turn, and print the table (about 20 minutes a round on two cores)"""
     file, checkouts = given.results / "compare.jsonl", {"old": baseline(given.commit, given.baseline_dir), "new": ROOT}
     if file.exists() and not given.resume:
         say(f"earlier results moved to {file.rename(file.with_name(f'compare-{time.time_ns()}.jsonl'))}")
@@ -341,7 +362,7 @@ def compare(given: argparse.Namespace) -> bool:
     due = [(n, run, side) for n in range(1, given.rounds + 1) for run in given.only for side in SIDES if (n, run, side) not in done]
     for checkout in checkouts.values() if due else []:
         prepare(checkout)
-    failures = sum(not record(file, checkouts[side], command_of(run, side), round=n, run=run, side=side) for n, run, side in due)
+    failures = sum(not record(file, checkouts[side], round=n, run=run, side=side) for n, run, side in due)
     if failures:
         say(f"{failures} runs failed; add --resume to repeat them")
     return show(given) and not failures
@@ -355,9 +376,9 @@ def show(given: argparse.Namespace) -> bool:
 
 
 def measure(given: argparse.Namespace) -> bool:
-    """measure the committees that the comparison leaves out, on this checkout only (about 3 minutes)"""
+    """measure the loads and committees that the comparison leaves out, on this checkout only (about 12 minutes)"""
     prepare(ROOT)
-    return all([record(given.results / "measure.jsonl", ROOT, RUNS[run], run=run, side="new") for run in given.only])
+    return all([record(given.results / "measure.jsonl", ROOT, run=run, side="new") for run in given.only])
 
 
 def write(given: argparse.Namespace) -> bool:
@@ -365,9 +386,12 @@ def write(given: argparse.Namespace) -> bool:
     saved, page = DOCS / "performance.json", DOCS / "performance.md"
     compared = [run for run in recorded(given.results / "compare.jsonl") if run["side"] == "new"]
     newest = {run["run"]: run for run in recorded(given.results / "measure.jsonl")}
-    if summary := summarize([*compared, *newest.values()]):
-        saved.write_text("{\n" + ",\n".join(f"  {json.dumps(name)}: {json.dumps(value)}" for name, value in summary.items()) + "\n}\n")
-    summary, text = json.loads(saved.read_text()), page.read_text(encoding="utf-8")
+    summary, fresh = json.loads(saved.read_text()), summarize([*compared, *newest.values()])
+    if any(f"{run} new" in summary and f"{run} new" not in fresh for run in RUNS):  # Earlier figures stay, with their origin.
+        fresh |= {name: list(dict.fromkeys(summary[name] + fresh.get(name, []))) for name in ("date", "machine", "new")}
+    summary |= fresh
+    saved.write_text("{\n" + ",\n".join(f"  {json.dumps(name)}: {json.dumps(value)}" for name, value in summary.items()) + "\n}\n")
+    text = page.read_text(encoding="utf-8")
     for name, part in page_parts(summary).items():
         begin, end = f"<!-- {name} -->\n", f"<!-- end of {name} -->\n"
         text = f"{text[: text.index(begin)]}{begin}\n{part}\n{text[text.index(end) :]}"

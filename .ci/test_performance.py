@@ -17,8 +17,9 @@ echo "a warning of the JVM"
 echo "$*" >arguments
 cost=$((speed > 1 ? 36000 / speed : 0))
 cat <<END
-{"tx_per_second": $speed, "cpu_us_per_tx": $cost, "cores_per_validator": 0.3, "second_round_blocks": $((speed % 10)),
- "traffic": {"proposal_bytes_per_tx": $cost, "received_kbit": 2400}, "disk_mb_per_day": 200,
+{"tx_per_second": $speed, "cpu_us_per_tx": $cost, "cores_per_validator": 0.3, "delta_pause_ms": "$cost",
+ "second_backup": {"source_mb": 100, "written_mb": $speed}, "first_backup": {"cpu_seconds_per_gb": $cost}, "proof_kb": $cost,
+ "traffic": {"received_kbit": 2400}, "disk_mb_per_day": 200,
  "anonymous_mb_each_30_s": [200], "others_busy": 0.$((speed % 10))}
 END
 """
@@ -32,7 +33,8 @@ class PerformanceTest(unittest.TestCase):
             (self.folder / side).mkdir()
             (self.folder / side / "adn").write_text(STUB)
             (self.folder / side / "adn").chmod(0o755)
-        shutil.copy(performance.DOCS / "performance.md", self.folder)
+        for name in ("performance.md", "performance.json"):
+            shutil.copy(performance.DOCS / name, self.folder)
         stand_ins = {"prepare": lambda checkout: None, "git": lambda *_: "abc", "baseline": lambda *_: self.folder / "old"}
         patch = mock.patch.multiple(performance, ROOT=self.folder / "new", DOCS=self.folder, say=lambda line: None, **stand_ins)
         patch.start()
@@ -45,42 +47,41 @@ class PerformanceTest(unittest.TestCase):
             return performance.main([*command.split(), "--results", str(self.folder)]), out.getvalue()
 
     def test_judges_the_ratio_of_the_medians(self):
-        code, out = self.run_script("compare --only batch", "100 900 200", "350 10 9000")
-        self.assertIn("| 200 | 350 | 1.750 | ≥ 1.2 | met | 100 / 900 / 200 |", out)
+        code, out = self.run_script("compare --only pause", "100 900 200", "1000 10 9000")
+        self.assertIn("| 180 | 36 | 0.2 | ≤ 0.25 | met | 360 / 40 / 180 |", out)
         self.assertEqual(0, code)
 
     def test_fails_if_a_must_is_missed_or_not_measured(self):
-        self.assertEqual(1, self.run_script("compare --only batch --rounds 1", "200", "230")[0])
         self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "200", "180")[0])
         self.assertEqual(0, self.run_script("compare --only guard --rounds 1", "200", "200")[0])
         self.assertEqual(1, self.run_script("table")[0])
 
-    def test_a_second_round_misses_the_target(self):
-        self.assertEqual(0, self.run_script("compare --only uplink --rounds 1", "17", "400")[0])
-        self.assertEqual(1, self.run_script("compare --only uplink --rounds 1", "17", "401")[0])
+    def test_a_second_backup_is_compared_with_its_own_growth(self):
+        self.assertIn("| 100 | 200 | 2 | ≤ 2 | met |", self.run_script("compare --only age --rounds 1", "2", "200")[1])
+        self.assertIn("| 100 | 210 | 2.1 | ≤ 2 | **missed** |", self.run_script("compare --only age --rounds 1", "2", "210")[1])
 
     def test_a_run_without_transfers_is_not_cheap(self):
         self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "200", "1")[0])
 
-    def test_only_the_new_side_submits_batches(self):
-        self.run_script("compare --only sole --rounds 1", "100", "300")
-        self.assertIn("--via rest", (self.folder / "old" / "arguments").read_text())
-        self.assertIn("--via batch", (self.folder / "new" / "arguments").read_text())
+    def test_each_side_keeps_its_own_aged_home(self):
+        self.run_script("compare --only join --rounds 1", "100", "300")
+        self.assertIn(f"{self.folder}/old-1 --only pruned-join", (self.folder / "old" / "arguments").read_text())
+        self.assertIn(f"{self.folder}/new-5 --only join", (self.folder / "new" / "arguments").read_text())
 
     def test_resumes_with_only_the_failed_run_even_after_a_torn_write(self):
-        self.assertEqual(1, self.run_script("compare --only batch", "100 100 100", "200 0 400")[0])
+        self.assertEqual(1, self.run_script("compare --only guard", "100 100 100", "200 0 400")[0])
         with (self.folder / "compare.jsonl").open("a") as results:
             results.write('\n{"round": 2, "ru')
-        code, out = self.run_script("compare --only batch --resume", "", "300")
-        self.assertIn("| 100 | 300 | 3.000 | ≥ 1.2 | met |", out)
+        code, out = self.run_script("compare --only guard --resume", "", "300")
+        self.assertIn("| 360 | 120 | 0.333 | ≤ 1.05 | met |", out)
         self.assertEqual(0, code)
 
     def test_flags_a_disturbed_run(self):
-        self.assertEqual(1, self.run_script("compare --only batch --rounds 1", "101", "202")[1].count("disturbed"))
+        self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "101", "202")[1].count("disturbed"))
 
     def test_writes_the_same_page_from_the_saved_figures_alone(self):
         self.run_script("compare --rounds 1", "100 " * 9, "300 " * 9)
-        self.run_script("measure", new="6000 9000 1500 2800")
+        self.run_script("measure", new="6000 " * 12)
         self.run_script("write")
         page = (self.folder / "performance.md").read_text()
         for results in self.folder.glob("*.jsonl"):
