@@ -6,14 +6,17 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * Stores a clustered validator's signing files in PostgreSQL, split into fixed-size blocks. Only
@@ -122,16 +125,20 @@ public final class PostgresStore implements SharedStore {
   }
 
   @Override
-  public void share(ChainId chain, CertifiedBlock block) {
+  public void share(ChainId chain, BlockBatch batch) {
+    List<CommittedBlock> blocks = batch.committed();
+    String rows = String.join(", ", Collections.nCopies(blocks.size(), "(?, ?, ?)"));
     seat.run(
         session -> {
           try (PreparedStatement insert =
-              about(
-                  session,
-                  "INSERT INTO decided VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-                  chain,
-                  block.block().height())) {
-            insert.setBytes(3, block.canonical().toArray());
+              session.prepareStatement(
+                  "INSERT INTO decided VALUES " + rows + " ON CONFLICT DO NOTHING")) {
+            int parameter = 1;
+            for (CommittedBlock one : blocks) {
+              insert.setString(parameter++, chain.genesis().hex());
+              insert.setLong(parameter++, one.block().height());
+              insert.setBytes(parameter++, one.canonical().toArray());
+            }
             insert.executeUpdate();
             Replication.requireConfirmed(insert.getWarnings());
             return true;
@@ -140,7 +147,7 @@ public final class PostgresStore implements SharedStore {
   }
 
   @Override
-  public Optional<CertifiedBlock> block(ChainId chain, long height) {
+  public Optional<CommittedBlock> block(ChainId chain, long height) {
     return seat.run(
         session -> {
           try (PreparedStatement query =
@@ -151,7 +158,7 @@ public final class PostgresStore implements SharedStore {
                       height);
               ResultSet row = query.executeQuery()) {
             return row.next()
-                ? Optional.of(CertifiedBlock.CODEC.decode(Bytes.of(row.getBytes(1))).orThrow())
+                ? Optional.of(CommittedBlock.CODEC.decode(Bytes.of(row.getBytes(1))).orThrow())
                 : Optional.empty();
           }
         });

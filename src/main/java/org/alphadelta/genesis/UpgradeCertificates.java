@@ -102,7 +102,7 @@ public final class UpgradeCertificates {
       return Optional.empty();
     }
     Optional<Proposal> proposal = head.state().governance().proposal(approved);
-    Optional<CertifiedBlock> block = store.block(head.split().getAsLong());
+    Optional<CertifiedBlock> block = store.certified(head.split().getAsLong());
     return proposal.isEmpty() || block.isEmpty()
         ? Optional.empty()
         : Optional.of(

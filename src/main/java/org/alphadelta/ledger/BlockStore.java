@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.AncestorProof;
@@ -17,10 +18,10 @@ import org.alphadelta.core.chain.Header;
  */
 public interface BlockStore {
   /**
-   * The target size of a block sync response in bytes. A response ends with the block that reaches
-   * this size, which bounds the memory used on both sides.
+   * So many of the newest blocks are served with their certificates. A node that keeps up with the
+   * chain therefore sees who signs each block, and a validator sees its own recent signatures.
    */
-  int RESPONSE_BYTES = 256 * 1024;
+  int RECENT_BLOCKS = 50;
 
   /**
    * Stores the genesis state and committee. The call is durable, atomic and idempotent.
@@ -31,17 +32,21 @@ public interface BlockStore {
   ChainOrigin initialize(ChainOrigin origin);
 
   /**
-   * Appends the next block and the state after it, atomically and durably. Appending the latest
-   * block again changes nothing.
+   * Appends the next blocks and the state after the last of them, atomically and with one sync.
+   * Appending the latest block again changes nothing.
    *
    * @param next the committee of the next height, which {@link #committee} can then find
-   * @param state the new state, derived from the state that this store returned for the previous
-   *     block
+   * @param state the new state, derived from the state that this store returned last
    * @return the same state, read lazily from this store
-   * @throws IllegalStateException if the block is not the next one or the disk fails; the caller
+   * @throws IllegalStateException if the blocks are not the next ones or the disk fails; the caller
    *     must stop
    */
-  ChainState append(CertifiedBlock block, Committee next, ChainState state);
+  ChainState append(BlockBatch batch, Committee next, ChainState state);
+
+  /** Appends a batch of one block. */
+  default ChainState append(CertifiedBlock block, Committee next, ChainState state) {
+    return append(BlockBatch.of(block), next, state);
+  }
 
   /** Returns the height of the latest block, or 0 if only the genesis is stored. */
   long height();
@@ -52,28 +57,50 @@ public interface BlockStore {
   }
 
   /** Returns the block at a height from 1 to {@link #height}. */
-  Optional<CertifiedBlock> block(long height);
+  Optional<CommittedBlock> block(long height);
+
+  /**
+   * Returns the block at a height if it has a certificate of its own. The latest block has one. So
+   * have block 1, every block that changes the committee, and every block whose state is kept.
+   */
+  default Optional<CertifiedBlock> certified(long height) {
+    return block(height).flatMap(CommittedBlock::certified);
+  }
 
   /** Returns the block at a height as its canonical bytes, without decoding its transactions. */
   Optional<Bytes> encoded(long height);
 
   /**
-   * Returns consecutive encoded blocks for one block sync response. It stops after {@code count}
-   * blocks, or once their total size reaches {@link #RESPONSE_BYTES}.
+   * Returns the encoded blocks of one block sync response, which are whole {@link BlockBatch}es. It
+   * has more than {@code count} blocks only if the first certificate comes later. It is empty if
+   * the store lacks the first block, or has pruned the end of its batch.
    */
   default List<Bytes> answer(long from, int count) {
     List<Bytes> blocks = new ArrayList<>();
     long bytes = 0;
-    Optional<Bytes> next = encoded(from);
-    while (next.isPresent()) {
-      blocks.add(next.get());
-      bytes += next.get().length();
-      next =
-          blocks.size() < count && bytes < RESPONSE_BYTES
-              ? encoded(from + blocks.size())
-              : Optional.empty();
+    int proven = 0;
+    Bytes last = Bytes.EMPTY;
+    while (BlockBatch.hasRoom(blocks.size(), bytes) && (proven == 0 || blocks.size() < count)) {
+      long at = from + blocks.size();
+      Optional<Bytes> stored = encoded(at);
+      if (stored.isEmpty()) {
+        break;
+      }
+      Bytes linked = CommittedBlock.withoutCertificate(stored.get());
+      blocks.add(isServedCertified(at) ? stored.get() : linked);
+      bytes += blocks.getLast().length();
+      if (linked.length() < stored.get().length()) {
+        proven = blocks.size();
+        last = stored.get();
+      }
     }
-    return List.copyOf(blocks);
+    return proven == 0
+        ? List.of()
+        : Stream.concat(blocks.stream().limit(proven - 1), Stream.of(last)).toList();
+  }
+
+  private boolean isServedCertified(long at) {
+    return at == 1 || at > height() - RECENT_BLOCKS || nextChangeAfter(at - 1).orElse(0) == at;
   }
 
   /** Returns the header at a height. This is cheaper than {@link #block(long)}. */
@@ -100,7 +127,7 @@ public interface BlockStore {
                         .map(block -> AncestorProof.of(Anchor.of(block), known, this::subtrees)));
   }
 
-  Optional<CertifiedBlock> block(Hash hash);
+  Optional<CommittedBlock> block(Hash hash);
 
   /**
    * Returns the block height and index of the transaction with this id. The block may be pruned.

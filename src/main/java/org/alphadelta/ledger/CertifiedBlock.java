@@ -7,7 +7,7 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
-/** A final block with its commit certificate, as it is stored and served to peers. */
+/** A final block with its commit certificate. */
 public record CertifiedBlock(@Field(1) Block block, @Field(2) CommitCertificate certificate)
     implements Canonical {
   public static final int MAX_BYTES = Block.MAX_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;

@@ -3,26 +3,54 @@ package org.alphadelta.ledger;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
 
 /**
- * Verifies a certified block and applies it to a chain head. It has no side effects; the caller
- * stores the result.
+ * Verifies final blocks and applies them to a chain head. It has no side effects; the caller stores
+ * the result.
  */
 public final class Ledger {
   private Ledger() {}
 
   public static LedgerStep apply(
       ChainHead head, CertifiedBlock certified, AlphaView alpha, SignatureVerifier verifier) {
-    Optional<Rejection> refused = SyncRule.check(head, certified, verifier);
+    return apply(head, BlockBatch.of(certified), alpha, verifier);
+  }
+
+  /** Applies all blocks of a batch, or none. It executes nothing before {@link SyncRule} passes. */
+  public static LedgerStep apply(
+      ChainHead head, BlockBatch batch, AlphaView alpha, SignatureVerifier verifier) {
+    Optional<Rejection> refused = SyncRule.check(head, batch, verifier);
     if (refused.isPresent()) {
       return new LedgerStep.Refused(
-          refused.get(), SyncRule.evidence(head, certified.certificate(), verifier));
+          refused.get(), SyncRule.evidence(head, batch.last().certificate(), verifier));
     }
-    return switch (BlockRules.check(head, certified.block(), alpha.snapshot(), verifier)) {
-      case BlockVerdict.Waits waits -> new LedgerStep.Waits(waits.alphaHeight());
-      case BlockVerdict.Invalid invalid -> new LedgerStep.Contradicted(invalid.rejection());
-      case BlockVerdict.Valid valid -> applied(head, certified, valid.executed());
-    };
+    AlphaView anchors = alpha.snapshot();
+    // Without this, the linked blocks would be executed again at each attempt.
+    if (head.kind() == ChainKind.DELTA
+        && !batch.linked().isEmpty()
+        && AnchorRules.check(head, batch.last().block().header(), anchors)
+            instanceof AnchorRules.Outcome.Waits(long alphaHeight)) {
+      return new LedgerStep.Waits(alphaHeight);
+    }
+    return execute(head, batch, anchors, verifier);
+  }
+
+  private static LedgerStep execute(
+      ChainHead head, BlockBatch batch, AlphaView alpha, SignatureVerifier verifier) {
+    ChainHead now = head;
+    for (Block block : batch.blocks()) {
+      switch (BlockRules.check(now, block, alpha, verifier)) {
+        case BlockVerdict.Waits waits -> {
+          return new LedgerStep.Waits(waits.alphaHeight());
+        }
+        case BlockVerdict.Invalid invalid -> {
+          return new LedgerStep.Contradicted(block.height(), invalid.rejection());
+        }
+        case BlockVerdict.Valid valid -> now = now.after(block.header(), valid.executed());
+      }
+    }
+    return new LedgerStep.Applied(now, batch);
   }
 
   /**
@@ -32,6 +60,6 @@ public final class Ledger {
   public static LedgerStep.Applied applied(
       ChainHead head, CertifiedBlock certified, Executed executed) {
     return new LedgerStep.Applied(
-        head.after(certified.block().header(), executed), certified, executed);
+        head.after(certified.block().header(), executed), BlockBatch.of(certified));
   }
 }

@@ -249,4 +249,16 @@ public final class LedgerRejections {
   static Rejection foreignTransactions(Hash is, Hash wanted) {
     return Rejection.of("sync-foreign-transactions", "transaction root " + is, wanted.hex());
   }
+
+  /** Rejects a block in a batch whose next block names another parent. */
+  static Rejection brokenLink(long height) {
+    return Rejection.of(
+        "sync-broken-link", "Block " + height + " is not the parent of the block after it.");
+  }
+
+  /** Rejects a batch that goes on after block 1, a validator change or a split. */
+  static Rejection certificateMissing(long height) {
+    return Rejection.of(
+        "sync-certificate-missing", "Block " + height + " needs a certificate of its own.");
+  }
 }

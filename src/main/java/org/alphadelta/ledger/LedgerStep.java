@@ -4,26 +4,26 @@ import java.util.List;
 import org.alphadelta.consensus.message.Evidence.DepartedSignature;
 import org.alphadelta.core.Rejection;
 
-/** The result of verifying a block with its commit certificate and applying it to the chain. */
+/** The result of verifying a batch of blocks and applying it to the chain. */
 public sealed interface LedgerStep {
   /**
-   * The block was valid and has been executed. {@code head} is the chain's new head, which is not
-   * stored yet.
+   * The blocks were valid and have been executed. {@code head} is the chain's new head, which is
+   * not stored yet.
    */
-  record Applied(ChainHead head, CertifiedBlock block, Executed executed) implements LedgerStep {
+  record Applied(ChainHead head, BlockBatch batch) implements LedgerStep {
     /**
-     * Appends the block to the store and returns the new chain head, which reads its state from
+     * Appends the blocks to the store and returns the new chain head, which reads its state from
      * that store.
      */
     public ChainHead storeIn(BlockStore store) {
-      return head.in(store.append(block, executed.nextCommittee(), executed.state()));
+      return head.in(store.append(batch, head.committee(), head.state()));
     }
   }
 
   /**
-   * The block does not match its commit certificate, or the certificate is invalid, so the peer
-   * that sent it is at fault. {@code evidence} holds any signatures in the certificate from
-   * validators that had already left the chain in an upgrade.
+   * The commit certificate is invalid or does not prove all blocks, so the peer that sent it is at
+   * fault. {@code evidence} holds any signatures in the certificate from validators that had
+   * already left the chain in an upgrade.
    */
   record Refused(Rejection rejection, List<DepartedSignature> evidence) implements LedgerStep {
     public Refused {
@@ -38,8 +38,8 @@ public sealed interface LedgerStep {
   record Waits(long alphaHeight) implements LedgerStep {}
 
   /**
-   * The block has a valid commit certificate, but this node finds the block invalid. Either more
-   * than a third of the committee is faulty, or this node is faulty. The node must stop.
+   * The block at {@code height} is final, but this node finds it invalid. Either more than a third
+   * of the committee is faulty, or this node is faulty. The node must stop.
    */
-  record Contradicted(Rejection rejection) implements LedgerStep {}
+  record Contradicted(long height, Rejection rejection) implements LedgerStep {}
 }

@@ -8,11 +8,6 @@ import org.alphadelta.core.PublicKey;
 
 /** Finds this validator's signatures in the certificates of final blocks. */
 public final class OwnSignatures {
-  /**
-   * The number of recent blocks that {@link #newest} searches for a signature of this validator.
-   */
-  private static final int LOOKED_BACK = 50;
-
   private final Predicate<PublicKey> own;
 
   /** Creates a search for the signatures of the keys that {@code own} accepts. */
@@ -33,8 +28,8 @@ public final class OwnSignatures {
    * the recent blocks.
    */
   public long newest(BlockStore store, long height) {
-    for (long h = height; h > 0 && h > height - LOOKED_BACK; h--) {
-      if (store.block(h).filter(b -> !in(b.certificate()).isEmpty()).isPresent()) {
+    for (long h = height; h > 0 && h > height - BlockStore.RECENT_BLOCKS; h--) {
+      if (store.certified(h).filter(b -> !in(b.certificate()).isEmpty()).isPresent()) {
         return h;
       }
     }

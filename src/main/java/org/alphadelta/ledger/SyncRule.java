@@ -13,27 +13,52 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 
 /**
- * Verifies a block received through block sync. It must be the next block, its certificate must be
- * from the committee of that height, and its transactions must match its header.
+ * Verifies a batch received through block sync. It must begin with the next block, hash links must
+ * lead to its last block, the present committee must have certified that block, and all
+ * transactions must match their headers. A batch that passes is final, whatever its execution says.
  */
 public final class SyncRule {
   private SyncRule() {}
 
   public static Optional<Rejection> check(
-      ChainHead head, CertifiedBlock certified, SignatureVerifier verifier) {
-    Block block = certified.block();
-    CommitCertificate certificate = certified.certificate();
-    if (block.height() != head.nextHeight() || certificate.height() != head.nextHeight()) {
-      return Optional.of(LedgerRejections.wrongHeight(block.height(), head.nextHeight()));
+      ChainHead head, BlockBatch batch, SignatureVerifier verifier) {
+    long first = batch.first().height();
+    if (first != head.nextHeight() || batch.last().certificate().height() != batch.height()) {
+      return Optional.of(LedgerRejections.wrongHeight(first, head.nextHeight()));
     }
-    return checkCertified(head, certified, verifier);
+    return checkCertified(head, batch, verifier);
   }
 
   /**
-   * Checks everything but the height: the committee after {@code head} must have certified the
-   * block with its transactions. A later block passes too, unless the committee changes before it.
+   * Checks that each block of a batch names the one before it. Block 1 and a block that changes the
+   * committee must be the last, because later verifiers need their own certificates.
+   */
+  public static Optional<Rejection> checkLinks(BlockBatch batch) {
+    List<Block> blocks = batch.blocks();
+    for (int i = 0; i < batch.linked().size(); i++) {
+      Block block = blocks.get(i);
+      if (!blocks.get(i + 1).header().previous().equals(block.hash())) {
+        return Optional.of(LedgerRejections.brokenLink(block.height()));
+      }
+      if (block.height() == 1 || block.header().endsEpoch()) {
+        return Optional.of(LedgerRejections.certificateMissing(block.height()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Checks everything but the height. A later batch passes too, unless the committee after {@code
+   * head} changes before it.
    */
   public static Optional<Rejection> checkCertified(
+      ChainHead head, BlockBatch batch, SignatureVerifier verifier) {
+    return checkLinks(batch)
+        .or(() -> checkCertificate(head, batch.last(), verifier))
+        .or(() -> checkTransactions(batch));
+  }
+
+  private static Optional<Rejection> checkCertificate(
       ChainHead head, CertifiedBlock certified, SignatureVerifier verifier) {
     Block block = certified.block();
     CommitCertificate certificate = certified.certificate();
@@ -49,15 +74,17 @@ public final class SyncRule {
                 key, certificate.height(), head.committees().leftAfter(key).orElseThrow()));
       }
     }
-    Optional<Rejection> bad =
-        Certificates.verify(certificate, head.chain(), head.committee(), verifier);
-    if (bad.isPresent()) {
-      return bad;
-    }
-    Hash root = block.transactionRoot();
-    return root.equals(block.header().transactionRoot())
-        ? Optional.empty()
-        : Optional.of(LedgerRejections.foreignTransactions(root, block.header().transactionRoot()));
+    return Certificates.verify(certificate, head.chain(), head.committee(), verifier);
+  }
+
+  private static Optional<Rejection> checkTransactions(BlockBatch batch) {
+    return batch.blocks().stream()
+        .filter(block -> !block.matchesHeader())
+        .findFirst()
+        .map(
+            block ->
+                LedgerRejections.foreignTransactions(
+                    block.transactionRoot(), block.header().transactionRoot()));
   }
 
   /**

@@ -160,7 +160,7 @@ public final class ChainChannel implements SignerChannel {
   private Optional<CertifiedHeader> certified(BlockStore store, long height) {
     return decided
         .filter(certificate -> certificate.height() == height)
-        .or(() -> store.block(height).map(CertifiedBlock::certificate))
+        .or(() -> store.certified(height).map(CertifiedBlock::certificate))
         .flatMap(
             certificate ->
                 store.header(height).map(header -> new CertifiedHeader(header, certificate)));

@@ -12,10 +12,9 @@ import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockLimits;
-import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.ledger.sync.ChangePage;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
@@ -111,10 +110,10 @@ public final class Limits {
 
   /**
    * The maximum size of a block sync response. A server adds blocks until the response reaches
-   * {@link BlockStore#RESPONSE_BYTES}, so this limit allows for one more block of maximum size.
+   * {@link BlockBatch#TARGET_BYTES}, so this limit allows for one more block of maximum size.
    */
   public static final int BLOCKS_RESPONSE_BYTES =
-      BlockStore.RESPONSE_BYTES + CERTIFIED_BLOCK_BYTES + SMALL_BYTES;
+      BlockBatch.TARGET_BYTES + CERTIFIED_BLOCK_BYTES + SMALL_BYTES;
 
   /**
    * The maximum size of a frame of attestations. It is small enough that peers may send the frame
@@ -147,7 +146,7 @@ public final class Limits {
   public static final int MAX_ANSWERED_VOTES = ConsensusMessage.HeightAnswer.MAX_VOTES;
   public static final int MAX_ANSWERED_POLKAS = ConsensusMessage.HeightAnswer.MAX_POLKAS;
   public static final int MAX_GOSSIPED_TRANSACTIONS = 100;
-  public static final int MAX_BLOCKS = BlockSync.MAX_BLOCKS;
+  public static final int MAX_BLOCKS = BlockBatch.MAX_BLOCKS;
   public static final int MAX_ATTESTATIONS = Committee.MAX_MEMBERS;
   public static final int MAX_ENDPOINTS = Committee.MAX_MEMBERS;
   public static final int MAX_CERTIFICATES = 4;

@@ -14,8 +14,9 @@ import org.alphadelta.core.codec.DecodingRejection;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
@@ -224,9 +225,9 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /**
-   * Carries consecutive blocks from the first requested height, possibly fewer than requested. It
-   * is empty if the sender lacks the first block. Each element is an encoded {@link
-   * CertifiedBlock}, so the sender can serve it from its store without decoding.
+   * Carries consecutive blocks from the first requested height, and ends with a certified one; see
+   * {@link BlockStore#answer}. It is empty if the sender lacks the first block. Each element is an
+   * encoded {@link CommittedBlock}, so the sender can serve it from its store without decoding.
    */
   record BlocksResponse(
       @Field(1) ChainKind chain, @Field(value = 2, max = Limits.MAX_BLOCKS) List<Bytes> blocks)
@@ -242,19 +243,19 @@ public sealed interface PeerMessage extends WireMessage
      * Decodes the blocks, or returns the rejection of the first malformed block. Blocks that an
      * honest server would not have added are left out, because decoding multiplies their size.
      */
-    public Decoded<List<CertifiedBlock>> decode() {
-      List<CertifiedBlock> decoded = new ArrayList<>();
+    public Decoded<List<CommittedBlock>> decode() {
+      List<CommittedBlock> decoded = new ArrayList<>();
       int bytes = 0;
       for (Bytes block : blocks) {
-        if (bytes > BlockStore.RESPONSE_BYTES) {
+        if (!BlockBatch.hasRoom(decoded.size(), bytes)) {
           break;
         }
         bytes += block.length();
-        switch (CertifiedBlock.CODEC.decode(block)) {
-          case Decoded.Malformed<CertifiedBlock>(DecodingRejection why) -> {
+        switch (CommittedBlock.CODEC.decode(block)) {
+          case Decoded.Malformed<CommittedBlock>(DecodingRejection why) -> {
             return new Decoded.Malformed<>(why);
           }
-          case Decoded.Ok<CertifiedBlock>(CertifiedBlock value) -> decoded.add(value);
+          case Decoded.Ok<CommittedBlock>(CommittedBlock value) -> decoded.add(value);
         }
       }
       return new Decoded.Ok<>(List.copyOf(decoded));

@@ -62,6 +62,7 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -409,13 +410,19 @@ public final class FakeNode implements NodePort {
     }
 
     @Override
-    public Optional<CertifiedBlock> block(long height) {
-      return blocks.stream().filter(b -> !pruned && b.block().height() == height).findFirst();
+    public Optional<CommittedBlock> block(long height) {
+      return blocks.stream()
+          .filter(b -> !pruned && b.block().height() == height)
+          .findFirst()
+          .map(CommittedBlock::of);
     }
 
     @Override
-    public Optional<CertifiedBlock> block(Hash hash) {
-      return blocks.stream().filter(b -> b.block().hash().equals(hash)).findFirst();
+    public Optional<CommittedBlock> block(Hash hash) {
+      return blocks.stream()
+          .filter(b -> b.block().hash().equals(hash))
+          .findFirst()
+          .map(CommittedBlock::of);
     }
 
     @Override

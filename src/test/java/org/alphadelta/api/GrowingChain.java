@@ -12,8 +12,8 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 
@@ -27,7 +27,7 @@ record GrowingChain(
     SmallWorld world, Genesis genesis, long oldest, long height, int transfers, AtomicInteger reads)
     implements LedgerView {
   @Override
-  public Optional<CertifiedBlock> block(long at) {
+  public Optional<CommittedBlock> block(long at) {
     if (at < oldest || at > height) {
       return Optional.empty();
     }
@@ -37,11 +37,12 @@ record GrowingChain(
     header = Records.with(header, "height", at);
     header = Records.with(header, "transactionRoot", Block.transactionRoot(transactions));
     return Optional.of(
-        TestChains.certify(chain(), new Block(header, transactions), List.of(Actors.v(1))));
+        CommittedBlock.of(
+            TestChains.certify(chain(), new Block(header, transactions), List.of(Actors.v(1)))));
   }
 
   @Override
-  public Optional<CertifiedBlock> block(Hash hash) {
+  public Optional<CommittedBlock> block(Hash hash) {
     throw new AssertionError();
   }
 

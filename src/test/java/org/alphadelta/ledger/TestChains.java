@@ -166,7 +166,7 @@ public final class TestChains {
     alphaHeads.add(alpha);
     view.blocks.add(
         new AlphaBlock(
-            alpha.height(), alpha.hash(), alpha.committee(), applied.executed().upgrade()));
+            alpha.height(), alpha.hash(), alpha.committee(), block.block().header().upgrade()));
     return block;
   }
 
@@ -227,6 +227,18 @@ public final class TestChains {
     (kind == ChainKind.ALPHA ? alphaBlocks : deltaBlocks)
         .forEach(block -> store.append(block, head.committee(), head.state()));
     return store;
+  }
+
+  /** Returns blocks as a node serves them with all their certificates. */
+  public static List<CommittedBlock> committed(List<CertifiedBlock> blocks) {
+    return blocks.stream().map(CommittedBlock::of).toList();
+  }
+
+  /** Returns consecutive blocks with the certificate of only the last. */
+  public static BlockBatch batch(List<CertifiedBlock> blocks) {
+    return new BlockBatch(
+        blocks.stream().limit(blocks.size() - 1).map(CertifiedBlock::block).toList(),
+        blocks.getLast());
   }
 
   public void alphaTo(long height) {

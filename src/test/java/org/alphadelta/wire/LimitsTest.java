@@ -37,12 +37,11 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Rationale;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockLimits;
-import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
-import org.alphadelta.ledger.sync.BlockSync;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -152,8 +151,8 @@ class LimitsTest {
 
   @Test
   void anAnswerHasRoomForTheLargestBlockBehindSmallOnes() {
-    Bytes small = Bytes.of(new byte[(BlockStore.RESPONSE_BYTES - 1) / (BlockSync.MAX_BLOCKS - 1)]);
-    List<Bytes> blocks = new ArrayList<>(Collections.nCopies(BlockSync.MAX_BLOCKS - 1, small));
+    Bytes small = Bytes.of(new byte[(BlockBatch.TARGET_BYTES - 1) / (BlockBatch.MAX_BLOCKS - 1)]);
+    List<Bytes> blocks = new ArrayList<>(Collections.nCopies(BlockBatch.MAX_BLOCKS - 1, small));
     blocks.add(Bytes.of(new byte[Limits.CERTIFIED_BLOCK_BYTES]));
     assertThat(fits(new PeerMessage.BlocksResponse(ChainKind.ALPHA, blocks))).isTrue();
   }

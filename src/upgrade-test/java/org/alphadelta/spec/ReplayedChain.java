@@ -55,7 +55,7 @@ final class ReplayedChain extends SimStore {
 
   /** Offers any block as the one that split the chain. */
   SplitProof claimSplit(long height) {
-    CertifiedBlock block = block(height).orElseThrow();
+    CertifiedBlock block = certified(height).orElseThrow();
     return new SplitProof(
         block.block().header(),
         block.certificate(),

@@ -148,7 +148,7 @@ final class SwapReplay implements SpecReplay {
   private void sync(ReplayedNode node, ChainKind kind) {
     ReplayedChain own = node.source.get(kind);
     own.apply(
-        source.get(kind).block(own.height() + 1).orElseThrow(), node.source.get(ALPHA).view());
+        source.get(kind).certified(own.height() + 1).orElseThrow(), node.source.get(ALPHA).view());
   }
 
   private void step(ReplayedNode node, String to) {

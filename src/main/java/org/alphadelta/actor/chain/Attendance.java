@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.BlockBatch;
 
 /**
  * Finds the members of one chain's committee that have stopped signing. Times are in monotonic
@@ -36,13 +35,14 @@ final class Attendance {
   /** Each member's last signature, or else the first sample with that member. */
   private final Map<PublicKey, Seen> seen = new HashMap<>();
 
-  /** Returns the members that have signed a block's certificate, and its round's proposer. */
-  static List<PublicKey> signers(CommitCertificate certificate, Committee committee) {
-    return Stream.concat(
-            certificate.signatures().stream().map(VoteSignature::validator),
-            Stream.of(
-                Proposers.ROTATING.proposer(certificate.height(), certificate.round(), committee)))
-        .toList();
+  /** Returns the members that have signed a batch's certificate, or proposed one of its blocks. */
+  static List<PublicKey> signers(BlockBatch batch, Committee committee) {
+    CommitCertificate certificate = batch.last().certificate();
+    List<PublicKey> signers = new ArrayList<>();
+    certificate.signatures().forEach(vote -> signers.add(vote.validator()));
+    signers.add(Proposers.ROTATING.proposer(certificate.height(), certificate.round(), committee));
+    batch.linked().forEach(block -> signers.add(block.header().proposer()));
+    return List.copyOf(signers);
   }
 
   void signed(Collection<PublicKey> members, long height, long millis) {

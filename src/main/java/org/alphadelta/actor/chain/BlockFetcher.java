@@ -21,8 +21,10 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.crypto.SpareCores;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SyncRule;
 import org.alphadelta.ledger.sync.AncestorSearch;
 import org.alphadelta.ledger.sync.BlockSync;
@@ -36,8 +38,8 @@ import org.alphadelta.wire.StateMessage;
 
 /**
  * Runs {@link BlockSync} for one chain. It announces the local height to peers, fetches missing
- * blocks, verifies their commit certificates and passes the blocks to the ledger one at a time. Up
- * to a checkpoint, {@link CheckpointGuard} must pass each block too.
+ * blocks, verifies them and passes them to the ledger one {@link BlockBatch} at a time. Up to a
+ * checkpoint, {@link CheckpointGuard} must pass each batch too.
  */
 public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.Command> {
 
@@ -97,7 +99,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final GaugeShare lag;
   private ChainHead head;
 
-  /** The height of the block for which this actor awaits the ledger's reply, or 0 if none. */
+  /** The end of the batch for which this actor awaits the ledger's reply, or 0 if none. */
   private long applyingHeight;
 
   /** Why {@link CheckpointGuard} holds the next block back, as last reported to the ledger. */
@@ -253,15 +255,15 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private void answered(PeerConnection connection, PeerMessage.BlocksResponse response) {
     switch (response.decode()) {
-      case Decoded.Malformed<List<CertifiedBlock>> malformed -> {
+      case Decoded.Malformed<List<CommittedBlock>> malformed -> {
         sync.answered(connection, List.of(), head, clock.millis());
         connection.close(GoodbyeReason.MALFORMED, malformed.rejection().sentence());
       }
-      case Decoded.Ok<List<CertifiedBlock>> ok -> {
+      case Decoded.Ok<List<CommittedBlock>> ok -> {
         if (ok.value().isEmpty() && sync.next(head).isEmpty()) {
           warnMissingBlock(connection);
         }
-        List<CertifiedBlock> buffered = sync.answered(connection, ok.value(), head, clock.millis());
+        List<BlockBatch> buffered = sync.answered(connection, ok.value(), head, clock.millis());
         if (connection.peerClass() != PeerClass.UNTRUSTED) {
           early.start(head, buffered);
         }
@@ -307,8 +309,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   /**
-   * Handles the ledger's reply to a fetched block. If the ledger has applied that block, sends it
-   * the next fetched block immediately.
+   * Handles the ledger's reply to a batch. If the ledger has applied it, sends the next one
+   * immediately.
    */
   private void taken(ChainHead newest) {
     // Do not compare with head. The message Advanced may have overtaken the reply.
@@ -321,29 +323,28 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  /** Passes the next block to the ledger if it fits the checkpoints and is certified. */
+  /** Passes the next batch to the ledger if it fits the checkpoints and is certified. */
   private void applyNext() {
     if (applyingHeight == 0) {
       sync.next(head).ifPresent(this::judge);
     }
   }
 
-  private void judge(CertifiedBlock block) {
-    CheckpointGuard.Verdict verdict =
-        CheckpointGuard.judge(trust.get(), ancestors, head, block.block().header());
+  private void judge(BlockBatch batch) {
+    CheckpointGuard.Verdict verdict = CheckpointGuard.judge(trust.get(), ancestors, head, batch);
     report(
         verdict instanceof CheckpointGuard.Held(Freshness.State why)
             ? Optional.of(why)
             : Optional.empty());
     switch (verdict) {
       case CheckpointGuard.Passed passed ->
-          SyncRule.check(head, block, verifier)
-              .ifPresentOrElse(why -> refused(block, why), () -> apply(block));
+          SyncRule.check(head, batch, verifier)
+              .ifPresentOrElse(why -> refused(batch, why), () -> apply(batch));
       case CheckpointGuard.Held waiting ->
           ancestors
               .due(sync.peers(), clock.millis())
               .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
-      case CheckpointGuard.Forged(Rejection why) -> refused(block, why);
+      case CheckpointGuard.Forged(Rejection why) -> refused(batch, why);
       case CheckpointGuard.AgainstPin(Rejection why) ->
           ledger.tell(new ChainLedger.PinContradicted(why));
     }
@@ -356,9 +357,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  private void apply(CertifiedBlock block) {
-    applyingHeight = block.block().height();
-    ledger.tell(new ChainLedger.Take(block, taken));
+  private void apply(BlockBatch batch) {
+    applyingHeight = batch.height();
+    ledger.tell(new ChainLedger.Take(batch, taken));
   }
 
   private static void drop(PeerConnection peer, Rejection why) {
@@ -367,8 +368,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     peer.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 
-  private void refused(CertifiedBlock block, Rejection why) {
-    SyncRule.evidence(head, block.certificate(), verifier)
+  private void refused(BlockBatch batch, Rejection why) {
+    SyncRule.evidence(head, batch.last().certificate(), verifier)
         .forEach(found -> evidence.tell(new Consensus.EvidenceFound(head.kind(), found)));
     sync.refused(clock.millis()).ifPresent(sender -> drop(sender, why));
   }

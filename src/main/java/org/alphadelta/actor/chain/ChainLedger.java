@@ -23,12 +23,12 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.AlphaBlock;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.BlockPin;
@@ -86,10 +86,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    */
   record AlphaAdvanced() implements Command {}
 
-  /** Applies a fetched block whose commit certificate is verified. The reply is {@link Taken}. */
-  record Take(CertifiedBlock block, ActorRef<Taken> replyTo) implements Command {}
+  /** Applies fetched blocks that have passed {@link SyncRule}. The reply is {@link Taken}. */
+  record Take(BlockBatch batch, ActorRef<Taken> replyTo) implements Command {}
 
-  /** The chain head after a {@link Take}. It is unchanged if the block cannot be applied yet. */
+  /** The chain head after a {@link Take}. It is unchanged if the batch cannot be applied yet. */
   record Taken(ChainHead head) implements LocalMessage {}
 
   private record RetryDue() implements Command {}
@@ -101,14 +101,14 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   sealed interface Notification extends LocalMessage {}
 
   /**
-   * Reports that the ledger has executed and stored a block. Also sent once when the chain is
-   * opened.
+   * Reports that the ledger has executed and synced a block or a batch, so a receiver does not see
+   * every height. Also sent once when the chain is opened.
    *
    * @param next the context of the next block, against which the mempool checks new transactions
-   * @param included the transactions of the block
-   * @param own this validator's votes in the block's commit certificate. Before consensus signs
-   *     again, it checks that its own record of signed messages is not behind these votes.
-   * @param signers the members that have made the block
+   * @param included the transactions of the new blocks
+   * @param own this validator's votes in the last block's commit certificate. Before consensus
+   *     signs again, it checks that its own record of signed messages is not behind these votes.
+   * @param signers the members that have made the blocks
    */
   record Advanced(
       ChainKind kind,
@@ -220,7 +220,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
     tell(
         List.of(),
-        store.block(signedHeight).map(newest -> own.in(newest.certificate())).orElse(List.of()),
+        store.certified(signedHeight).map(newest -> own.in(newest.certificate())).orElse(List.of()),
         List.of());
   }
 
@@ -235,8 +235,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case CheckDue(ProposedBlock block) -> check(block);
       case Build build -> build(build);
       case Decided decided -> decided(decided);
-      case Take(CertifiedBlock block, ActorRef<Taken> replyTo) -> {
-        take(block);
+      case Take(BlockBatch batch, ActorRef<Taken> replyTo) -> {
+        take(batch);
         replyTo.tell(new Taken(head));
       }
       case AlphaAdvanced advanced -> validateHeld();
@@ -318,11 +318,14 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
     switch (Block.CODEC.decode(decided.body())) {
       case Decoded.Malformed<Block> malformed ->
-          contradicted("a decided block is malformed: " + malformed.rejection().sentence());
+          contradicted(
+              head.nextHeight(),
+              "a decided block is malformed: " + malformed.rejection().sentence(),
+              false);
       case Decoded.Ok<Block> ok -> {
         CertifiedBlock block = new CertifiedBlock(ok.value(), decided.certificate());
         if (trusted) {
-          take(block);
+          take(BlockBatch.of(block));
         }
         if (head.height() < block.block().height()) {
           pair.tell(new Postponed(kind(), block));
@@ -331,42 +334,45 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  private void take(CertifiedBlock block) {
-    if (block.block().height() != head.nextHeight()
-        || invalid.filter(hash -> hash.equals(block.certificate().value())).isPresent()) {
+  private void take(BlockBatch batch) {
+    CommitCertificate certificate = batch.last().certificate();
+    if (batch.first().height() != head.nextHeight()
+        || invalid.filter(certificate.value()::equals).isPresent()) {
       return;
     }
     // Verify the signatures in parallel first, so that execution finds them in the cache.
-    ProposedBlock.areSigned(block.block().transactions(), verifier);
-    switch (Ledger.apply(head, block, alpha, verifier)) {
-      case LedgerStep.Applied applied -> advance(applied, own.in(block.certificate()));
+    ProposedBlock.areSigned(batch.transactions(), verifier);
+    switch (Ledger.apply(head, batch, alpha, verifier)) {
+      case LedgerStep.Applied applied -> advance(applied, own.in(certificate));
       case LedgerStep.Refused refused ->
           throw new IllegalStateException(
               "the block's commit certificate is invalid: " + refused.rejection().sentence());
       case LedgerStep.Waits waits -> {}
-      case LedgerStep.Contradicted contradicted -> {
-        invalid = Optional.of(block.certificate().value());
-        contradicted(contradicted.rejection().sentence());
+      case LedgerStep.Contradicted(long height, Rejection why) -> {
+        invalid = Optional.of(certificate.value());
+        contradicted(height, why.sentence(), false);
       }
     }
   }
 
   private void advance(LedgerStep.Applied applied, List<SignedVote> shown) {
-    Header header = applied.block().block().header();
-    if (isAgainstPin(pin.flatMap(pinned -> pinned.checkBlock(header)))) {
-      return;
+    BlockBatch batch = applied.batch();
+    for (Block block : batch.blocks()) {
+      if (isAgainstPin(pin.flatMap(pinned -> pinned.checkBlock(block.header())))) {
+        return;
+      }
     }
-    List<PublicKey> signers = Attendance.signers(applied.block().certificate(), head.committee());
-    shared.share(head.chain(), applied.block());
+    List<PublicKey> signers = Attendance.signers(batch, head.committee());
+    shared.share(head.chain(), batch);
     store(applied);
-    if (header.endsEpoch() || header.height() == 1) {
+    if (batch.last().block().header().endsEpoch() || batch.height() == 1) {
       recordHistory();
     }
     executor.advanced(head);
-    if (!own.in(applied.block().certificate()).isEmpty()) {
+    if (!own.in(batch.last().certificate()).isEmpty()) {
       signedHeight = head.height();
     }
-    tell(applied.block().block().transactions(), shown, signers);
+    tell(batch.transactions(), shown, signers);
   }
 
   /** Lets this chain rule out rival histories, of itself and of the upgrades that led to it. */
@@ -381,6 +387,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     rejection.ifPresent(
         why ->
             contradicted(
+                head.nextHeight(),
                 why.sentence()
                     + " Either the pin file is wrong, or old keys have signed this node's blocks;"
                     + " see \"Pin a recent block\" in docs/background/joining.md",
@@ -393,11 +400,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     long start = monotonic.nanos();
     head = applied.storeIn(store);
     metrics.disk().synced(DiskMetrics.Store.BLOCKS, monotonic.nanos() - start);
-    CertifiedBlock block = applied.block();
+    BlockBatch batch = applied.batch();
     metrics
         .chains()
-        .executed(kind(), block.certificate().round(), block.block().transactions().size());
-    if (parent.height() > 0) {
+        .executed(kind(), batch.last().certificate().round(), batch.transactions().size());
+    if (parent.height() > 0 && batch.linked().isEmpty()) {
       metrics.chains().blockInterval(kind(), head.timeMillis() - parent.timeMillis());
     }
   }
@@ -421,15 +428,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     return head.kind();
   }
 
-  private void contradicted(String reason) {
-    contradicted(reason, false);
-  }
-
-  private void contradicted(String reason, boolean isAgainstPin) {
+  private void contradicted(long height, String reason, boolean isAgainstPin) {
     pair.tell(
         new Contradicted(
-            kind(),
-            head.chain() + " at height " + head.nextHeight() + ": " + reason,
-            isAgainstPin));
+            kind(), head.chain() + " at height " + height + ": " + reason, isAgainstPin));
   }
 }

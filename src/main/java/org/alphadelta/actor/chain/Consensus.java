@@ -273,8 +273,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   }
 
   private void settled(long height) {
-    if (height == working) {
-      signatures.settled(height);
+    if (working > 0 && height >= working) {
+      signatures.settled(working);
       run(new EngineInput.HeightSynced(height));
     }
   }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SyncRule;
 
 /**
  * Verifies the signatures of fetched blocks on other cores while the ledger executes earlier
- * blocks. This only fills the verifier's cache. Every block is still checked in full at its turn.
+ * blocks. This only fills the verifier's cache. Every batch is still checked in full at its turn.
  */
 final class EarlyVerification {
   /** The number of responses that may wait for verification. Further responses are skipped. */
@@ -25,10 +25,10 @@ final class EarlyVerification {
     this.executor = executor;
   }
 
-  /** Starts to verify the blocks of one response, except the block that follows {@code head}. */
-  void start(ChainHead head, List<CertifiedBlock> blocks) {
-    List<CertifiedBlock> later =
-        blocks.stream().filter(one -> one.block().height() > head.nextHeight()).toList();
+  /** Starts to verify the batches of one response, except the one that follows {@code head}. */
+  void start(ChainHead head, List<BlockBatch> batches) {
+    List<BlockBatch> later =
+        batches.stream().filter(one -> one.first().height() > head.nextHeight()).toList();
     if (!later.isEmpty() && free.tryAcquire()) {
       executor.execute(
           () -> {
@@ -42,16 +42,16 @@ final class EarlyVerification {
   }
 
   /**
-   * Works from the last block to the first. The ledger comes from the other end, so the two do not
+   * Works from the last batch to the first. The ledger comes from the other end, so the two do not
    * wait for the same signature. Transactions are verified only if the committee certified them.
    */
-  private void verify(ChainHead head, List<CertifiedBlock> blocks) {
-    for (CertifiedBlock one : blocks.reversed()) {
-      if (!one.block().header().committee().equals(head.committee().hash())) {
+  private void verify(ChainHead head, List<BlockBatch> batches) {
+    for (BlockBatch one : batches.reversed()) {
+      if (!one.first().header().committee().equals(head.committee().hash())) {
         continue; // after a validator change, whose committee is not known yet
       }
       if (SyncRule.checkCertified(head, one, verifier).isPresent()
-          || !ProposedBlock.areSigned(one.block().transactions(), verifier)) {
+          || !ProposedBlock.areSigned(one.transactions(), verifier)) {
         return;
       }
     }

@@ -10,9 +10,9 @@ import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TransactionLocation;
@@ -82,12 +82,12 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
-  default Optional<CertifiedBlock> block(long height) {
+  default Optional<CommittedBlock> block(long height) {
     return height < 1 || height > head().height() ? Optional.empty() : store().block(height);
   }
 
   @Override
-  default Optional<CertifiedBlock> block(Hash hash) {
+  default Optional<CommittedBlock> block(Hash hash) {
     return store().block(hash);
   }
 

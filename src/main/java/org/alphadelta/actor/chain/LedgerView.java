@@ -13,6 +13,7 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 
@@ -94,13 +95,19 @@ public interface LedgerView {
     return splitHeight().isPresent() && isAfterSplit(heightOf(transaction).orElse(height() + 1));
   }
 
-  Optional<CertifiedBlock> block(long height);
+  /** Returns the block at a height. The newest block always has a certificate. */
+  Optional<CommittedBlock> block(long height);
 
-  Optional<CertifiedBlock> block(Hash hash);
+  Optional<CommittedBlock> block(Hash hash);
 
-  /** Returns the canonical encoding of a block with its commit certificate. */
+  /** Returns the block at a height if it has a certificate of its own. */
+  default Optional<CertifiedBlock> certified(long height) {
+    return block(height).flatMap(CommittedBlock::certified);
+  }
+
+  /** Returns the canonical encoding of {@link #block(long)}. */
   default Optional<Bytes> encoded(long height) {
-    return block(height).map(CertifiedBlock::canonical);
+    return block(height).map(CommittedBlock::canonical);
   }
 
   /** Returns the height of the block that contains a transaction. The block may be pruned. */

@@ -26,8 +26,8 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.Ledger;
@@ -167,8 +167,8 @@ record OpenChain(
     private ChainHead caughtUp(ChainHead stored, BlockStore store, AlphaView alpha) {
       ChainHead head = stored;
       while (true) {
-        Optional<CertifiedBlock> next =
-            environment.settings().shared().block(head.chain(), head.nextHeight());
+        Optional<BlockBatch> next =
+            environment.settings().shared().batch(head.chain(), head.nextHeight());
         if (next.isEmpty()
             || !(Ledger.apply(head, next.get(), alpha, environment.node().verifier())
                 instanceof LedgerStep.Applied applied)) {

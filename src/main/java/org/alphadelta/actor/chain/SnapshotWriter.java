@@ -238,7 +238,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
 
   private static StateSnapshot snapshot(ChainLedger.View view) {
     CertifiedBlock block =
-        view.block(view.height())
+        view.certified(view.height())
             .orElseThrow(() -> new IllegalArgumentException("the block has already been pruned"));
     Optional<SplitProof> split =
         view.head().split().isEmpty() ? Optional.empty() : view.store().split();

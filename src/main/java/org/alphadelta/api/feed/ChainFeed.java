@@ -153,7 +153,7 @@ final class ChainFeed {
 
   private void read(long height) {
     BitSet newAccounts = index.newAccounts(height);
-    Optional<CertifiedBlock> found = view.block(height);
+    Optional<CertifiedBlock> found = view.certified(height);
     requireKept(height);
     CertifiedBlock certified = found.orElseThrow();
     Block block = certified.block();

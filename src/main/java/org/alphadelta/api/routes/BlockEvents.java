@@ -184,7 +184,7 @@ final class BlockEvents implements EventSource {
                 key ->
                     chain
                         .view()
-                        .block(height)
+                        .certified(height)
                         .map(block -> summary(chain.view(), block))
                         .orElse(null)));
   }

@@ -139,7 +139,7 @@ final class BlockSummaries {
     }
 
     private Optional<CertifiedBlock> read(long height) {
-      Optional<CertifiedBlock> found = view.block(height);
+      Optional<CertifiedBlock> found = view.certified(height);
       found.ifPresent(
           one ->
               work +=

@@ -38,6 +38,7 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.MempoolMetrics;
@@ -123,12 +124,14 @@ public record ChainRoutes(NodeClient client) {
         view ->
             canonical
                 ? Answer.immutable(BINARY, present(view, view.encoded(height), height))
-                : fixed(view, present(view, view.block(height), height), false));
+                : fixed(view, present(view, view.certified(height), height), false));
   }
 
   /** A view also finds blocks that were stored later, but cannot tell whether they count. */
   private static Optional<CertifiedBlock> executed(LedgerView view, Hash hash) {
-    return view.block(hash).filter(found -> found.block().height() <= view.height());
+    return view.block(hash)
+        .flatMap(CommittedBlock::certified)
+        .filter(found -> found.block().height() <= view.height());
   }
 
   private static BlockJson json(LedgerView view, CertifiedBlock certified) {
@@ -142,7 +145,7 @@ public record ChainRoutes(NodeClient client) {
   }
 
   private static CertifiedBlock latestBlock(LedgerView view) {
-    return view.block(view.height())
+    return view.certified(view.height())
         .orElseThrow(
             () ->
                 Problem.of(Status.NOT_FOUND, "no-block-yet", "height 0", "height 1 or more")
@@ -261,7 +264,7 @@ public record ChainRoutes(NodeClient client) {
 
   private static Answer inBlock(LedgerView view, long height, Hash id, boolean withProof) {
     boolean afterSplit = view.isAfterSplit(height);
-    Optional<CertifiedBlock> certified = view.block(height);
+    Optional<CertifiedBlock> certified = view.certified(height);
     TransactionStatusJson status =
         certified
             .map(one -> included(one.block(), id))

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.RatifierEvent;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
@@ -34,7 +34,7 @@ public interface BlockTimes {
                         StoredBlocks.read(
                             home.blocks(pair, ChainKind.ALPHA), Set.of(decision.height())))
                 .flatMap(stored -> stored.blocks().values().stream())
-                .map(CertifiedBlock::block)
+                .map(CommittedBlock::block)
                 .filter(block -> block.hash().equals(decision.block()))
                 .map(block -> block.header().timeMillis())
                 .findFirst();

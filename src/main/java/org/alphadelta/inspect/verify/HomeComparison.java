@@ -46,7 +46,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -404,7 +404,7 @@ final class HomeComparison implements SemanticCheck {
       Objections objections) {
     VoteRecorded cast = vote.event();
     long height = cast.cast().height();
-    Optional<CertifiedBlock> block = Optional.ofNullable(blocks.blocks().get(height));
+    Optional<CommittedBlock> block = Optional.ofNullable(blocks.blocks().get(height));
     // Pruning keeps all headers, and every block that holds a vote.
     if (block.isEmpty()
         && (height > alpha.pruned()

@@ -12,16 +12,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * Decides which peer to ask for missing blocks, and buffers the responses until they are applied.
- * The caller passes in the time and reports whether each block was valid. Not thread-safe.
+ * The caller passes in the time and reports whether each batch was valid. Not thread-safe.
  *
  * <p>Peers can lie about their height (consensus rule 18), so a higher claim gives no priority.
  * Peers that claim to be ahead are asked round-robin, one at a time, with newly connected peers
- * last.
+ * last. A peer that responds slowly, or with many small batches, sits out rounds. Each peer thus
+ * gets the same share of the time, not of the requests.
  *
  * <p>A peer that times out or sends useless blocks is suspended, with exponential backoff. A
  * suspended peer is asked only if all other peers that claim to be ahead are suspended too.
@@ -39,8 +42,6 @@ import org.alphadelta.ledger.ChainHead;
  * @param <P> a connection
  */
 public final class BlockSync<P> {
-  /** The maximum number of blocks in one response. */
-  public static final int MAX_BLOCKS = 50;
 
   /**
    * How long a node that is one block behind waits for consensus before it requests the block from
@@ -51,6 +52,9 @@ public final class BlockSync<P> {
   static final long ANSWER_MILLIS = 3_000;
   static final long REST_MILLIS = 3_000;
   private static final int MAX_DOUBLINGS = 4;
+
+  /** A response costs its sender one round for each such time, and for each further batch. */
+  static final long ROUND_MILLIS = 20;
 
   /**
    * A timestamp that is earlier than all others. Zero cannot serve, because a monotonic clock may
@@ -85,7 +89,7 @@ public final class BlockSync<P> {
    *
    * @param askedFrom the first height of the pending request, or 0 if there is none
    */
-  private record PeerState(long claim, long askedFrom) {}
+  private record PeerState(long claim, long askedFrom, long askedMillis) {}
 
   /** When the owner of some connections is asked next. */
   private static final class Standing {
@@ -98,8 +102,8 @@ public final class BlockSync<P> {
     }
   }
 
-  /** A buffered block. {@code lastHeight} is the end of the response that contained it. */
-  private record Offer<P>(CertifiedBlock block, Optional<P> from, long lastHeight) {}
+  /** A buffered batch. {@code lastHeight} is the end of the response that contained it. */
+  private record Offer<P>(BlockBatch batch, Optional<P> from, long lastHeight) {}
 
   private record Asked<P>(P peer, long untilMillis) {}
 
@@ -136,8 +140,9 @@ public final class BlockSync<P> {
   }
 
   public void joined(P peer) {
-    states.put(peer, new PeerState(0, 0));
-    standing(peer).turn = turns++;
+    states.put(peer, new PeerState(0, 0, 0));
+    long last = standings.values().stream().mapToLong(other -> other.turn).max().orElse(0);
+    standing(peer).turn = Math.max(turns++, last + 1);
   }
 
   private Standing standing(P peer) {
@@ -171,7 +176,7 @@ public final class BlockSync<P> {
 
   public void claimed(P peer, long height) {
     states.computeIfPresent(
-        peer, (p, s) -> new PeerState(Math.max(s.claim(), height), s.askedFrom()));
+        peer, (p, s) -> new PeerState(Math.max(s.claim(), height), s.askedFrom(), s.askedMillis()));
   }
 
   /**
@@ -241,11 +246,12 @@ public final class BlockSync<P> {
             .filter(this::mayBeAsked);
     chosen.ifPresent(
         peer -> {
-          states.computeIfPresent(peer, (p, s) -> new PeerState(s.claim(), have + 1));
+          states.computeIfPresent(peer, (p, s) -> new PeerState(s.claim(), have + 1, nowMillis));
+          turns = Math.max(turns, standing(peer).turn + 1);
           standing(peer).turn = turns++;
           asked = Optional.of(new Asked<>(peer, nowMillis + ANSWER_MILLIS));
         });
-    return chosen.map(peer -> new Ask<>(peer, have + 1, MAX_BLOCKS));
+    return chosen.map(peer -> new Ask<>(peer, have + 1, BlockBatch.MAX_BLOCKS));
   }
 
   /** Returns whether the buffer is empty, or holds only blocks of a single response. */
@@ -299,39 +305,44 @@ public final class BlockSync<P> {
 
   /**
    * Buffers the blocks that a peer sent in response to a request, even after the request timed out.
-   * Blocks that were not requested or are not consecutive are dropped.
+   * Blocks that were not requested, are not consecutive or lead to no certificate are dropped.
    *
-   * @return the blocks that were buffered
+   * @return the batches that were buffered
    */
-  public List<CertifiedBlock> answered(
-      P peer, List<CertifiedBlock> blocks, ChainHead head, long nowMillis) {
-    long from = Optional.ofNullable(states.get(peer)).map(PeerState::askedFrom).orElse(0L);
-    if (from == 0) {
+  public List<BlockBatch> answered(
+      P peer, List<CommittedBlock> blocks, ChainHead head, long nowMillis) {
+    PeerState request = states.get(peer);
+    if (request == null || request.askedFrom() == 0) {
       return List.of();
     }
-    states.computeIfPresent(peer, (p, s) -> new PeerState(s.claim(), 0));
+    long from = request.askedFrom();
+    states.put(peer, new PeerState(request.claim(), 0, 0));
     asked = asked.filter(a -> !a.peer().equals(peer));
     if (from >= head.nextHeight() && following(blocks, from).isEmpty()) {
       lacks.put(peer, from);
-      states.computeIfPresent(peer, (p, s) -> new PeerState(0, 0));
+      states.put(peer, new PeerState(0, 0, 0));
       failed(peer, nowMillis);
       return List.of();
     }
-    List<CertifiedBlock> following =
+    List<BlockBatch> following =
         hasRoom(head) ? following(blocks, lastHeight(head) + 1) : List.of();
-    long last = lastHeight(head) + following.size();
-    following.forEach(block -> offers.add(new Offer<>(block, Optional.of(peer), last)));
+    long waited = Math.min(nowMillis - request.askedMillis(), ANSWER_MILLIS);
+    long rounds = waited / ROUND_MILLIS + Math.max(0, following.size() - 1);
+    standing(peer).turn += rounds * states.size();
+    following.forEach(
+        batch -> offers.add(new Offer<>(batch, Optional.of(peer), following.getLast().height())));
     return following;
   }
 
-  private static List<CertifiedBlock> following(List<CertifiedBlock> blocks, long next) {
-    List<CertifiedBlock> following = new ArrayList<>();
-    for (CertifiedBlock block : blocks) {
-      if (block.block().height() == next + following.size() && following.size() < MAX_BLOCKS) {
+  private static List<BlockBatch> following(List<CommittedBlock> blocks, long next) {
+    List<CommittedBlock> following = new ArrayList<>();
+    for (CommittedBlock block : blocks) {
+      if (block.block().height() == next + following.size()
+          && following.size() < BlockBatch.MAX_BLOCKS) {
         following.add(block);
       }
     }
-    return following;
+    return BlockBatch.split(following);
   }
 
   /**
@@ -341,31 +352,31 @@ public final class BlockSync<P> {
    */
   public void keep(CertifiedBlock decided) {
     offers.clear();
-    offers.add(new Offer<>(decided, Optional.empty(), decided.block().height()));
+    offers.add(new Offer<>(BlockBatch.of(decided), Optional.empty(), decided.block().height()));
   }
 
   /**
-   * Returns the block to apply next. It stays buffered until {@link #advanced} or {@link #refused}
-   * is called.
+   * Returns the batch to apply next, which begins right after the head. It stays buffered until
+   * {@link #advanced} or {@link #refused} is called.
    */
-  public Optional<CertifiedBlock> next(ChainHead head) {
+  public Optional<BlockBatch> next(ChainHead head) {
     if (finished(head)) {
       offers.clear();
     }
-    while (!offers.isEmpty() && offers.peekFirst().block().block().height() < head.nextHeight()) {
+    while (!offers.isEmpty() && offers.peekFirst().batch().height() < head.nextHeight()) {
       offers.removeFirst();
     }
-    return Optional.ofNullable(offers.peekFirst()).map(Offer::block);
+    return Optional.ofNullable(offers.peekFirst()).map(offer -> offer.batch().above(head.height()));
   }
 
   /**
-   * Records that the chain has grown by one block, whether it came from block sync or from
-   * consensus. {@code head} is the new chain head.
+   * Records that the chain has grown, whether by block sync or by consensus. {@code head} is the
+   * new chain head.
    */
   public void advanced(ChainHead head, long nowMillis) {
     advancedAtMillis = nowMillis;
     Optional.ofNullable(offers.peekFirst())
-        .filter(offer -> offer.block().block().height() == head.height())
+        .filter(offer -> offer.batch().height() == head.height())
         .flatMap(Offer::from)
         .map(this::standing)
         .ifPresent(
@@ -377,7 +388,7 @@ public final class BlockSync<P> {
   }
 
   /**
-   * Records that the block from {@link #next} was rejected. Returns the peer that sent it, if any.
+   * Records that the batch from {@link #next} was rejected. Returns the peer that sent it, if any.
    */
   public Optional<P> refused(long nowMillis) {
     Optional<P> from = Optional.ofNullable(offers.peekFirst()).flatMap(Offer::from);

@@ -1,7 +1,7 @@
 package org.alphadelta.store.chain;
 
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.iq80.leveldb.WriteBatch;
 
 /**
@@ -31,7 +31,7 @@ record BacklogIndexing(CheckedRecords database, LevelAccountIndex index, BlockRe
     for (long at = index.height() + 1; at <= last && transactions < BATCH_TRANSACTIONS; at++) {
       byte[] key = BlockKeys.block(at);
       byte[] stored = database.get(key).orElseThrow(() -> database.damaged(key, "is missing"));
-      Block block = CertifiedBlock.CODEC.decode(blocks.unpack(at, stored)).orThrow().block();
+      Block block = CommittedBlock.CODEC.decode(blocks.unpack(at, stored)).orThrow().block();
       changes.add(block);
       transactions += block.transactions().size();
     }

@@ -7,7 +7,8 @@ import java.util.function.Function;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.BlockLimits;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.iq80.leveldb.WriteBatch;
 
@@ -18,7 +19,7 @@ import org.iq80.leveldb.WriteBatch;
  * the block that names the inherited accounts.
  */
 final class BlockPruning {
-  /** The maximum number of blocks deleted together with writing a new block. */
+  /** The maximum number of blocks deleted for each new block. */
   private static final int AT_ONCE = 2;
 
   private final Function<byte[], Optional<byte[]>> database;
@@ -42,10 +43,13 @@ final class BlockPruning {
 
   /**
    * Adds the deletion of blocks that are too old to keep to {@code batch}, the write batch of the
-   * new block at height {@code newest}.
+   * new blocks above {@code stored} and up to {@code newest}.
    */
-  void put(WriteBatch batch, LevelAccountIndex.Changes index, long newest) {
-    put(batch, index, newest, AT_ONCE, Long.MAX_VALUE);
+  void put(WriteBatch batch, LevelAccountIndex.Changes index, long stored, long newest) {
+    // Only blocks below the old head can be read here, and are out of use.
+    long counted = stored - 1 + Math.min(newest - stored + 1, kept);
+    int most = Math.toIntExact(AT_ONCE * (newest - stored));
+    put(batch, index, counted, most, (long) AT_ONCE * BlockLimits.MAX_BLOCK_BYTES);
   }
 
   /**
@@ -70,7 +74,7 @@ final class BlockPruning {
       bytes += stored.map(block -> block.length).orElse(0);
       Optional<Block> old =
           stored.map(
-              block -> CertifiedBlock.CODEC.decode(blocks.unpack(at, block)).orThrow().block());
+              block -> CommittedBlock.CODEC.decode(blocks.unpack(at, block)).orThrow().block());
       old.ifPresent(index::prune);
       old.filter(block -> !isProof(block))
           .ifPresent(

@@ -26,11 +26,11 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between a {@link CertifiedBlock} and its record in the store. The record omits the
+ * Converts between a {@link CommittedBlock} and its record in the store. The record omits the
  * header and the signers' keys, because headers and committees have records that are never pruned.
  *
  * <pre>
- * 1 byte         the format, 1
+ * 1 byte         the format: 1, or 2 if there is no certificate and the transactions follow
  * 4 bytes        the round, big endian
  * 1 byte         the length of the bitmap
  * bitmap         bit i, lowest first, is set if member i of the header's committee has signed
@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockRecords {
   private static final byte FORMAT = 1;
+  private static final byte LINKED = 2;
 
   /** The first of a certified block's canonical bytes, which earlier builds stored whole. */
   private static final byte WHOLE = 0x0a;
@@ -85,9 +86,7 @@ final class BlockRecords {
       signers.set(index);
     }
     byte[] bitmap = signers.toByteArray();
-    CanonicalWriter body = new CanonicalWriter();
-    block.transactions().forEach(transaction -> body.message(2, transaction));
-    Bytes transactions = body.toBytes();
+    Bytes transactions = transactions(block);
     int start = 2 + Integer.BYTES + bitmap.length + signers.cardinality() * Signature.LENGTH;
     byte[] record = new byte[start + transactions.length()];
     ByteBuffer out = ByteBuffer.wrap(record);
@@ -97,8 +96,23 @@ final class BlockRecords {
     return record;
   }
 
+  /** Returns the record of a block without a certificate. */
+  static byte[] pack(Block linked) {
+    Bytes transactions = transactions(linked);
+    byte[] record = new byte[1 + transactions.length()];
+    record[0] = LINKED;
+    transactions.copyTo(record, 1);
+    return record;
+  }
+
+  private static Bytes transactions(Block block) {
+    CanonicalWriter body = new CanonicalWriter();
+    block.transactions().forEach(transaction -> body.message(2, transaction));
+    return body.toBytes();
+  }
+
   /**
-   * Returns the canonical bytes of the certified block in a record. It decodes no transaction.
+   * Returns the canonical bytes of the block in a record. It decodes no transaction.
    *
    * @throws StoreDamage if the header or the committee is missing, or does not fit the record
    */
@@ -109,17 +123,22 @@ final class BlockRecords {
       if (format == WHOLE) {
         return Bytes.of(record);
       }
-      if (format != FORMAT) {
+      if (format != FORMAT && format != LINKED) {
         throw damaged.apply(BlockKeys.block(height), "has the unknown format " + format);
       }
       Bytes header = required(BlockKeys.header(height));
-      CommitCertificate certificate = certificate(Header.CODEC.decode(header).orThrow(), in);
+      Optional<CommitCertificate> certificate =
+          format == LINKED
+              ? Optional.empty()
+              : Optional.of(certificate(Header.CODEC.decode(header).orThrow(), in));
       Bytes block =
           Bytes.join(
               List.of(
                   new CanonicalWriter().element(1, header).toBytes(),
                   Bytes.between(record, in.position(), record.length)));
-      return new CanonicalWriter().element(1, block).message(2, certificate).toBytes();
+      CanonicalWriter whole = new CanonicalWriter().element(1, block);
+      certificate.ifPresent(own -> whole.message(2, own));
+      return whole.toBytes();
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw damaged.apply(BlockKeys.block(height), "does not fit its header and committee");
     }

@@ -118,15 +118,19 @@ record LevelAccountIndex(
     }
 
     /**
-     * Notes which transfers of a new block create an account. This is needed even while the index
-     * is off, because their fees cannot be derived once the state is gone.
+     * Notes which transfers of the new blocks create an account. This is needed even while the
+     * index is off, because their fees cannot be derived once the state is gone.
      */
-    void noteNewAccounts(Block block, ChainState before) {
+    void noteNewAccounts(List<Block> blocks, ChainState before) {
       if (number(BlockKeys.INDEXABLE).isEmpty()) {
-        batch.put(BlockKeys.INDEXABLE, BlockKeys.number(block.height() - 1));
+        batch.put(BlockKeys.INDEXABLE, BlockKeys.number(blocks.getFirst().height() - 1));
       }
-      BitSet creating = new BitSet();
       Set<PublicKey> existing = new HashSet<>();
+      blocks.forEach(block -> noteNewAccounts(block, before, existing));
+    }
+
+    private void noteNewAccounts(Block block, ChainState before, Set<PublicKey> existing) {
+      BitSet creating = new BitSet();
       for (int i = 0; i < block.transactions().size(); i++) {
         Transaction transaction = block.transactions().get(i).transaction();
         if (transaction.payload() instanceof Payload.TransferPublic transfer) {

@@ -23,10 +23,12 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
@@ -40,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * Stores one chain's blocks and recent states in LevelDB. A block and its state changes are written
- * in one batch, which is synced before {@link #append} returns. Any thread may read, but only one
- * may append. Blocks must be validated before they are appended.
+ * Stores one chain's blocks and recent states in LevelDB. New blocks and their state changes are
+ * written in one LevelDB batch, which is synced before {@link #append} returns. Any thread may
+ * read, but only one may append. Blocks must be validated before they are appended.
  *
  * <p>Every read is verified ({@link CheckedRecords}) and throws {@link StoreDamage} rather than
  * return wrong data. An empty result means that the data was never stored or has been pruned.
@@ -55,6 +57,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final LevelAccountIndex index;
   private final boolean isIndexing;
   private volatile long height;
+
+  /** Each Delta block needs the committee of its anchor, which is rarely another one. */
+  private volatile Optional<Committee> lastCommittee = Optional.empty();
 
   /** The state that {@link #append} returned last. Its cache holds the next block's recipients. */
   private Optional<ChainState> newest = Optional.empty();
@@ -181,7 +186,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         batch -> {
           batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
           putCommittee(batch, genesis.parameters().committee());
-          putBlock(batch, after.block(), signers.keys());
+          putBlock(batch, after.block().block(), BlockRecords.pack(after.block(), signers.keys()));
           TreeRecords.begin(batch, after.ancestors(), header);
           putChanges(batch, changes);
           after.split().ifPresent(split -> putSplit(batch, split));
@@ -206,30 +211,32 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private WriteBatch found(WriteBatch batch, ChainOrigin origin) {
     batch.put(BlockKeys.ORIGIN, origin.genesis().hash().bytes().toArray());
     putCommittee(batch, origin.founders());
-    state.put(batch, 0, origin.state());
+    state.put(batch, 0, 0, origin.state());
     return batch.put(BlockKeys.HEAD, BlockKeys.number(0));
   }
 
   @Override
-  public ChainState append(CertifiedBlock block, Committee next, ChainState after) {
+  public ChainState append(BlockBatch added, Committee next, ChainState after) {
+    CertifiedBlock block = added.last();
     Header header = block.block().header();
     if (header.height() == height && isStored(header)) {
       return after.in(state.trees(height));
     }
-    requireNext(header, next);
+    requireNext(added, next);
     List<PublicKey> members = blocks.members(header);
     database.commit(
         batch -> {
-          putBlock(batch, block, members);
-          TreeRecords.put(batch, header, this::subtrees);
-          LevelAccountIndex.Changes indexed = putIndex(batch, block.block());
+          added.linked().forEach(linked -> putBlock(batch, linked, BlockRecords.pack(linked)));
+          putBlock(batch, block.block(), BlockRecords.pack(block, members));
+          LevelAccountIndex.Changes indexed = putIndex(batch, added.blocks());
+          TreeRecords.put(batch, added.blocks(), this::subtrees);
           if (header.endsEpoch()) {
             putCommittee(batch, next);
           }
           SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
           CommitteeChange.of(block, next).ifPresent(change -> putChanges(batch, List.of(change)));
-          state.put(batch, header.height(), after);
-          pruning.put(batch, indexed, header.height());
+          state.put(batch, height, header.height(), after);
+          pruning.put(batch, indexed, height, header.height());
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
         });
     if (!header.nextCommittee().equals(header.committee())) {
@@ -240,15 +247,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return newest.get();
   }
 
-  private LevelAccountIndex.Changes putIndex(WriteBatch batch, Block block) {
-    ChainId chain = block.header().chain();
+  private LevelAccountIndex.Changes putIndex(WriteBatch batch, List<Block> added) {
+    ChainId chain = added.getFirst().header().chain();
     LevelAccountIndex.Changes changes = index.in(batch);
     changes.noteNewAccounts(
-        block,
+        added,
         newest.orElseGet(
             () -> ChainState.lazy(chain.network(), chain.kind(), state.trees(height))));
     if (isIndexing && index.height() == height) {
-      changes.add(block);
+      added.forEach(changes::add);
     }
     return changes;
   }
@@ -274,8 +281,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
-  public Optional<CertifiedBlock> block(long at) {
-    return encoded(at).map(value -> decoded(value, CertifiedBlock.CODEC));
+  public Optional<CommittedBlock> block(long at) {
+    return encoded(at).map(value -> decoded(value, CommittedBlock.CODEC));
   }
 
   @Override
@@ -307,7 +314,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
-  public Optional<CertifiedBlock> block(Hash hash) {
+  public Optional<CommittedBlock> block(Hash hash) {
     return get(BlockKeys.heightOf(hash)).map(BlockKeys::number).flatMap(this::block);
   }
 
@@ -423,13 +430,18 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   public Optional<Inheritance.FromFirstBlock> firstBlockProof() {
     return header(1)
         .filter(header -> header.inherited().isPresent())
-        .flatMap(header -> block(1))
+        .flatMap(header -> certified(1))
         .map(first -> new Inheritance.FromFirstBlock(first.block().header(), first.certificate()));
   }
 
   @Override
   public Optional<Committee> committee(Hash hash) {
-    return read(BlockKeys.committee(hash), Committee.CODEC);
+    Optional<Committee> found =
+        lastCommittee
+            .filter(last -> last.hash().equals(hash))
+            .or(() -> read(BlockKeys.committee(hash), Committee.CODEC));
+    lastCommittee = found;
+    return found;
   }
 
   /**
@@ -500,7 +512,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return header(header.height()).map(Header::hash).filter(header.hash()::equals).isPresent();
   }
 
-  private void requireNext(Header header, Committee next) {
+  private void requireNext(BlockBatch added, Committee next) {
+    Header header = added.first().header();
+    Hash nextCommittee = added.last().block().header().nextCommittee();
     Hash parent =
         height == 0
             ? get(BlockKeys.ORIGIN)
@@ -510,27 +524,22 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             : header(height).orElseThrow().hash();
     if (header.height() != height + 1
         || !header.previous().equals(parent)
-        || !header.nextCommittee().equals(next.hash())) {
+        || !nextCommittee.equals(next.hash())) {
       throw new IllegalStateException(
           lenientFormat(
               "the block does not extend the stored chain: found height %s with parent %s and next"
                   + " committee %s, expected %s with parent %s and next committee %s",
-              header.height(),
-              header.previous(),
-              next.hash(),
-              height + 1,
-              parent,
-              header.nextCommittee()));
+              header.height(), header.previous(), next.hash(), height + 1, parent, nextCommittee));
     }
   }
 
-  private static void putBlock(WriteBatch batch, CertifiedBlock block, List<PublicKey> members) {
-    Header header = block.block().header();
-    batch.put(BlockKeys.block(header.height()), BlockRecords.pack(block, members));
+  private static void putBlock(WriteBatch batch, Block block, byte[] record) {
+    Header header = block.header();
+    batch.put(BlockKeys.block(header.height()), record);
     batch.put(BlockKeys.header(header.height()), header.canonical().toArray());
-    batch.put(BlockKeys.heightOf(header.hash()), BlockKeys.number(header.height()));
-    for (int i = 0; i < block.block().transactions().size(); i++) {
-      Hash id = block.block().transactions().get(i).id();
+    batch.put(BlockKeys.heightOf(block.hash()), BlockKeys.number(header.height()));
+    for (int i = 0; i < block.transactions().size(); i++) {
+      Hash id = block.transactions().get(i).id();
       batch.put(
           BlockKeys.transaction(id), BlockKeys.place(new TransactionLocation(header.height(), i)));
     }

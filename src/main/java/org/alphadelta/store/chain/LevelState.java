@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -38,8 +39,8 @@ import org.iq80.leveldb.WriteBatch;
  */
 final class LevelState {
   /**
-   * The maximum number of old heights whose obsolete state is deleted with each new block. The
-   * limit keeps write batches small.
+   * The maximum number of old states that are deleted with each new state. The limit keeps write
+   * batches small.
    */
   private static final int DROPPED_AT_ONCE = 2;
 
@@ -164,11 +165,13 @@ final class LevelState {
   /**
    * Adds the state after the block at {@code height} to the block's write batch. The batch also
    * deletes tree nodes that belong only to states too old to keep.
+   *
+   * @param previous the height of the newest stored state. The heights in between get no state.
    */
-  void put(WriteBatch batch, long height, ChainState state) {
+  void put(WriteBatch batch, long previous, long height, ChainState state) {
     evictObsolete(state);
     List<StateNode> roots = new ArrayList<>();
-    List<StateTree> before = height == 0 ? List.of() : trees(height - 1);
+    List<StateTree> before = height == 0 ? List.of() : trees(previous);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
       long last = before.isEmpty() ? 0 : number(before.get(mapping).root());
       roots.add(
@@ -351,18 +354,23 @@ final class LevelState {
    */
   private void drop(WriteBatch batch, long least) {
     long dropped = dropped();
-    long until = Math.min(least, dropped + DROPPED_AT_ONCE);
-    if (until <= dropped) {
+    long[] due =
+        LongStream.rangeClosed(dropped + 1, least)
+            .filter(this::keeps)
+            .limit(DROPPED_AT_ONCE)
+            .toArray();
+    if (due.length == 0) {
       return;
     }
     List<Long> pinned = pinned();
-    for (long height = dropped + 1; height <= until; height++) {
+    for (long height : due) {
       dropReplaced(batch, height, pinned);
-      if (height > 1 && !pinned.contains(height - 1)) {
-        batch.delete(BlockKeys.stateRoots(height - 1));
+      if (dropped > 0 && !pinned.contains(dropped)) {
+        batch.delete(BlockKeys.stateRoots(dropped));
       }
+      dropped = height;
     }
-    batch.put(BlockKeys.DROPPED, BlockKeys.number(until));
+    batch.put(BlockKeys.DROPPED, BlockKeys.number(dropped));
   }
 
   /**

@@ -20,8 +20,8 @@ import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.GovernanceState;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SplitProof;
@@ -35,7 +35,7 @@ import org.alphadelta.store.leveldb.LevelLog;
  * change them. This is safe while the node is running. Every method throws {@link StoreDamage} if a
  * record that it reads does not match its checksum.
  */
-public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
+public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
   public StoredBlocks {
     blocks = Collections.unmodifiableSortedMap(new TreeMap<>(blocks));
   }
@@ -59,7 +59,7 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
         heights.stream()
             .flatMap(at -> Stream.of(BlockKeys.block(at), BlockKeys.header(at)))
             .toList();
-    SortedMap<Long, CertifiedBlock> blocks = new TreeMap<>();
+    SortedMap<Long, CommittedBlock> blocks = new TreeMap<>();
     Map<Bytes, byte[]> values = values(directory, keys);
     BlockRecords records =
         new BlockRecords(
@@ -67,7 +67,7 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
             (key, what) -> CheckedRecords.damage(directory, key, what));
     for (long height : new TreeSet<>(heights)) { // in order, so that each committee is read once
       Optional.ofNullable(values.get(Bytes.of(BlockKeys.block(height))))
-          .flatMap(value -> CertifiedBlock.CODEC.decode(records.unpack(height, value)).toOptional())
+          .flatMap(value -> CommittedBlock.CODEC.decode(records.unpack(height, value)).toOptional())
           .ifPresent(block -> blocks.put(height, block));
     }
     return new StoredBlocks(blocks);

@@ -1,6 +1,8 @@
 package org.alphadelta.store.chain;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
@@ -8,6 +10,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.Block;
 import org.iq80.leveldb.WriteBatch;
 
 /**
@@ -17,16 +20,24 @@ import org.iq80.leveldb.WriteBatch;
 final class TreeRecords {
   private TreeRecords() {}
 
-  /** Adds the record of the next block. {@code stored} reads an earlier record. */
-  static void put(WriteBatch batch, Header header, LongFunction<List<Hash>> stored) {
-    put(batch, header.height(), BlockTree.completedBy(Anchor.of(header), stored));
+  /** Adds the records of the next blocks. {@code stored} reads an earlier record. */
+  static void put(WriteBatch batch, List<Block> blocks, LongFunction<List<Hash>> stored) {
+    Map<Long, List<Hash>> added = new HashMap<>();
+    for (Block block : blocks) {
+      List<Hash> roots =
+          BlockTree.completedBy(
+              new Anchor(block.height(), block.hash()),
+              end -> added.computeIfAbsent(end, stored::apply));
+      added.put(block.height(), roots);
+      put(batch, block.height(), roots);
+    }
   }
 
   /** Adds the records with which a store begins at the block of a snapshot. */
   static void begin(WriteBatch batch, BlockTree ancestors, Header header) {
     LongFunction<List<Hash>> frontier = end -> List.of(ancestors.subtree(end));
     BlockTree.ends(ancestors.height()).forEach(end -> put(batch, end, frontier.apply(end)));
-    put(batch, header, frontier);
+    put(batch, header.height(), BlockTree.completedBy(Anchor.of(header), frontier));
   }
 
   private static void put(WriteBatch batch, long height, List<Hash> roots) {

@@ -21,7 +21,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.ValidatorKeyFiles;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -203,10 +203,10 @@ public final class SigningCheck {
       return;
     }
     long newest = StoredBlocks.height(blocks);
-    for (CertifiedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
+    for (CommittedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
       for (SignRecord record : own) {
         new OwnSignatures(keysOf(record)::contains)
-            .in(block.certificate()).stream()
+            .in(block.certificate().orElseThrow()).stream()
                 .filter(vote -> record.contradicts(new OwnMessage.OfVote(vote)))
                 .findFirst()
                 .ifPresent(

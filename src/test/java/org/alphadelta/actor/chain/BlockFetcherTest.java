@@ -24,7 +24,7 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
@@ -125,7 +125,8 @@ class BlockFetcherTest extends ActorSystemTest {
     fetcher.tell(new BlockFetcher.Advanced(chains.alphaHeads.get(1)));
     first.replyTo().tell(new ChainLedger.Taken(chains.alphaHeads.get(1)));
 
-    assertThat(ledger.expectMessageClass(ChainLedger.Take.class).block()).isEqualTo(block(2));
+    assertThat(ledger.expectMessageClass(ChainLedger.Take.class).batch().last())
+        .isEqualTo(block(2));
   }
 
   /**
@@ -292,7 +293,7 @@ class BlockFetcherTest extends ActorSystemTest {
     Block large =
         new Block(
             block(1).block().header(),
-            Collections.nCopies(BlockStore.RESPONSE_BYTES / transfer.size(), transfer));
+            Collections.nCopies(BlockBatch.TARGET_BYTES / transfer.size(), transfer));
     assertThat(
             answer(new CertifiedBlock(large, block(1).certificate()), block(2)).decode().orThrow())
         .hasSize(1);

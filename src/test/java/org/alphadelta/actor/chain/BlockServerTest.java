@@ -17,7 +17,7 @@ import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
@@ -56,8 +56,9 @@ class BlockServerTest extends ActorSystemTest {
     return new BlocksRequest(ChainKind.ALPHA, from, 50);
   }
 
-  private List<CertifiedBlock> blocks(long from) {
-    return chains.alphaBlocks.subList((int) from - 1, chains.alphaBlocks.size());
+  private List<CommittedBlock> blocks(long from) {
+    return TestChains.committed(
+        chains.alphaBlocks.subList((int) from - 1, chains.alphaBlocks.size()));
   }
 
   @Test

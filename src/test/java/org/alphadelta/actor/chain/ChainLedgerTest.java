@@ -30,6 +30,7 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockBuilder;
 import org.alphadelta.ledger.BlockExecutor.Candidate;
 import org.alphadelta.ledger.BuiltBlock;
@@ -245,11 +246,12 @@ class ChainLedgerTest extends ActorSystemTest {
           new ChainLedger.Build(height, 0, List.of(pay(9)), agreement.getRef()),
           new ChainLedger.Decided(block.canonical(), certified.certificate()),
           new ChainLedger.Decided(block.canonical(), certified.certificate()),
-          new ChainLedger.Take(certified, taken.getRef()),
+          new ChainLedger.Take(BlockBatch.of(certified), taken.getRef()),
           new ChainLedger.AlphaAdvanced());
     }
     Collections.shuffle(commands, new Random(seed));
-    blocks.forEach(block -> commands.add(new ChainLedger.Take(block, taken.getRef())));
+    blocks.forEach(
+        block -> commands.add(new ChainLedger.Take(BlockBatch.of(block), taken.getRef())));
     commands.forEach(ledger::tell);
 
     for (CertifiedBlock block : blocks) {

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.alphadelta.core.Signature;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SignedTransaction;
@@ -27,7 +28,7 @@ class EarlyVerificationTest {
 
   @Test
   void verifiesTheTransactionsOfALaterBlock() {
-    early.start(genesis, List.of(first, chains.alphaBlock(transfer)));
+    early.start(genesis, List.of(BlockBatch.of(first), BlockBatch.of(chains.alphaBlock(transfer))));
     tasks.forEach(Runnable::run);
     assertThat(verified).contains(transfer.signature());
   }
@@ -36,14 +37,17 @@ class EarlyVerificationTest {
   void spendsNothingOnTransactionsThatTheCommitteeDidNotCertify() {
     CertifiedBlock empty = chains.alphaBlock();
     Block stuffed = new Block(empty.block().header(), List.of(transfer));
-    early.start(genesis, List.of(first, new CertifiedBlock(stuffed, empty.certificate())));
+    early.start(
+        genesis,
+        List.of(
+            BlockBatch.of(first), BlockBatch.of(new CertifiedBlock(stuffed, empty.certificate()))));
     tasks.forEach(Runnable::run);
     assertThat(verified).doesNotContain(transfer.signature());
   }
 
   @Test
   void skipsResponsesWhileTooManyWait() {
-    List<CertifiedBlock> response = List.of(chains.alphaBlock());
+    List<BlockBatch> response = List.of(BlockBatch.of(chains.alphaBlock()));
     for (int i = 0; i <= EarlyVerification.MAX_RESPONSES; i++) {
       early.start(genesis, response);
     }

@@ -30,8 +30,9 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.TermsBuilder;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockContext;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SharedBlocks;
@@ -304,10 +305,10 @@ class MempoolTest extends ActorSystemTest {
 
   private record UnusedBlocks() implements SharedBlocks {
     @Override
-    public void share(ChainId chain, CertifiedBlock block) {}
+    public void share(ChainId chain, BlockBatch batch) {}
 
     @Override
-    public Optional<CertifiedBlock> block(ChainId chain, long height) {
+    public Optional<CommittedBlock> block(ChainId chain, long height) {
       return Optional.empty();
     }
   }

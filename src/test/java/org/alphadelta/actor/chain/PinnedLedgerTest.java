@@ -22,6 +22,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Standings;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.StoredAlphaView;
@@ -142,7 +143,7 @@ class PinnedLedgerTest {
           kit.spawn(ChainLedger.create(pinning(HEIGHT + 1, OTHER), stored, pair.getRef()));
       pair.expectMessageClass(ChainLedger.Advanced.class);
 
-      ledger.tell(new ChainLedger.Take(chains.alphaBlock(), taken.getRef()));
+      ledger.tell(new ChainLedger.Take(BlockBatch.of(chains.alphaBlock()), taken.getRef()));
 
       pair.expectMessageClass(ChainLedger.Contradicted.class);
       assertThat(taken.receiveMessage().head().height()).isEqualTo(HEIGHT);

@@ -18,6 +18,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.sync.PairSnapshot;
@@ -129,7 +130,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     SimStore counting =
         new SimStore() {
           @Override
-          public Optional<CertifiedBlock> block(long height) {
+          public Optional<CommittedBlock> block(long height) {
             begun.incrementAndGet();
             return super.block(height);
           }

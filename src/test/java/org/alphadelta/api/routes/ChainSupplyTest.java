@@ -17,8 +17,8 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.junit.jupiter.api.Test;
 
 /** Counts a chain on which every block changes every account, and a count needs three steps. */
@@ -83,12 +83,12 @@ class ChainSupplyTest {
     }
 
     @Override
-    public Optional<CertifiedBlock> block(long at) {
+    public Optional<CommittedBlock> block(long at) {
       return Optional.empty();
     }
 
     @Override
-    public Optional<CertifiedBlock> block(Hash hash) {
+    public Optional<CommittedBlock> block(Hash hash) {
       return Optional.empty();
     }
 

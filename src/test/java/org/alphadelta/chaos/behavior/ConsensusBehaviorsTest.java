@@ -28,6 +28,7 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockRules;
 import org.alphadelta.ledger.BlockVerdict;
 import org.alphadelta.ledger.SyncRule;
@@ -296,7 +297,9 @@ class ConsensusBehaviorsTest {
       host.says("v1", truth);
     }
     assertThat(host.wire)
-        .flatMap(sent -> ((PeerMessage.BlocksResponse) sent.message()).decode().orThrow())
+        .flatMap(
+            sent ->
+                BlockBatch.split(((PeerMessage.BlocksResponse) sent.message()).decode().orThrow()))
         .isNotEmpty()
         .allMatch(
             block -> SyncRule.check(FakeHost.before(1), block, TestChains.VERIFIER).isPresent());

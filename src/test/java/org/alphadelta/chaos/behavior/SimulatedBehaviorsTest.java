@@ -70,7 +70,7 @@ class SimulatedBehaviorsTest {
     if (Set.of("amnesia", "hidden-lock", "lone-polka", "stale-polka", "invalid-block", "time-liar")
         .contains(name)) {
       assertThat(events(Event.BlockStored.class))
-          .anyMatch(e -> e.block().certificate().round() > 0);
+          .anyMatch(e -> e.block().certificate().orElseThrow().round() > 0);
     }
   }
 

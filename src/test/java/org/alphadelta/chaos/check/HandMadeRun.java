@@ -62,6 +62,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBuilder;
 import org.alphadelta.ledger.BuiltBlock;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
@@ -330,7 +331,7 @@ public final class HandMadeRun {
 
   void store(ChainName chain, CertifiedBlock block, String... nodes) {
     Stream.of(nodes).forEach(node -> add(new Event.BlockStored(node, chain, block)));
-    chains.get(chain).offer("v1", block);
+    chains.get(chain).offer("v1", CommittedBlock.of(block));
     chains.get(chain).advance(alphaOf(chain), executed -> {});
   }
 

@@ -31,6 +31,7 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.PeerMessage;
@@ -266,7 +267,7 @@ class SafetyPropertiesTest {
             new FinalBlock(
                 ALPHA,
                 "v1",
-                run.certify(ALPHA, block, 0),
+                CommittedBlock.of(run.certify(ALPHA, block, 0)),
                 HandMadeRun.ALL,
                 Optional.empty(),
                 Optional.of(new FinalBlock.Change(before, after))),

@@ -56,8 +56,8 @@ public final class HistoryCounts implements Consumer<Entry> {
     if (event instanceof Event.MessageDelivered(Event.MessageSent sent)) {
       trace(sent.id(), sent.transmission().to().hashCode());
     } else if (event instanceof Event.BlockStored stored) {
-      trace.add(stored.block().certificate().value().bytes());
-      heights.merge(stored.chain(), stored.block().certificate().height(), Math::max);
+      trace.add(stored.block().block().hash().bytes());
+      heights.merge(stored.chain(), stored.block().block().height(), Math::max);
     } else if (event instanceof Event.NodeStarted(String node)) {
       takeovers += stopped.remove(node) && scenario.network().clustered().contains(node) ? 1 : 0;
     } else if (event instanceof Event.NodeStopped stop) {

@@ -82,7 +82,8 @@ class RebuiltNodeTest {
                 .replace("THIRD", order.get(2))
                 .replace("OTHER", order.getLast()));
     Optional<Hash> lock = signed(run).get(1).value();
-    CommitCertificate commit = run.events(Event.BlockStored.class).getFirst().block().certificate();
+    CommitCertificate commit =
+        run.events(Event.BlockStored.class).getFirst().block().certificate().orElseThrow();
     assertThat(lock).isPresent().isNotEqualTo(Optional.of(commit.value()));
     assertThat(signed(run))
         .filteredOn(vote -> vote.type() == VoteType.PREVOTE && vote.round() == commit.round())
@@ -195,7 +196,7 @@ class RebuiltNodeTest {
   private static int failedRounds(Run run) {
     return run.events(Event.BlockStored.class).stream()
         .filter(stored -> stored.node().equals("v2"))
-        .mapToInt(stored -> stored.block().certificate().round())
+        .mapToInt(stored -> stored.block().certificate().orElseThrow().round())
         .sum();
   }
 

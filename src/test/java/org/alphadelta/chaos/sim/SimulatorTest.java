@@ -120,7 +120,7 @@ end { height = 12, at-most = 60m }
     for (Entry entry : run.entries()) {
       if (entry.event() instanceof Event.BlockStored stored && stored.node().equals("v1")) {
         times.add(entry.millis());
-        rounds.add(stored.block().certificate().round());
+        rounds.add(stored.block().certificate().orElseThrow().round());
       }
     }
     for (int i = 4; i < 8; i++) {

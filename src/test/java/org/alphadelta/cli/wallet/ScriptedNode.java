@@ -60,6 +60,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
@@ -372,15 +373,19 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     @Override
-    public Optional<CertifiedBlock> block(long height) {
+    public Optional<CommittedBlock> block(long height) {
       return shown()
           .filter(one -> one.block().height() == height && height >= node.oldestBlock)
-          .findFirst();
+          .findFirst()
+          .map(CommittedBlock::of);
     }
 
     @Override
-    public Optional<CertifiedBlock> block(Hash hash) {
-      return shown().filter(one -> one.block().hash().equals(hash)).findFirst();
+    public Optional<CommittedBlock> block(Hash hash) {
+      return shown()
+          .filter(one -> one.block().hash().equals(hash))
+          .findFirst()
+          .map(CommittedBlock::of);
     }
 
     @Override

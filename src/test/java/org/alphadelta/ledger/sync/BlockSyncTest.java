@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.TestChains;
@@ -66,7 +67,7 @@ class BlockSyncTest {
 
     assertThat(picky.due(genesis, START).map(BlockSync.Ask::peer)).contains("archive");
     chains.alphaTo(1);
-    picky.answered("archive", chains.alphaBlocks, genesis, START);
+    picky.answered("archive", TestChains.committed(chains.alphaBlocks), genesis, START);
     assertThat(picky.gap(genesis)).isEqualTo(BlockSync.Gap.NONE);
   }
 
@@ -97,7 +98,7 @@ class BlockSyncTest {
     joined("a", 9);
     joined("b", 9);
     assertThat(due(genesis, START)).contains("a");
-    sync.answered("a", chains.alphaBlocks.subList(0, 1), genesis, START);
+    sync.answered("a", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
     sync.advanced(chains.alphaHeads.get(1), START);
     assertThat(due(chains.alphaHeads.get(1), START)).contains("b");
   }
@@ -111,10 +112,14 @@ class BlockSyncTest {
     long late = START + BlockSync.ANSWER_MILLIS;
     assertThat(due(genesis, late - 1)).isEmpty();
     assertThat(due(genesis, late)).contains("b");
-    sync.answered("b", chains.alphaBlocks.subList(0, 1), genesis, late);
+    sync.answered("b", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, late);
     sync.advanced(chains.alphaHeads.get(1), late);
     assertThat(due(chains.alphaHeads.get(1), late)).contains("b");
-    sync.answered("b", chains.alphaBlocks.subList(1, 2), chains.alphaHeads.get(1), late);
+    sync.answered(
+        "b",
+        TestChains.committed(chains.alphaBlocks.subList(1, 2)),
+        chains.alphaHeads.get(1),
+        late);
     sync.advanced(chains.alphaHeads.get(2), late);
     assertThat(due(chains.alphaHeads.get(2), late + BlockSync.PATIENCE_MILLIS)).contains("b");
   }
@@ -145,7 +150,7 @@ class BlockSyncTest {
     joined("liar", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.answered("liar", chains.alphaBlocks.subList(1, 3), genesis, START);
+    sync.answered("liar", TestChains.committed(chains.alphaBlocks.subList(1, 3)), genesis, START);
     assertThat(sync.next(genesis)).isEmpty();
     assertThat(due(genesis, START)).contains("b");
   }
@@ -179,8 +184,9 @@ class BlockSyncTest {
     due(genesis, START);
     long late = START + BlockSync.ANSWER_MILLIS;
     due(genesis, late);
-    sync.answered("slow", chains.alphaBlocks.subList(0, 1), genesis, late + 1);
-    assertThat(sync.next(genesis)).contains(chains.alphaBlocks.get(0));
+    sync.answered(
+        "slow", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, late + 1);
+    assertThat(sync.next(genesis)).contains(BlockBatch.of(chains.alphaBlocks.get(0)));
     sync.advanced(chains.alphaHeads.get(1), late + 1);
     joined("b", 9);
     assertThat(due(chains.alphaHeads.get(1), late + 1)).contains("slow");
@@ -190,11 +196,11 @@ class BlockSyncTest {
   void unsolicitedBlocksAreDropped() {
     chains.alphaTo(2);
     joined("a", 9);
-    sync.answered("a", chains.alphaBlocks, genesis, START);
+    sync.answered("a", TestChains.committed(chains.alphaBlocks), genesis, START);
     assertThat(sync.next(genesis)).isEmpty();
     due(genesis, START);
-    sync.answered("a", chains.alphaBlocks.subList(0, 1), genesis, START);
-    sync.answered("a", chains.alphaBlocks, genesis, START);
+    sync.answered("a", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
+    sync.answered("a", TestChains.committed(chains.alphaBlocks), genesis, START);
     sync.advanced(chains.alphaHeads.get(1), START);
     assertThat(sync.next(chains.alphaHeads.get(1))).isEmpty();
   }
@@ -204,9 +210,10 @@ class BlockSyncTest {
     chains.alphaTo(3);
     joined("a", 9);
     due(genesis, START);
-    sync.answered("a", chains.alphaBlocks, genesis, START);
-    assertThat(sync.next(genesis)).contains(chains.alphaBlocks.get(0));
-    assertThat(sync.next(chains.alphaHeads.get(2))).contains(chains.alphaBlocks.get(2));
+    sync.answered("a", TestChains.committed(chains.alphaBlocks), genesis, START);
+    assertThat(sync.next(genesis)).contains(BlockBatch.of(chains.alphaBlocks.get(0)));
+    assertThat(sync.next(chains.alphaHeads.get(2)))
+        .contains(BlockBatch.of(chains.alphaBlocks.get(2)));
   }
 
   @Test
@@ -214,13 +221,14 @@ class BlockSyncTest {
     chains.alphaTo(4);
     joined("a", 9);
     due(genesis, START);
-    sync.answered("a", chains.alphaBlocks.subList(0, 2), genesis, START);
+    sync.answered("a", TestChains.committed(chains.alphaBlocks.subList(0, 2)), genesis, START);
     assertThat(sync.due(genesis, START)).contains(new BlockSync.Ask<>("a", 3, 50));
-    sync.answered("a", chains.alphaBlocks.subList(2, 4), genesis, START);
+    sync.answered("a", TestChains.committed(chains.alphaBlocks.subList(2, 4)), genesis, START);
 
     assertThat(due(chains.alphaHeads.get(1), START + 60_000)).isEmpty();
     assertThat(sync.due(chains.alphaHeads.get(2), START)).contains(new BlockSync.Ask<>("a", 5, 50));
-    assertThat(sync.next(chains.alphaHeads.get(2))).contains(chains.alphaBlocks.get(2));
+    assertThat(sync.next(chains.alphaHeads.get(2)))
+        .contains(BlockBatch.of(chains.alphaBlocks.get(2)));
   }
 
   @Test
@@ -232,9 +240,10 @@ class BlockSyncTest {
     long late = START + BlockSync.ANSWER_MILLIS;
     for (int i = 0; i < 2; i++) {
       assertThat(due(genesis, late)).contains("b");
-      sync.answered("b", chains.alphaBlocks.subList(i, i + 1), genesis, late);
+      sync.answered("b", TestChains.committed(chains.alphaBlocks.subList(i, i + 1)), genesis, late);
     }
-    assertThat(sync.answered("slow", chains.alphaBlocks, genesis, late)).isEmpty();
+    assertThat(sync.answered("slow", TestChains.committed(chains.alphaBlocks), genesis, late))
+        .isEmpty();
   }
 
   @Test
@@ -244,7 +253,7 @@ class BlockSyncTest {
     wary.joined("a");
     wary.claimed("a", 9);
     assertThat(wary.due(genesis, START)).isPresent();
-    wary.answered("a", chains.alphaBlocks, genesis, START);
+    wary.answered("a", TestChains.committed(chains.alphaBlocks), genesis, START);
     assertThat(wary.due(genesis, START)).isEmpty();
   }
 
@@ -254,10 +263,13 @@ class BlockSyncTest {
     joined("liar", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.answered("liar", chains.alphaBlocks.subList(0, 1), genesis, START);
+    sync.answered("liar", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
     assertThat(due(genesis, START)).contains("b");
     assertThat(sync.refused(START)).contains("liar");
-    assertThat(sync.answered("b", chains.alphaBlocks.subList(1, 2), genesis, START)).isEmpty();
+    assertThat(
+            sync.answered(
+                "b", TestChains.committed(chains.alphaBlocks.subList(1, 2)), genesis, START))
+        .isEmpty();
     assertThat(sync.due(genesis, START)).contains(new BlockSync.Ask<>("b", 1, 50));
   }
 
@@ -274,7 +286,7 @@ class BlockSyncTest {
     joined("liar", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.answered("liar", chains.alphaBlocks, genesis, START);
+    sync.answered("liar", TestChains.committed(chains.alphaBlocks), genesis, START);
     assertThat(sync.refused(START)).contains("liar");
     assertThat(sync.next(genesis)).isEmpty();
     assertThat(due(genesis, START)).contains("b");
@@ -284,7 +296,7 @@ class BlockSyncTest {
   void aDecidedBlockThatWaitsIsNobodysFault() {
     CertifiedBlock decided = chains.alphaBlock();
     sync.keep(decided);
-    assertThat(sync.next(genesis)).contains(decided);
+    assertThat(sync.next(genesis)).contains(BlockBatch.of(decided));
     assertThat(sync.refused(START)).isEmpty();
   }
 

@@ -168,7 +168,7 @@ class ChainStartTest {
     head.state().trees().forEach(tree -> files().write(tree, () -> {}));
     StateSnapshot snapshot =
         StateSnapshot.of(
-            executed.block(head.height()).orElseThrow(),
+            executed.certified(head.height()).orElseThrow(),
             head.state(),
             Optional.empty(),
             head.ancestors());

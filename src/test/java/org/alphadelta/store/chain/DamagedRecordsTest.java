@@ -86,7 +86,7 @@ class DamagedRecordsTest {
     try (LevelBlockStore opened = open(store)) {
       assertThatThrownBy(() -> opened.block(3)).isInstanceOf(StoreDamage.class);
       assertThatThrownBy(() -> opened.answer(3, 1)).isInstanceOf(StoreDamage.class);
-      assertThat(opened.block(4)).contains(chains.alphaBlocks.get(3));
+      assertThat(opened.certified(4)).contains(chains.alphaBlocks.get(3));
     }
     assertThat(reported).hasSize(2);
     assertThat(RecordAudit.check(store).damages()).hasSize(1);

@@ -19,6 +19,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.StoredAlphaView;
@@ -245,9 +246,9 @@ class LevelBlockStoreTest {
     for (int at = 1; at <= height; at++) {
       CertifiedBlock block = chains.alphaBlocks.get(at - 1);
       Hash id = block.block().transactions().get(0).id();
-      assertThat(store.block(at)).contains(block);
+      assertThat(store.certified(at)).contains(block);
       assertThat(store.header(at)).contains(block.block().header());
-      assertThat(store.block(block.block().hash())).contains(block);
+      assertThat(store.block(block.block().hash())).contains(CommittedBlock.of(block));
       assertThat(store.transaction(id)).contains(new TransactionLocation(at, 0));
       for (Hash hash : List.of(id, block.block().hash())) {
         assertThat(store.completions(hash.bytes().slice(0, 4), 2)).containsExactly(hash);

@@ -55,7 +55,7 @@ class LevelStateTest {
       CheckedRecords database, LevelState level, long height, ChainState state) {
     database.commit(
         batch -> {
-          level.put(batch, height, state);
+          level.put(batch, height - 1, height, state);
           return batch;
         });
     return state.in(level.trees(height));

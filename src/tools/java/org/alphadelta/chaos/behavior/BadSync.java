@@ -10,7 +10,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.wire.PeerMessage;
 
 /** Lies about its height, so that peers ask it for blocks, and then serves wrong ones. */
@@ -19,8 +19,8 @@ final class BadSync extends BuiltIn {
 
   BadSync() {
     super(
-        "Claims a height that it does not have, and answers requests for blocks with forged blocks, short certificates, gaps or silence.",
-        "A node stores only certified blocks, and turns to other peers.");
+        "Claims a height that it does not have, and answers requests for blocks with forged blocks, broken links, short or missing certificates, gaps or silence.",
+        "A node stores only blocks that a valid certificate proves, and turns to other peers.");
   }
 
   @Override
@@ -57,42 +57,62 @@ final class BadSync extends BuiltIn {
       return;
     }
     Draws draws = context.draws().of(count++);
-    List<CertifiedBlock> truth = response.decode().toOptional().orElse(List.of());
+    List<CommittedBlock> truth = response.decode().toOptional().orElse(List.of());
     if (draws.of("silent").below(6) == 0) {
       message.drop();
     } else {
-      List<CertifiedBlock> lie =
+      List<CommittedBlock> lie =
           truth.isEmpty() ? invented(message.chain(), draws) : spoiled(truth, draws);
       message.replace(
           new PeerMessage.BlocksResponse(
-              response.chain(), lie.stream().map(CertifiedBlock::canonical).toList()));
+              response.chain(), lie.stream().map(CommittedBlock::canonical).toList()));
     }
   }
 
-  /** Returns nothing, or the blocks with a gap or with one that its certificate does not prove. */
-  private static List<CertifiedBlock> spoiled(List<CertifiedBlock> truth, Draws draws) {
-    List<CertifiedBlock> blocks = new ArrayList<>(truth);
+  /**
+   * Returns nothing, or the blocks with a gap, with one that nothing proves, or with too few
+   * certificates. The last lie is harmless unless it hides a certificate that a block needs.
+   */
+  private static List<CommittedBlock> spoiled(List<CommittedBlock> truth, Draws draws) {
+    List<CommittedBlock> blocks = new ArrayList<>(truth);
+    int lie = draws.below(8);
+    if (lie >= 5) {
+      blocks
+          .subList(0, Math.max(1, truth.size() - 1))
+          .replaceAll(one -> CommittedBlock.linked(one.block()));
+    }
     int at = draws.of("at").below(truth.size());
     Block block = truth.get(at).block();
     Block rival = Forger.another(block);
-    CommitCertificate c = truth.get(at).certificate();
-    switch (draws.below(5)) {
+    Optional<CommitCertificate> last = truth.getLast().certificate();
+    List<VoteSignature> signatures =
+        truth
+            .get(at)
+            .certificate()
+            .or(() -> last)
+            .map(CommitCertificate::signatures)
+            .orElse(List.of());
+    int round = truth.get(at).certificate().map(CommitCertificate::round).orElse(0);
+    switch (lie) {
       case 0 -> blocks.clear();
       case 1 -> blocks.remove(at);
       case 2 ->
+          blocks.set(at, certified(block, round, signatures.subList(0, signatures.size() / 2)));
+      case 3 -> blocks.set(at, certified(rival, round, signatures));
+      case 4 -> blocks.set(at, new CommittedBlock(at == truth.size() - 1 ? rival : block, last));
+      case 5 -> blocks.set(at, new CommittedBlock(rival, blocks.get(at).certificate()));
+      case 6 ->
           blocks.set(
               at,
-              certified(block, c.round(), c.signatures().subList(0, c.signatures().size() / 2)));
-      case 3 -> blocks.set(at, certified(rival, c.round(), c.signatures()));
-      default ->
-          blocks.set(
-              at, new CertifiedBlock(at == 0 ? rival : block, truth.getFirst().certificate()));
+              new CommittedBlock(
+                  new Block(block.header(), List.of()), blocks.get(at).certificate()));
+      default -> {}
     }
     return blocks;
   }
 
   /** Returns a block for the undecided height, which only this node has precommitted. */
-  private static List<CertifiedBlock> invented(Chain chain, Draws draws) {
+  private static List<CommittedBlock> invented(Chain chain, Draws draws) {
     Optional<Block> block =
         proposed(chain, chain.height())
             .map(Forger::another)
@@ -104,7 +124,8 @@ final class BadSync extends BuiltIn {
     List<PublicKey> names =
         draws.chance(0.5) ? List.of(chain.forger().key()) : chain.committee().keys();
     return List.of(
-        new CertifiedBlock(block.get(), chain.forger().forgedCommit(block.get().header(), names)));
+        new CommittedBlock(
+            block.get(), Optional.of(chain.forger().forgedCommit(block.get().header(), names))));
   }
 
   private static Optional<Block> proposed(Chain chain, long height) {
@@ -113,8 +134,8 @@ final class BadSync extends BuiltIn {
         .findFirst();
   }
 
-  private static CertifiedBlock certified(Block block, int round, List<VoteSignature> signatures) {
-    return new CertifiedBlock(
-        block, CommitCertificate.of(block.height(), round, block.hash(), signatures));
+  private static CommittedBlock certified(Block block, int round, List<VoteSignature> signatures) {
+    return new CommittedBlock(
+        block, Optional.of(CommitCertificate.of(block.height(), round, block.hash(), signatures)));
   }
 }

@@ -14,6 +14,7 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.wire.PeerMessage;
 
 /** The attacks of a validator whose key changes. */
@@ -78,9 +79,10 @@ abstract class KeyAttacks extends BuiltIn {
                 .map(
                     block ->
                         departed(context, message.chain(), block.block().height())
-                            .map(old -> signedBy(old, block))
+                            .flatMap(old -> block.certified().map(real -> signedBy(old, real)))
+                            .map(CommittedBlock::of)
                             .orElse(block))
-                .map(CertifiedBlock::canonical)
+                .map(CommittedBlock::canonical)
                 .toList();
         message.replace(new PeerMessage.BlocksResponse(response.chain(), blocks));
       }

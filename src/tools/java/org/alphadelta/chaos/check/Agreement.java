@@ -7,7 +7,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.wire.PeerMessage;
 
 /** Compares the blocks that honest nodes store, install and announce. */
@@ -24,7 +24,7 @@ final class Agreement extends NamedProperty.GapTolerant {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.BlockStored(String node, ChainName chain, CertifiedBlock block)) {
+    if (event instanceof Event.BlockStored(String node, ChainName chain, CommittedBlock block)) {
       Height at = new Height(chain, block.block().height());
       compare(at, new Claim(node, block.block().hash()), run, findings);
     } else if (event instanceof Event.SnapshotInstalled e) {

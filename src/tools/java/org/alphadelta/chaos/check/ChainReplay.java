@@ -18,22 +18,22 @@ import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockRules;
 import org.alphadelta.ledger.BlockVerdict;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * Executes the final blocks of one chain again, each of them once. Blocks may arrive in any order.
  * After an invalid block, the later ones are still put in order, but they are not executed.
  */
 final class ChainReplay implements AlphaView {
-  private record Waiting(String node, CertifiedBlock block) {}
+  private record Waiting(String node, CommittedBlock block) {}
 
   private final ChainName name;
   private final Genesis genesis;
   private final SignatureVerifier verifier;
   private final SortedMap<Long, Waiting> waiting = new TreeMap<>();
-  private final List<CertifiedBlock> blocks = new ArrayList<>();
+  private final List<CommittedBlock> blocks = new ArrayList<>();
 
   /** The element at index h describes the chain after block h. */
   private final List<AlphaBlock> steps = new ArrayList<>();
@@ -68,10 +68,20 @@ final class ChainReplay implements AlphaView {
     }
   }
 
-  /** Takes a block, unless another one has been offered for its height. */
-  void offer(String node, CertifiedBlock block) {
-    if (block.block().height() > height()) {
-      waiting.putIfAbsent(block.block().height(), new Waiting(node, block));
+  /**
+   * Takes a block, unless another one has been offered for its height. A copy with a certificate
+   * replaces a copy without one.
+   */
+  void offer(String node, CommittedBlock block) {
+    long at = block.block().height();
+    CommittedBlock bare = CommittedBlock.linked(block.block());
+    if (at > height()) {
+      waiting.merge(
+          at,
+          new Waiting(node, block),
+          (first, later) -> first.block().equals(bare) ? later : first);
+    } else if (blocks.get((int) at - 1).equals(bare)) {
+      blocks.set((int) at - 1, block);
     }
   }
 
@@ -118,7 +128,7 @@ final class ChainReplay implements AlphaView {
     return blocks.size();
   }
 
-  Optional<CertifiedBlock> block(long height) {
+  Optional<CommittedBlock> block(long height) {
     return height < 1 || height > height()
         ? Optional.empty()
         : Optional.of(blocks.get((int) height - 1));
@@ -129,7 +139,7 @@ final class ChainReplay implements AlphaView {
   }
 
   /** Returns the lowest block that still waits for its parent or its anchor. */
-  Optional<CertifiedBlock> firstWaiting() {
+  Optional<CommittedBlock> firstWaiting() {
     return waiting.values().stream().findFirst().map(Waiting::block);
   }
 

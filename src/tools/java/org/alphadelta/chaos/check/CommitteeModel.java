@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -113,18 +112,16 @@ final class CommitteeModel extends NamedProperty {
 
   private static void checkSigners(
       FinalBlock block, Committee committee, RunFacts run, Consumer<String> wrong) {
-    List<PublicKey> signers =
-        block.certified().certificate().signatures().stream()
-            .map(VoteSignature::validator)
-            .toList();
+    List<PublicKey> signers = block.signers().orElse(List.of());
     signers.stream()
         .filter(key -> !committee.contains(key))
         .forEach(
             key ->
                 wrong.accept(
                     "counts a key of " + run.nameOf(key) + " that is not in its committee"));
-    if (!Thresholds.moreThanTwoThirds(
-        signers.stream().filter(committee::contains).distinct().count(), committee)) {
+    if (block.signers().isPresent()
+        && !Thresholds.moreThanTwoThirds(
+            signers.stream().filter(committee::contains).distinct().count(), committee)) {
       wrong.accept(
           "is signed by too few of its " + FindingPhrases.count(committee.size(), "validator"));
     }
@@ -170,7 +167,7 @@ final class CommitteeModel extends NamedProperty {
           "still has not granted the request of " + run.nameOf(requests.getFirst().sender));
       requests.clear();
     }
-    for (SignedTransaction signed : block.certified().block().transactions()) {
+    for (SignedTransaction signed : block.copy().block().transactions()) {
       Transaction transaction = signed.transaction();
       offence(transaction, signing, height, period)
           .ifPresent(

@@ -70,7 +70,7 @@ final class CreditsConserved extends NamedProperty {
     Map<PublicKey, Long> books =
         balances.computeIfAbsent(block.chain(), any -> opening(block.chain(), genesis));
     Set<PublicKey> touched = new LinkedHashSet<>();
-    for (SignedTransaction signed : block.certified().block().transactions()) {
+    for (SignedTransaction signed : block.copy().block().transactions()) {
       PublicKey sender = signed.transaction().sender();
       touched.add(sender);
       if (signed.transaction().payload() instanceof Payload.TransferPublic transfer) {

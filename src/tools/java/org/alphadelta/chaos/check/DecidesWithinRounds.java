@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -107,7 +108,7 @@ final class DecidesWithinRounds extends NamedProperty {
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     int taken =
-        block.certified().certificate().round()
+        block.copy().certificate().map(CommitCertificate::round).orElse(0)
             - excused.getOrDefault(new Height(block.chain(), block.height()), -1);
     if (run.calmSinceMillis().isEmpty() || !run.isSound(block.committee())) {
       return;

@@ -1,12 +1,15 @@
 package org.alphadelta.chaos.check;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * A block that an honest node has stored.
@@ -20,7 +23,7 @@ import org.alphadelta.ledger.ChainState;
 public record FinalBlock(
     ChainName chain,
     String node,
-    CertifiedBlock certified,
+    CommittedBlock copy,
     Committee committee,
     Optional<String> defect,
     Optional<Change> change) {
@@ -28,7 +31,13 @@ public record FinalBlock(
   public record Change(ChainState before, ChainState after) {}
 
   public Header header() {
-    return certified.block().header();
+    return copy.block().header();
+  }
+
+  /** Returns the keys in the copy's certificate, or empty if it has none. */
+  public Optional<List<PublicKey>> signers() {
+    return copy.certificate()
+        .map(own -> own.signatures().stream().map(VoteSignature::validator).toList());
   }
 
   public long height() {

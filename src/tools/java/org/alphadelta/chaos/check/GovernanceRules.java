@@ -67,7 +67,7 @@ final class GovernanceRules extends NamedProperty {
         wrong.accept("activates an upgrade that was proposed to an earlier committee");
       }
     }
-    for (SignedTransaction signed : block.certified().block().transactions()) {
+    for (SignedTransaction signed : block.copy().block().transactions()) {
       Transaction transaction = signed.transaction();
       if (!(transaction.payload() instanceof Payload.TransferPublic)) {
         findings.checked();

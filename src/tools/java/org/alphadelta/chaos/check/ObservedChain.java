@@ -15,9 +15,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Genesis;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 
 /** What the history has shown so far about one chain. */
 public final class ObservedChain {
@@ -67,7 +67,7 @@ public final class ObservedChain {
   }
 
   /** Returns the final block at a height from 1 to {@link #height}. */
-  public Optional<CertifiedBlock> block(long height) {
+  public Optional<CommittedBlock> block(long height) {
     return replay.block(height);
   }
 

@@ -84,7 +84,7 @@ final class PaymentFacts {
 
   void follow(FinalBlock block, RunFacts run) {
     boolean counts = block.height() <= run.chain(block.chain()).split().orElse(Long.MAX_VALUE);
-    for (SignedTransaction signed : block.certified().block().transactions()) {
+    for (SignedTransaction signed : block.copy().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.TransferPublic paid) {
         Terms terms =
             new Terms(

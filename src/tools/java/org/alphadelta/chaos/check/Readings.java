@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -81,7 +82,8 @@ public final class Readings {
   public Optional<Reading> certified(ChainName chain, long height, List<String> members) {
     return run.chain(chain)
         .block(height)
-        .map(block -> block.certificate().signatures().size())
+        .flatMap(CommittedBlock::certificate)
+        .map(certificate -> certificate.signatures().size())
         .map(
             count ->
                 "block %s is signed by %s of %s".formatted(height, count, names(chain, height)))

@@ -433,7 +433,10 @@ public final class RunFacts {
   private void stored(Event.BlockStored stored, News news) {
     ObservedChain chain = chain(stored.chain());
     chain.nodeIsAt(stored.node(), stored.block().block().height());
-    see(stored.chain(), Signatures.in(stored.block().certificate()), Optional.empty(), news);
+    stored
+        .block()
+        .certificate()
+        .ifPresent(own -> see(stored.chain(), Signatures.in(own), Optional.empty(), news));
     if (isHonest(stored.node())) {
       chain.honestNodeStored(stored, millis);
       for (ObservedChain one : chains.values()) {
@@ -453,7 +456,7 @@ public final class RunFacts {
   /** The operators of a life choose an activation height when they propose the next genesis. */
   private void findActivation(FinalBlock block) {
     PairName pair = block.chain().pair();
-    for (SignedTransaction signed : block.certified().block().transactions()) {
+    for (SignedTransaction signed : block.copy().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
           && chains().stream()
               .anyMatch(one -> one.id().genesis().equals(terms.alphaExpectedHash()))) {

@@ -15,7 +15,6 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -128,8 +127,7 @@ final class SplitRules extends NamedProperty {
     boolean split = block.chain().kind() == ChainKind.ALPHA || closing.isPresent();
     Committee signing = split ? stayers.orElse(voters) : voters;
     List<String> departed =
-        block.certified().certificate().signatures().stream()
-            .map(VoteSignature::validator)
+        block.signers().orElse(List.of()).stream()
             .filter(key -> voters.contains(key) && !signing.contains(key))
             .map(run::nameOf)
             .sorted()
@@ -147,7 +145,7 @@ final class SplitRules extends NamedProperty {
 
   private void onAlpha(FinalBlock block, long activation, Consumer<String> wrong) {
     alphaSeen = block.height();
-    for (SignedTransaction signed : block.certified().block().transactions()) {
+    for (SignedTransaction signed : block.copy().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.CastVote vote
           && vote.ballot() == Ballot.YES) {
         yes.computeIfAbsent(vote.proposal(), any -> new HashSet<>())

@@ -13,13 +13,24 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.CommittedBlock;
 
-/** Checks each block by executing it, and each node's copy by its certificate. */
+/**
+ * Checks each block by executing it, and each node's copy by its certificate. A copy without a
+ * certificate must be part of a batch.
+ */
 final class ValidBlocks extends NamedProperty {
   private record Height(ChainName chain, long height) {}
 
   private record Follower(String node, PairName pair) {}
+
+  private record Store(String node, ChainName chain) {}
+
+  /** So many consecutive copies without a certificate end with this block. */
+  private record Linked(Block newest, int count) {}
+
+  private final Map<Store, Linked> linked = new HashMap<>();
 
   /** The copies whose committee is not known yet, because an earlier block is reported late. */
   private final List<Event.BlockStored> waiting = new ArrayList<>();
@@ -35,21 +46,45 @@ final class ValidBlocks extends NamedProperty {
   ValidBlocks() {
     super(
         "valid-blocks",
-        "Every block that an honest node stores is valid when it is executed again, and more than two thirds of its committee have signed it.");
+        "Every block that an honest node stores is valid when it is executed again, and more than two thirds of its committee have signed it, or a block that it leads to.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.BlockStored stored && run.isHonest(stored.node())) {
       long height = stored.block().block().height();
-      Hash hash = stored.block().certificate().value();
+      Hash hash = stored.block().block().hash();
       if (!first.computeIfAbsent(new Height(stored.chain(), height), any -> hash).equals(hash)
           && run.life().isAbandoned(stored.chain(), height)) {
         forked.add(new Follower(stored.node(), stored.chain().pair()));
       }
+      followLinks(stored)
+          .ifPresent(why -> report(stored.node(), stored.chain(), height, why, findings));
       waiting.add(stored);
       waiting.removeIf(copy -> check(copy, run.chain(copy.chain()), findings));
     }
+  }
+
+  /** Checks that a node's copies without a certificate soon lead to a copy with one. */
+  private Optional<String> followLinks(Event.BlockStored stored) {
+    Block block = stored.block().block();
+    Store store = new Store(stored.node(), stored.chain());
+    Optional<Linked> before =
+        Optional.ofNullable(linked.remove(store))
+            .filter(earlier -> earlier.newest().height() == block.height() - 1);
+    if (before
+        .filter(earlier -> !earlier.newest().hash().equals(block.header().previous()))
+        .isPresent()) {
+      return Optional.of("the block before it has no certificate, and is not its parent");
+    }
+    if (stored.block().certificate().isPresent()) {
+      return Optional.empty();
+    }
+    int count = before.map(Linked::count).orElse(0) + 1;
+    linked.put(store, new Linked(block, count));
+    return block.height() == 1 || block.header().endsEpoch() || count >= BlockBatch.MAX_BLOCKS
+        ? Optional.of("it lacks the certificate that it needs")
+        : Optional.empty();
   }
 
   /** Checks one node's copy of a block, or returns false if that is not possible yet. */
@@ -65,19 +100,21 @@ final class ValidBlocks extends NamedProperty {
     return true;
   }
 
-  private static Optional<String> defect(CertifiedBlock copy, ObservedChain chain) {
+  private static Optional<String> defect(CommittedBlock copy, ObservedChain chain) {
     Block block = copy.block();
-    CommitCertificate certificate = copy.certificate();
+    Optional<CommitCertificate> certificate = copy.certificate();
     boolean executed = chain.block(block.height()).filter(b -> b.block().equals(block)).isPresent();
     Hash hash = executed ? chain.replay().at(block.height()).orElseThrow().hash() : block.hash();
-    if (certificate.height() != block.height() || !certificate.value().equals(hash)) {
+    if (certificate
+        .filter(own -> own.height() != block.height() || !own.value().equals(hash))
+        .isPresent()) {
       return Optional.of("it has the certificate of another block");
     }
     if (!executed
         && !Block.transactionRoot(block.transactions()).equals(block.header().transactionRoot())) {
       return Optional.of("its transactions do not match its header");
     }
-    return chain.votes().defect(certificate, chain.committee(block.height()));
+    return certificate.flatMap(own -> chain.votes().defect(own, chain.committee(block.height())));
   }
 
   @Override

@@ -40,7 +40,7 @@ final class RunProgress implements Consumer<Entry>, AutoCloseable {
     } else if (entry.event() instanceof Event.RunEnded) {
       line.busy("Writing the report");
     } else if (entry.event() instanceof Event.BlockStored stored) {
-      advance(stored.chain(), stored.block().certificate().height());
+      advance(stored.chain(), stored.block().block().height());
     }
     if (height > 0 && !(entry.event() instanceof Event.RunEnded)) {
       line.show(() -> text(entry.millis()));

@@ -116,8 +116,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
     } else if (event instanceof Event.SignerSigned signed && !isNilPrecommit(signed.message())) {
       schedule.signed(signed.node(), signed.chain(), signed.message().position());
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
-      heightsOn(stored.chain()).put(stored.node(), stored.block().certificate().height());
-      reached(stored.chain(), stored.block().certificate().height() + 1);
+      heightsOn(stored.chain()).put(stored.node(), stored.block().block().height());
+      reached(stored.chain(), stored.block().block().height() + 1);
     } else if (event instanceof Event.ChainOpened opened) {
       opened(opened);
     } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {

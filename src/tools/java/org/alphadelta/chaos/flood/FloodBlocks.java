@@ -6,7 +6,8 @@ import java.util.Optional;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -28,8 +29,8 @@ record FloodBlocks(FullBlocks chain) implements FloodAttack {
               connection.send(
                   new PeerMessage.BlocksRequest(ChainKind.ALPHA, chain.nextHeight(), MAX_BLOCKS));
           case PeerMessage.BlocksResponse answer
-              when answer.decode() instanceof Decoded.Ok<List<CertifiedBlock>>(var blocks) ->
-              blocks.forEach(chain::follow);
+              when answer.decode() instanceof Decoded.Ok<List<CommittedBlock>>(var blocks) ->
+              BlockBatch.split(blocks).forEach(chain::follow);
           case PeerMessage.Pong pong -> session.handled(pong.nonce());
           default -> {}
         }

@@ -15,10 +15,10 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockBuilder;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.Ledger;
@@ -75,9 +75,9 @@ final class FullBlocks {
    * Applies the block to the attacker's copy of the chain if the block has the next height. Other
    * blocks are ignored.
    */
-  synchronized void follow(CertifiedBlock block) {
-    if (block.block().height() != head.nextHeight()
-        || !(Ledger.apply(head, block, alpha, TRUSTING) instanceof LedgerStep.Applied applied)) {
+  synchronized void follow(BlockBatch batch) {
+    if (batch.first().height() != head.nextHeight()
+        || !(Ledger.apply(head, batch, alpha, TRUSTING) instanceof LedgerStep.Applied applied)) {
       return;
     }
     head = applied.storeIn(store);

@@ -23,10 +23,10 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockBuilder;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.Ledger;
@@ -96,13 +96,13 @@ final class SimulatedChain {
   }
 
   /** Applies a block. Returns false if it is not the next block, or has to wait for Alpha. */
-  boolean follow(CertifiedBlock block) {
-    if (block.block().height() != head.nextHeight()
-        || !(Ledger.apply(head, block, alpha, TRUSTING) instanceof LedgerStep.Applied applied)) {
+  boolean follow(BlockBatch batch) {
+    if (batch.first().height() != head.nextHeight()
+        || !(Ledger.apply(head, batch, alpha, TRUSTING) instanceof LedgerStep.Applied applied)) {
       return false;
     }
     head = applied.storeIn(store);
-    pool.advance(head.state(), next(), block.block().transactions());
+    pool.advance(head.state(), next(), batch.transactions());
     votes.keySet().removeIf(slot -> slot.height() < head.nextHeight() - KEPT_HEIGHTS);
     proposals.clear();
     bodies.clear();

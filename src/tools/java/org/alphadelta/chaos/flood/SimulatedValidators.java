@@ -26,7 +26,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.WireClient;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.CompactBlock;
 import org.alphadelta.wire.CompactMessage;
@@ -152,7 +152,7 @@ final class SimulatedValidators implements AutoCloseable {
     switch (message) {
       case PeerMessage.ChainStatus status -> fetch(kind, link, status.height());
       case PeerMessage.BlocksResponse answer ->
-          answer.decode().orThrow().forEach(block -> follow(kind, block));
+          BlockBatch.split(answer.decode().orThrow()).forEach(batch -> follow(kind, batch));
       case CompactMessage.CompactBody(var chain, CompactBlock block) ->
           link.send(
               new PeerMessage.ConsensusFrame(
@@ -189,10 +189,10 @@ final class SimulatedValidators implements AutoCloseable {
     }
   }
 
-  private synchronized void follow(ChainKind kind, CertifiedBlock block) {
-    if (chain(kind).follow(block)) {
+  private synchronized void follow(ChainKind kind, BlockBatch batch) {
+    if (chain(kind).follow(batch)) {
       CompletableFuture.delayedExecutor(intervalMillis, TimeUnit.MILLISECONDS)
-          .execute(() -> propose(kind, block.block().height() + 1, 0));
+          .execute(() -> propose(kind, batch.height() + 1, 0));
     }
   }
 

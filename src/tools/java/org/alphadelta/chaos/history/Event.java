@@ -15,6 +15,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
 /** Something that happened in a run, as seen from outside the nodes. */
@@ -47,7 +48,11 @@ public sealed interface Event {
   record PeerDisconnected(String node, String peer, String reason) implements Event {}
 
   /** A node has stored a block durably. */
-  record BlockStored(String node, ChainName chain, CertifiedBlock block) implements Event {}
+  record BlockStored(String node, ChainName chain, CommittedBlock block) implements Event {
+    public BlockStored(String node, ChainName chain, CertifiedBlock block) {
+      this(node, chain, CommittedBlock.of(block));
+    }
+  }
 
   /** A node has started a chain from a snapshot, so its next block follows this one. */
   record SnapshotInstalled(String node, ChainName chain, long height, Hash block)

@@ -180,18 +180,20 @@ final class EventWriter {
 
   private void blockStored(Event.BlockStored stored, Line line) {
     Block block = stored.block().block();
-    CommitCertificate certificate = stored.block().certificate();
     line.put("chain", stored.chain())
         .put("height", block.height())
-        .put("round", certificate.round())
         .put("block", block.hash())
         .put("proposer", earlier.name(block.header().proposer()))
-        .put("transactions", block.transactions().size())
-        .put(
-            "signers",
-            certificate.signatures().stream().map(s -> earlier.name(s.validator())).toList());
+        .put("transactions", block.transactions().size());
     block.header().anchor().ifPresent(anchor -> line.put("anchor", anchor.height()));
     earlier.write(line, "body", block.canonical());
-    earlier.write(line, "certificate", certificate.canonical());
+    if (stored.block().certificate().isPresent()) {
+      CommitCertificate certificate = stored.block().certificate().get();
+      line.put("round", certificate.round())
+          .put(
+              "signers",
+              certificate.signatures().stream().map(s -> earlier.name(s.validator())).toList());
+      earlier.write(line, "certificate", certificate.canonical());
+    }
   }
 }

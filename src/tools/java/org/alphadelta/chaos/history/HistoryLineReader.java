@@ -14,7 +14,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
 /** Rebuilds the events of one history from the lines that {@link EventWriter} wrote. */
@@ -67,9 +67,10 @@ final class HistoryLineReader {
           new Event.BlockStored(
               node,
               chain(line),
-              new CertifiedBlock(
+              new CommittedBlock(
                   decode(line, "body", Block.CODEC),
-                  decode(line, "certificate", CommitCertificate.CODEC)));
+                  line.optional(
+                      "certificate", field -> decode(line, field, CommitCertificate.CODEC))));
       case "snapshot-installed" ->
           new Event.SnapshotInstalled(node, chain(line), line.number("height"), line.hash("block"));
       case "evidence-recorded" ->

@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -28,6 +29,7 @@ final class ChainWatch {
   private final RunContext run;
   private final Map<ChainName, CertifiedBlock> heads = new EnumMap<>(ChainName.class);
   private final Map<ChainName, CertifiedBlock> firsts = new EnumMap<>(ChainName.class);
+  private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
   private final Map<ChainName, Long> changed = new EnumMap<>(ChainName.class);
   private final Map<Signer, Long> signed = new HashMap<>();
   private final Map<PairName, Long> activatedMillis = new EnumMap<>(PairName.class);
@@ -43,18 +45,26 @@ final class ChainWatch {
     if (event instanceof Event.OperationStarted) {
       ofValidators.clear();
     } else if (event
-            instanceof Event.BlockStored(String node, ChainName chain, CertifiedBlock stored)
+            instanceof Event.BlockStored(String node, ChainName chain, CommittedBlock stored)
         && roster.isHonest(node)) {
       Header header = stored.block().header();
       Stream.concat(
               Stream.of(header.proposer()),
-              stored.certificate().signatures().stream().map(VoteSignature::validator))
+              stored.certificate().stream()
+                  .flatMap(own -> own.signatures().stream())
+                  .map(VoteSignature::validator))
           .forEach(
               key ->
                   signed.merge(new Signer(chain, roster.nameOf(key)), header.height(), Math::max));
       if (header.height() > height(chain)) {
-        heads.put(chain, stored);
-        firsts.putIfAbsent(chain, stored);
+        heights.put(chain, header.height());
+        stored
+            .certified()
+            .ifPresent(
+                certified -> {
+                  heads.put(chain, certified);
+                  firsts.putIfAbsent(chain, certified);
+                });
         advance(chain, stored.block(), roster);
       }
     }
@@ -80,10 +90,10 @@ final class ChainWatch {
   }
 
   synchronized long height(ChainName chain) {
-    return Optional.ofNullable(heads.get(chain)).map(head -> head.block().height()).orElse(0L);
+    return heights.getOrDefault(chain, 0L);
   }
 
-  /** Returns the first and the newest block of a chain, or nothing if it has none. */
+  /** Returns the first and the newest certified block of a chain, or nothing if it has none. */
   synchronized List<CertifiedBlock> ends(ChainName chain) {
     return Stream.of(firsts, heads)
         .flatMap(blocks -> Stream.ofNullable(blocks.get(chain)))

@@ -16,7 +16,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * Writes one node's blocks and journal events to the history, each only once. They are read from
@@ -77,7 +77,7 @@ final class NodeRecord {
   }
 
   /** Records a block. The first block of a chain comes from a snapshot unless it is block 1. */
-  void stored(ChainName chain, CertifiedBlock block) {
+  void stored(ChainName chain, CommittedBlock block) {
     long height = block.block().height();
     Hash hash = block.block().hash();
     if (blocksOf(chain).isEmpty() && height > 1) {

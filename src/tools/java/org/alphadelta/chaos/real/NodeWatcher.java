@@ -25,7 +25,7 @@ import org.alphadelta.cli.client.EventReader;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * Follows one process of a node through its public HTTP port: its chains, its blocks and its
@@ -156,7 +156,7 @@ final class NodeWatcher implements AutoCloseable {
                         + "?canonical=true&generation="
                         + id.generation());
         if (bytes.isPresent()) {
-          CertifiedBlock block = CertifiedBlock.CODEC.decode(bytes.get()).orThrow();
+          CommittedBlock block = CommittedBlock.CODEC.decode(bytes.get()).orThrow();
           fetched.put(chain, height);
           post(() -> record.stored(chain, block));
         } else if (!certain || !mayLackFirstBlocks(chain)) {

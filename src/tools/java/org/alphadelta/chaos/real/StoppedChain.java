@@ -12,7 +12,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.harness.Directories;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -32,7 +32,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
    * node has no block store for it that can be opened.
    */
   static Optional<StoppedChain> read(
-      Homes homes, NodeHome node, ChainName chain, long from, Consumer<CertifiedBlock> blocks) {
+      Homes homes, NodeHome node, ChainName chain, long from, Consumer<CommittedBlock> blocks) {
     Optional<Path> original =
         Stream.of(node.layout(), node.layout().archive())
             .map(home -> home.blocks(homes.pair(chain.pair()), chain.kind()))
@@ -46,7 +46,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
     try (LevelBlockStore store = LevelBlockStore.open(copy)) {
       long height = Math.min(from - 1, store.height());
       for (long next = from; next <= store.height(); next++) {
-        Optional<CertifiedBlock> block = block(store, next);
+        Optional<CommittedBlock> block = block(store, next);
         if (block.isPresent()) {
           blocks.accept(block.get());
           height = next;
@@ -65,7 +65,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
     }
   }
 
-  private static Optional<CertifiedBlock> block(LevelBlockStore store, long height) {
+  private static Optional<CommittedBlock> block(LevelBlockStore store, long height) {
     try {
       return store.block(height);
     } catch (StoreDamage e) {

@@ -20,6 +20,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.Block;
 
 /** The course of a run, without its messages: blocks, rules, outages, transfers and the upgrade. */
 final class RunTimeline implements Consumer<Entry> {
@@ -69,9 +70,9 @@ final class RunTimeline implements Consumer<Entry> {
         roster = e.roster();
       }
       case Event.BlockStored e -> {
-        CommitCertificate commit = e.block().certificate();
-        blocks.add(
-            new Stored(now, e.node(), e.chain(), commit.height(), commit.round(), commit.value()));
+        Block block = e.block().block();
+        int round = e.block().certificate().map(CommitCertificate::round).orElse(0);
+        blocks.add(new Stored(now, e.node(), e.chain(), block.height(), round, block.hash()));
       }
       case Event.KeyAdded e -> roster = roster.after(e);
       case Event.OperationStarted e -> operations.add(new Period("", now, Long.MAX_VALUE, ""));

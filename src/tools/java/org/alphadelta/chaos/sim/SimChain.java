@@ -13,6 +13,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.store.signing.FileSignState;
@@ -75,6 +76,7 @@ final class SimChain {
       Optional<CertifiedBlock> next =
           home.shared()
               .block(head().chain(), head().nextHeight())
+              .flatMap(CommittedBlock::certified)
               .filter(b -> ChainHome.anchor(b) <= alpha.map(a -> a.head().height()).orElse(0L));
       if (next.isEmpty()) {
         break;
@@ -124,7 +126,7 @@ final class SimChain {
     long own = new OwnSignatures(node::holds).newest(ledger.store(), head().height());
     ledger
         .store()
-        .block(own)
+        .certified(own)
         .ifPresent(block -> voter.ifPresent(v -> v.seeOwn(block.certificate())));
     startHeight();
   }
@@ -198,7 +200,7 @@ final class SimChain {
 
   /** Stores a block that block sync has delivered. */
   void synced(LedgerStep.Applied step) {
-    voter.ifPresent(v -> v.seeOwn(step.block().certificate()));
+    voter.ifPresent(v -> v.seeOwn(step.batch().last().certificate()));
     store(step);
     voter.ifPresent(v -> v.handle(new EngineInput.HeightSynced(head().height())));
   }
@@ -221,11 +223,11 @@ final class SimChain {
   }
 
   private void store(LedgerStep.Applied applied) {
-    home.shared().share(head().chain(), applied.block());
-    home.append(applied.block());
+    home.shared().share(head().chain(), applied.batch());
+    home.append(applied.batch().last());
     ledger.advance(applied);
     advancedAtMillis = world.time.now();
-    recordStored(applied.block());
+    recordStored(applied.batch().last());
 
     sync.advanced();
     SimProcess process = node.process();

@@ -22,7 +22,7 @@ import org.alphadelta.cluster.SigningRecovery;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * An in-memory model of the database that the machines of one validator share. Transactions run
@@ -60,7 +60,7 @@ final class SimDatabase {
   static final class Tables {
     Seat seat = new Seat("", 0, "", "", "", new Seat.Doubt("", 0, false, 0), "");
     final SortedMap<String, File> files = new TreeMap<>();
-    private final Map<ChainId, NavigableMap<Long, CertifiedBlock>> decided = new LinkedHashMap<>();
+    private final Map<ChainId, NavigableMap<Long, CommittedBlock>> decided = new LinkedHashMap<>();
     private final SortedMap<String, Told> told = new TreeMap<>();
     private final SortedMap<String, Heartbeat> heartbeats = new TreeMap<>();
     private long log;
@@ -68,7 +68,7 @@ final class SimDatabase {
     /** The server on which the seat was last taken. */
     private int server;
 
-    NavigableMap<Long, CertifiedBlock> decided(ChainId chain) {
+    NavigableMap<Long, CommittedBlock> decided(ChainId chain) {
       return decided.computeIfAbsent(chain, any -> new TreeMap<>());
     }
 

@@ -6,6 +6,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.BuiltBlock;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -63,8 +64,8 @@ final class SimLedger {
         : Optional.empty();
   }
 
-  LedgerStep step(CertifiedBlock block) {
-    return Ledger.apply(head, block, alpha, cache);
+  LedgerStep step(BlockBatch batch) {
+    return Ledger.apply(head, batch, alpha, cache);
   }
 
   /** Executes a block that this node decided, reusing the result of its validation. */
@@ -72,7 +73,7 @@ final class SimLedger {
     return executor
         .known(head, certificate)
         .<LedgerStep>map(applied -> applied)
-        .orElseGet(() -> step(new CertifiedBlock(block, certificate)));
+        .orElseGet(() -> step(BlockBatch.of(new CertifiedBlock(block, certificate))));
   }
 
   void advance(LedgerStep.Applied applied) {
@@ -87,7 +88,7 @@ final class SimLedger {
     if (known.isPresent()) {
       store.append(block, known.get().committee(), known.get().state());
       head = known.get();
-    } else if (step(block) instanceof LedgerStep.Applied applied) {
+    } else if (step(BlockBatch.of(block)) instanceof LedgerStep.Applied applied) {
       advance(applied);
     } else {
       throw new SimProcess.Exit("it cannot replay its block " + block.block().height());

@@ -13,7 +13,8 @@ import org.alphadelta.cluster.SharedStore;
 import org.alphadelta.cluster.SigningRecovery;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * A session with the simulated database. It belongs to the machine that has taken the right to sign
@@ -125,12 +126,16 @@ final class SimSession implements SharedStore {
   }
 
   @Override
-  public void share(ChainId chain, CertifiedBlock block) {
-    commit(all -> all.decided(chain).putIfAbsent(block.block().height(), block));
+  public void share(ChainId chain, BlockBatch batch) {
+    commit(
+        all ->
+            batch
+                .committed()
+                .forEach(one -> all.decided(chain).putIfAbsent(one.block().height(), one)));
   }
 
   @Override
-  public Optional<CertifiedBlock> block(ChainId chain, long height) {
+  public Optional<CommittedBlock> block(ChainId chain, long height) {
     return Optional.ofNullable(tables().decided(chain).get(height));
   }
 

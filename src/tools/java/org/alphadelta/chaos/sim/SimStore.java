@@ -13,10 +13,12 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TransactionLocation;
@@ -26,7 +28,7 @@ import org.alphadelta.ledger.TransactionLocation;
  * the {@link StoredBlock} records on its disk. It stores no chain state.
  */
 public class SimStore implements BlockStore {
-  private final List<CertifiedBlock> blocks = new ArrayList<>();
+  private final List<CommittedBlock> blocks = new ArrayList<>();
   private final List<List<Hash>> subtrees = new ArrayList<>();
   private final SortedMap<Hash, Committee> committees = new TreeMap<>();
   private final List<CommitteeChange> changes = new ArrayList<>();
@@ -45,13 +47,16 @@ public class SimStore implements BlockStore {
   }
 
   @Override
-  public ChainState append(CertifiedBlock block, Committee next, ChainState state) {
-    if (block.block().height() != height() + 1) {
+  public ChainState append(BlockBatch batch, Committee next, ChainState state) {
+    if (batch.first().height() != height() + 1) {
       throw new IllegalStateException(
-          "expected height " + (height() + 1) + ", found " + block.block().height());
+          "expected height " + (height() + 1) + ", found " + batch.first().height());
     }
-    blocks.add(block);
-    subtrees.add(BlockTree.completedBy(Anchor.of(block.block().header()), this::subtrees));
+    for (CommittedBlock one : batch.committed()) {
+      blocks.add(one);
+      subtrees.add(BlockTree.completedBy(Anchor.of(one.block().header()), this::subtrees));
+    }
+    CertifiedBlock block = batch.last();
     split = split.or(() -> SplitProof.of(block, next, state));
     CommitteeChange.of(block, next).ifPresent(changes::add);
     if (!block.block().header().committee().equals(block.block().header().nextCommittee())) {
@@ -67,7 +72,7 @@ public class SimStore implements BlockStore {
   }
 
   @Override
-  public Optional<CertifiedBlock> block(long height) {
+  public Optional<CommittedBlock> block(long height) {
     return height < 1 || height > height()
         ? Optional.empty()
         : Optional.of(blocks.get((int) height - 1));
@@ -75,7 +80,7 @@ public class SimStore implements BlockStore {
 
   @Override
   public Optional<Bytes> encoded(long height) {
-    return block(height).map(CertifiedBlock::canonical);
+    return block(height).map(CommittedBlock::canonical);
   }
 
   @Override
@@ -89,7 +94,7 @@ public class SimStore implements BlockStore {
   }
 
   @Override
-  public Optional<CertifiedBlock> block(Hash hash) {
+  public Optional<CommittedBlock> block(Hash hash) {
     return blocks.stream().filter(b -> b.block().hash().equals(hash)).findFirst();
   }
 

@@ -2,11 +2,15 @@ package org.alphadelta.chaos.sim;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.SyncRule;
 import org.alphadelta.ledger.sync.BlockSync;
@@ -14,7 +18,8 @@ import org.alphadelta.wire.PeerMessage;
 
 /**
  * Block sync for one chain of a simulated node. It calls the production {@link BlockSync} as the
- * actor {@code BlockFetcher} does, and serves blocks to peers.
+ * actor {@code BlockFetcher} does, and serves blocks to peers. The simulated disk holds a
+ * certificate for each block, so only batches of one block are served and stored.
  */
 final class SimSync {
   private static final int REPEAT_MILLIS = 1_000;
@@ -62,7 +67,11 @@ final class SimSync {
   }
 
   void serve(Links.End to, PeerMessage.BlocksRequest request) {
-    List<Bytes> blocks = chain.ledger().store().answer(request.from(), request.count());
+    BlockStore store = chain.ledger().store();
+    List<Bytes> blocks =
+        LongStream.range(0, store.answer(request.from(), request.count()).size())
+            .mapToObj(i -> store.encoded(request.from() + i).orElseThrow())
+            .toList();
     send(to, new PeerMessage.BlocksResponse(request.chain(), blocks));
   }
 
@@ -70,7 +79,7 @@ final class SimSync {
     if (!sync.awaits(from)) {
       return;
     }
-    Optional<List<CertifiedBlock>> blocks = response.decode().toOptional();
+    Optional<List<CommittedBlock>> blocks = response.decode().toOptional();
     sync.answered(from, blocks.orElse(List.of()), chain.head(), world.time.now());
     if (blocks.isEmpty()) {
       world.links.refuse(from, "a block cannot be decoded");
@@ -103,17 +112,21 @@ final class SimSync {
   }
 
   void takeOffered() {
-    Optional<CertifiedBlock> next = sync.next(chain.head());
+    Optional<BlockBatch> next = sync.next(chain.head());
     while (next.isPresent() && take(next.get())) {
       next = sync.next(chain.head());
     }
   }
 
-  private boolean take(CertifiedBlock block) {
-    LedgerStep step = chain.ledger().step(block);
+  private boolean take(BlockBatch batch) {
+    LedgerStep step = chain.ledger().step(batch);
+    if (step instanceof LedgerStep.Applied && !batch.linked().isEmpty()) {
+      sync.refused(world.time.now());
+      return false;
+    }
     switch (step) {
       case LedgerStep.Applied applied -> chain.synced(applied);
-      case LedgerStep.Refused refused -> refuse(block, refused.rejection());
+      case LedgerStep.Refused refused -> refuse(batch.last(), refused.rejection());
       case LedgerStep.Waits waits -> {}
       case LedgerStep.Contradicted wrong -> throw new SimProcess.Exit(wrong.rejection().sentence());
     }

@@ -15,7 +15,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -47,9 +47,9 @@ public record Watermarks(HomeLayout home) {
   private void coverNewest(SignRecord record, Path blocks) {
     long newest = StoredBlocks.height(blocks);
     List<PublicKey> keys = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
-    for (CertifiedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
+    for (CommittedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
       if (new OwnSignatures(keys::contains)
-          .in(block.certificate()).stream()
+          .in(block.certificate().orElseThrow()).stream()
               .anyMatch(vote -> record.contradicts(new OwnMessage.OfVote(vote)))) {
         FileSignState.overwrite(new FileDisk(), home, record.covering(newest));
       }

@@ -1,0 +1,44 @@
+package org.alphadelta.ledger;
+
+import java.util.Optional;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.CanonicalReader;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+
+/**
+ * A final block as it is stored and served. With a certificate, its bytes are those of a {@link
+ * CertifiedBlock}.
+ *
+ * @param certificate empty if the node has accepted the block as part of a {@link BlockBatch}
+ */
+public record CommittedBlock(
+    @Field(1) Block block, @Field(2) Optional<CommitCertificate> certificate) implements Canonical {
+  public static final Codec<CommittedBlock> CODEC =
+      Codec.of(CommittedBlock.class, "committed block", CertifiedBlock.MAX_BYTES);
+
+  /** Removes the certificate from a block's canonical bytes. It decodes no transaction. */
+  static Bytes withoutCertificate(Bytes encoded) {
+    return CanonicalReader.firstField(encoded);
+  }
+
+  public static CommittedBlock of(CertifiedBlock certified) {
+    return new CommittedBlock(certified.block(), Optional.of(certified.certificate()));
+  }
+
+  /** Returns a block without a certificate of its own. */
+  public static CommittedBlock linked(Block block) {
+    return new CommittedBlock(block, Optional.empty());
+  }
+
+  public Optional<CertifiedBlock> certified() {
+    return certificate.map(own -> new CertifiedBlock(block, own));
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}
