@@ -28,6 +28,8 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
   /** The rejection code for a history that is not shown to contain the pinned block. */
   public static final String CONTRADICTED = "pin-contradicted";
 
+  private static final String OTHER_BLOCK = "Block %s of %s contradicts the pinned block %s.";
+
   public BlockPin {
     checkArgument(height >= 0, "a pinned height must not be negative, found %s", height);
   }
@@ -71,18 +73,26 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
             || split.map(header.hash()::equals).orElse(header.height() > height);
     return require(
         splitFits && (header.height() != height || header.hash().equals(hash)),
-        "Block %s of %s contradicts the pinned block %s.",
+        OTHER_BLOCK,
         header.height(),
         header.chain(),
         height);
   }
 
-  /** Checks the history in a store. A store that is still below the pinned height passes. */
+  /**
+   * Checks the history in a store. A store that is still below the pinned height passes. Of a block
+   * whose hash the store lacks, only the validator changes before it are checked.
+   */
   public Optional<Rejection> checkStore(ChainId chain, BlockStore store) {
     if (store.height() < height) {
       return Optional.empty();
     }
-    return check(History.of(chain, store)).or(() -> store.header(height).flatMap(this::checkBlock));
+    return check(History.of(chain, store))
+        .or(
+            () ->
+                store
+                    .hash(height)
+                    .flatMap(own -> require(own.equals(hash), OTHER_BLOCK, height, chain, height)));
   }
 
   private static Optional<Rejection> require(boolean holds, String message, Object... values) {

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
@@ -103,29 +102,28 @@ public interface BlockStore {
     return at == 1 || at > height() - RECENT_BLOCKS || nextChangeAfter(at - 1).orElse(0) == at;
   }
 
-  /** Returns the header at a height. This is cheaper than {@link #block(long)}. */
+  /**
+   * Returns the header at a height, unless it is pruned. This is cheaper than {@link #block(long)}.
+   */
   Optional<Header> header(long height);
+
+  /** Returns the hash of the block at a height. On Alpha, it stays when the header is pruned. */
+  default Optional<Hash> hash(long height) {
+    return header(height).map(Header::hash);
+  }
 
   /**
    * Returns the nodes of the block tree that a block {@linkplain BlockTree#completedBy completed}.
-   * The height must be above {@link #pruned}, or else one of the {@link BlockTree#ends} of that
-   * height, for which only the first hash may be there.
+   * The height must be above {@link #pruned}, or among the {@link BlockTree#ends} of that height.
+   * Only the first hash of such an end is sure to be there.
    */
   List<Hash> subtrees(long height);
 
   /**
-   * Proves the block at a height to somebody who knows the later block at {@code under}. Returns
-   * empty unless {@code pruned() < height < under <= height()}.
+   * Proves the block at a height to somebody who knows the later block at {@code under}. That works
+   * for all blocks that the store has, even below {@link #pruned}. Otherwise it may return empty.
    */
-  default Optional<AncestorProof> prove(long height, long under) {
-    return height <= pruned() || height >= under
-        ? Optional.empty()
-        : header(under)
-            .flatMap(
-                known ->
-                    header(height)
-                        .map(block -> AncestorProof.of(Anchor.of(block), known, this::subtrees)));
-  }
+  Optional<AncestorProof> prove(long height, long under);
 
   Optional<CommittedBlock> block(Hash hash);
 

@@ -29,7 +29,7 @@ public final class GovernanceSnapshots {
     for (Closing closed : state.closedSince(last)) {
       long height = closed.height();
       if (!closing.containsKey(height)) {
-        store.header(height).ifPresent(header -> closing = closing.plus(height, header.hash()));
+        store.hash(height).ifPresent(hash -> closing = closing.plus(height, hash));
       }
     }
     last = state;

@@ -42,7 +42,19 @@ public final class StoredAlphaView implements AlphaView {
     }
     return height < 0 || height > this.height.getAsLong()
         ? Optional.empty()
-        : store.header(height).map(this::block);
+        : store
+            .header(height)
+            .map(this::block)
+            .or(() -> store.hash(height).map(hash -> pruned(height, hash)));
+  }
+
+  /**
+   * A pruned block has changed no committee, so the next change or the newest block names its own.
+   */
+  private AlphaBlock pruned(long height, Hash hash) {
+    long newest = store.height();
+    Header later = store.header(store.nextChangeAfter(height).orElse(newest)).orElseThrow();
+    return new AlphaBlock(height, hash, committee(store, later.committee()), Optional.empty());
   }
 
   @Override

@@ -45,9 +45,7 @@ public interface HeadView extends LedgerView {
 
   @Override
   default Optional<Hash> hash(long height) {
-    return height < height()
-        ? store().header(height).map(Header::hash)
-        : LedgerView.super.hash(height);
+    return height < height() ? store().hash(height) : LedgerView.super.hash(height);
   }
 
   @Override

@@ -43,8 +43,8 @@ public interface LedgerView {
   }
 
   /**
-   * Returns the hash of the block at a height, or empty if it is not available. This also works for
-   * pruned blocks, because their headers are kept.
+   * Returns the hash of the block at a height, or empty if it is not available. Alpha also keeps
+   * the hashes of pruned blocks.
    */
   default Optional<Hash> hash(long height) {
     return height == height() ? Optional.of(headHash()) : Optional.empty();

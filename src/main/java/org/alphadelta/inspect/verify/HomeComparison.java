@@ -405,7 +405,7 @@ final class HomeComparison implements SemanticCheck {
     VoteRecorded cast = vote.event();
     long height = cast.cast().height();
     Optional<CommittedBlock> block = Optional.ofNullable(blocks.blocks().get(height));
-    // Pruning keeps all headers, and every block that holds a vote.
+    // Pruning keeps all hashes of Alpha, and every block that holds a vote.
     if (block.isEmpty()
         && (height > alpha.pruned()
             || StoredBlocks.hashes(alpha.store(), Set.of(height)).isEmpty())) {

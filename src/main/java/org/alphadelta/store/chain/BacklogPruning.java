@@ -58,14 +58,16 @@ record BacklogPruning(CheckedRecords database, BlockPruning pruning, LongSupplie
     return database.get(BlockKeys.BACKLOG).map(BlockKeys::number).orElse(0L);
   }
 
-  /** Returns the height up to which the blocks are now compacted. */
+  /** Returns the height up to which blocks and headers are now compacted. */
   private long compactBlocksAfter(long height) {
-    long pruned = pruning.pruned();
-    database.compact(BlockKeys.block(height), BlockKeys.block(pruned));
-    return pruned;
+    long headers = pruning.headers().pruned();
+    database.compact(BlockKeys.block(height), BlockKeys.block(pruning.pruned()));
+    database.compact(BlockKeys.header(height), BlockKeys.header(headers));
+    database.compact(BlockKeys.subtrees(height), BlockKeys.subtrees(headers));
+    return headers;
   }
 
-  /** Ids and keys are random, so the deleted entries are spread over the whole of both indexes. */
+  /** Ids and keys are random, so the deleted entries are spread over the whole of each index. */
   private void compactIndexes() {
     int slices = Math.clamp(deletedBytes() / COMPACTION_BYTES, 1, HASH_PREFIXES);
     for (int slice = 0; slice < slices; slice++) {

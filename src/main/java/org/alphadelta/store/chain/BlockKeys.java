@@ -32,6 +32,12 @@ final class BlockKeys {
   /** The key of the height up to which blocks have been pruned. */
   static final byte[] PRUNED = {'m', 'p'};
 
+  /** The key of the height up to which headers have been pruned. */
+  static final byte[] PRUNED_HEADERS = {'m', 'e'};
+
+  /** The key of the height of the newest block that {@link HeaderPruning} has found to be kept. */
+  static final byte[] LAST_KEPT = {'m', 'k'};
+
   /** The key of the number of transactions that {@link PrunedTransactions} has received. */
   static final byte[] PRUNED_TRANSACTIONS = {'m', 't'};
 
@@ -98,6 +104,11 @@ final class BlockKeys {
     return numbered('e', height);
   }
 
+  /** Returns the key of the hashes of a group of pruned headers, which ends at this height. */
+  static byte[] hashes(long height) {
+    return numbered('g', height);
+  }
+
   static byte[] heightOf(Hash block) {
     return named('i', block);
   }
@@ -117,11 +128,12 @@ final class BlockKeys {
   }
 
   /**
-   * Returns the first and the last key of the transactions, and of the accounts, that start with a
-   * byte in a range.
+   * Returns the first and the last key of the block hashes, transactions and accounts that start
+   * with a byte in a range.
    */
   static List<List<byte[]>> indexes(int fromByte, int toByte) {
-    return List.of(range('t', fromByte, toByte), range('a', fromByte, toByte));
+    return List.of(
+        range('i', fromByte, toByte), range('t', fromByte, toByte), range('a', fromByte, toByte));
   }
 
   private static List<byte[]> range(char kind, int fromByte, int toByte) {

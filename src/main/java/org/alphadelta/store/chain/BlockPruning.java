@@ -13,10 +13,10 @@ import org.alphadelta.ledger.Payload;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * Deletes old blocks from a chain's store, in the same LevelDB batch that writes a new block. All
- * headers are kept. Blocks that are needed to prove an upgrade or to verify the journal are also
- * kept: every block with a vote on a proposal, every block after which the committee changes, and
- * the block that names the inherited accounts.
+ * Deletes old blocks from a chain's store, in the same LevelDB batch that writes a new block.
+ * {@link HeaderPruning} follows it. Blocks that are needed to prove an upgrade or to verify the
+ * journal are kept: every block with a vote on a proposal, every block after which the committee
+ * changes, and the block that names the inherited accounts.
  */
 final class BlockPruning {
   /** The maximum number of blocks deleted for each new block. */
@@ -24,7 +24,9 @@ final class BlockPruning {
 
   private final Function<byte[], Optional<byte[]>> database;
   private final BlockRecords blocks;
+  private final HeaderPruning headers;
   private final long kept;
+  private final long states;
 
   /**
    * Creates a pruner for one chain's store.
@@ -35,6 +37,8 @@ final class BlockPruning {
       Function<byte[], Optional<byte[]>> database, BlockRecords blocks, Retention retention) {
     this.blocks = blocks;
     this.database = database;
+    this.headers = new HeaderPruning(database);
+    this.states = retention.states();
     // Keep two snapshot intervals, because a joining node may still be syncing from the previous
     // snapshot.
     this.kept =
@@ -87,12 +91,26 @@ final class BlockPruning {
     if (height > pruned) {
       batch.put(BlockKeys.PRUNED, BlockKeys.number(height));
     }
-    return bytes;
+    return kept == 0
+        ? bytes
+        : bytes + headers.put(batch, headerLimit(pruned, newest), blocks::header);
   }
 
-  /** Returns whether the store holds blocks that are too old to keep. */
+  /** A state can be read only while its header is there. */
+  private long headerLimit(long pruned, long newest) {
+    return Math.min(pruned, newest - states - 1);
+  }
+
+  HeaderPruning headers() {
+    return headers;
+  }
+
+  /** Returns whether the store holds blocks or headers that are too old to keep. */
   boolean isBehind(long newest) {
-    return kept != 0 && pruned() < newest - kept;
+    // The next block deletes a single group of headers anyway.
+    return kept != 0
+        && (pruned() < newest - kept
+            || headers.isDue(headerLimit(pruned(), newest) - HeaderPruning.GROUP));
   }
 
   /** Returns the height above which the store has every block. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Bytes;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between a {@link CommittedBlock} and its record in the store. The record omits the
- * header and the signers' keys, because headers and committees have records that are never pruned.
+ * header and the signers' keys, because headers and committees have their own records.
  *
  * <pre>
  * 1 byte         the format: 1, or 2 if there is no certificate and the transactions follow
@@ -117,6 +118,11 @@ final class BlockRecords {
    * @throws StoreDamage if the header or the committee is missing, or does not fit the record
    */
   Bytes unpack(long height, byte[] record) {
+    return unpack(height, record, () -> header(height));
+  }
+
+  /** Like {@link #unpack(long, byte[])}, for a caller that has read the header already. */
+  Bytes unpack(long height, byte[] record, Supplier<Bytes> ofHeader) {
     try {
       ByteBuffer in = ByteBuffer.wrap(record);
       byte format = in.get();
@@ -126,7 +132,7 @@ final class BlockRecords {
       if (format != FORMAT && format != LINKED) {
         throw damaged.apply(BlockKeys.block(height), "has the unknown format " + format);
       }
-      Bytes header = required(BlockKeys.header(height));
+      Bytes header = ofHeader.get();
       Optional<CommitCertificate> certificate =
           format == LINKED
               ? Optional.empty()
@@ -168,6 +174,11 @@ final class BlockRecords {
       lastUsed = members;
     }
     return members.keys();
+  }
+
+  /** Returns the canonical bytes of a header that must exist. */
+  Bytes header(long height) {
+    return required(BlockKeys.header(height));
   }
 
   private Bytes required(byte[] key) {

@@ -5,14 +5,18 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -192,6 +196,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
           after.split().ifPresent(split -> putSplit(batch, split));
           state.begin(batch, first, header.height(), loaded);
           batch.put(BlockKeys.PRUNED, BlockKeys.number(header.height() - 1));
+          batch.put(BlockKeys.PRUNED_HEADERS, BlockKeys.number(header.height() - 1));
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
         });
     height = header.height();
@@ -287,21 +292,35 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<Bytes> encoded(long at) {
-    return stored(at, BlockKeys.block(at)).map(record -> blocks.unpack(at, record));
+    // Read the header first, because pruning may delete it at any moment after its block.
+    return encodedHeader(at)
+        .flatMap(
+            header ->
+                stored(at, BlockKeys.block(at), pruning::pruned)
+                    .map(record -> blocks.unpack(at, record, () -> header)));
   }
 
   @Override
   public Optional<Header> header(long at) {
-    return stored(at, BlockKeys.header(at)).map(value -> decoded(Bytes.of(value), Header.CODEC));
+    return encodedHeader(at).map(value -> decoded(value, Header.CODEC));
+  }
+
+  private Optional<Bytes> encodedHeader(long at) {
+    return stored(at, BlockKeys.header(at), pruning.headers()::pruned).map(Bytes::of);
+  }
+
+  @Override
+  public Optional<Hash> hash(long at) {
+    return header(at).map(Header::hash).or(() -> pruning.headers().hash(at));
   }
 
   /** Reads the block or header of a height. Both must exist unless the height has been pruned. */
-  private Optional<byte[]> stored(long at, byte[] key) {
+  private Optional<byte[]> stored(long at, byte[] key, LongSupplier pruned) {
     if (at < 1 || at > height) {
       return Optional.empty();
     }
     Optional<byte[]> value = get(key);
-    if (value.isEmpty() && at > pruning.pruned()) {
+    if (value.isEmpty() && at > pruned.getAsLong()) {
       throw database.damaged(key, "is missing");
     }
     return value;
@@ -311,6 +330,30 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   public List<Hash> subtrees(long at) {
     byte[] key = BlockKeys.subtrees(at);
     return TreeRecords.unpack(get(key).orElseThrow(() -> database.damaged(key, "is missing")));
+  }
+
+  @Override
+  public Optional<AncestorProof> prove(long at, long under) {
+    Optional<Header> ancestor = at < under ? header(at).filter(this::isInTree) : Optional.empty();
+    Optional<Header> known = ancestor.flatMap(any -> header(under));
+    try {
+      return known.map(
+          top ->
+              AncestorProof.of(
+                  Anchor.of(ancestor.orElseThrow()),
+                  top,
+                  end -> TreeRecords.unpack(get(BlockKeys.subtrees(end)).orElseThrow())));
+    } catch (NoSuchElementException missing) {
+      if (isInTree(ancestor.orElseThrow()) && isInTree(known.orElseThrow())) {
+        throw database.damaged(BlockKeys.header(at), "lacks a node of its proof");
+      }
+      return Optional.empty(); // Pruning has overtaken this call.
+    }
+  }
+
+  /** A header is not if it has just been pruned, or if it came as the split of a snapshot. */
+  private boolean isInTree(Header header) {
+    return get(BlockKeys.heightOf(header.hash())).isPresent();
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,6 +15,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
@@ -73,9 +75,7 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
     return new StoredBlocks(blocks);
   }
 
-  /**
-   * Returns the block hashes at these heights. They come from the headers, which survive pruning.
-   */
+  /** Returns the block hashes at these heights, as far as {@link LevelBlockStore#hash} has them. */
   public static Map<Long, Hash> hashes(Path directory, Set<Long> heights) {
     Map<Long, Hash> hashes = new TreeMap<>();
     values(directory, heights.stream().map(BlockKeys::header).toList())
@@ -86,7 +86,26 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
                     .decode(Bytes.of(value))
                     .toOptional()
                     .ifPresent(header -> hashes.put(header.height(), header.hash())));
+    List<Long> pruned = heights.stream().filter(height -> !hashes.containsKey(height)).toList();
+    Map<Bytes, byte[]> groups =
+        values(directory, pruned.stream().map(HeaderPruning::hashesOf).toList());
+    HeaderPruning old = new HeaderPruning(key -> Optional.ofNullable(groups.get(Bytes.of(key))));
+    pruned.forEach(height -> old.hash(height).ifPresent(hash -> hashes.put(height, hash)));
     return hashes;
+  }
+
+  /** Returns the tree of blocks 1 to {@code height}, or empty if the store lacks that height. */
+  public static Optional<BlockTree> tree(Path directory, long height) {
+    List<byte[]> keys = BlockTree.ends(height).stream().map(BlockKeys::subtrees).toList();
+    Map<Bytes, byte[]> records = values(directory, keys);
+    return records.size() < keys.size()
+        ? Optional.empty()
+        : Optional.of(
+            BlockTree.read(
+                height,
+                end ->
+                    TreeRecords.unpack(
+                        Objects.requireNonNull(records.get(Bytes.of(BlockKeys.subtrees(end)))))));
   }
 
   /** Returns the committees that the stored validator changes prove, without an upgrade's split. */

@@ -41,8 +41,25 @@ final class TreeRecords {
   }
 
   private static void put(WriteBatch batch, long height, List<Hash> roots) {
-    batch.put(
-        BlockKeys.subtrees(height), Bytes.join(roots.stream().map(Hash::bytes).toList()).toArray());
+    batch.put(BlockKeys.subtrees(height), pack(roots));
+  }
+
+  /**
+   * Deletes the records that no proof needs once the header at {@code height} is pruned. Each
+   * subtree that this block completes replaces its left half, unless a kept block lies in it.
+   *
+   * @param lastKept the newest kept block up to {@code height}, or 0
+   */
+  static void prune(WriteBatch batch, long height, long lastKept) {
+    for (long half = 1;
+        half < Long.lowestOneBit(height) && lastKept <= height - 2 * half;
+        half *= 2) {
+      batch.delete(BlockKeys.subtrees(height - half));
+    }
+  }
+
+  static byte[] pack(List<Hash> hashes) {
+    return Bytes.join(hashes.stream().map(Hash::bytes).toList()).toArray();
   }
 
   static List<Hash> unpack(byte[] record) {

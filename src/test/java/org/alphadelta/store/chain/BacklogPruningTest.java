@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
@@ -68,6 +69,7 @@ class BacklogPruningTest {
       assertThat(backlog.isDue()).isFalse();
       assertThat(records.get(BlockKeys.block(HEIGHT - 10))).isEmpty();
       assertThat(records.get(BlockKeys.block(HEIGHT - 9))).isPresent();
+      assertThat(records.get(BlockKeys.header(HEIGHT - 10 - 2 * HeaderPruning.GROUP))).isEmpty();
       assertThat(bytesOnDisk()).isLessThan(before / 5);
     }
     assertThat(RecordAudit.check(directory).damages()).isEmpty();
@@ -90,13 +92,20 @@ class BacklogPruningTest {
                         i,
                         new Payload.TransferPublic(Actors.v(2), 1, Bytes.of(new byte[800]))))
             .toArray(SignedTransaction[]::new);
-    byte[] block = chains.alphaBlock(transfers).canonical().toArray();
+    CertifiedBlock certified = chains.alphaBlock(transfers);
+    byte[] block = certified.canonical().toArray();
+    byte[] header = certified.block().header().canonical().toArray();
     try (CheckedRecords records = open()) {
       for (long from = 1; from <= HEIGHT; from += 100) {
         long first = from;
         records.commit(
             batch -> {
-              IntStream.range(0, 100).forEach(i -> batch.put(BlockKeys.block(first + i), block));
+              IntStream.range(0, 100)
+                  .forEach(
+                      i ->
+                          batch
+                              .put(BlockKeys.block(first + i), block)
+                              .put(BlockKeys.header(first + i), header));
               return batch;
             });
       }

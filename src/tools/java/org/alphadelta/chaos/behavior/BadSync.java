@@ -116,7 +116,10 @@ final class BadSync extends BuiltIn {
     Optional<Block> block =
         proposed(chain, chain.height())
             .map(Forger::another)
-            .or(() -> proposed(chain, chain.height() - 1).map(Forger::successor));
+            .or(
+                () ->
+                    proposed(chain, chain.height() - 1)
+                        .map(last -> chain.successor(last, last.header().proposer())));
     if (block.isEmpty()) {
       return List.of();
     }

@@ -6,8 +6,11 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.wire.PeerMessage;
 
 /** One chain as a behaviour sees it: its height, its validators, and ways to forge and send. */
@@ -98,5 +101,17 @@ public final class Chain {
   /** Sends an additional message to all peers. */
   public void broadcast(ConsensusMessage message) {
     List.copyOf(peers()).forEach(peer -> send(peer, message));
+  }
+
+  /**
+   * Returns an empty block that could follow this one. It is invalid if the node is too far behind.
+   */
+  Block successor(Block parent, PublicKey proposer) {
+    BlockTree ancestors =
+        context
+            .host()
+            .tree(name, parent.height() - 1)
+            .orElseGet(() -> Forger.ancestors(parent.height()));
+    return Forger.successor(parent, ancestors, proposer);
   }
 }

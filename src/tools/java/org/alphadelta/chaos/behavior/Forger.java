@@ -151,12 +151,12 @@ public final class Forger {
         block, block.header().timeMillis(), block.header().stateRoot(), Optional.of(anchor));
   }
 
-  /** Returns an empty block that could follow this one, if nothing else had changed. */
-  public static Block successor(Block parent) {
-    return successor(parent, parent.header().proposer());
-  }
-
-  static Block successor(Block parent, PublicKey proposer) {
+  /**
+   * Returns an empty block that could follow this one, if nothing else had changed.
+   *
+   * @param ancestors the tree of the blocks before the parent
+   */
+  static Block successor(Block parent, BlockTree ancestors, PublicKey proposer) {
     Header h = parent.header();
     return new Block(
         new Header(
@@ -173,7 +173,7 @@ public final class Forger {
             h.anchor(),
             Optional.empty(),
             h.nextEpoch(),
-            h.ancestorRoot()),
+            ancestors.with(parent.hash()).root()),
         List.of());
   }
 

@@ -10,6 +10,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.genesis.GenesisPair;
 
@@ -34,6 +35,11 @@ public interface Host {
 
   /** Returns the committees of a chain in a life, as the honest nodes had them a moment ago. */
   default Optional<CommitteeHistory> committees(ChainName chain) {
+    return Optional.empty();
+  }
+
+  /** Returns the tree of the node's blocks 1 to {@code height}, if it has stored that height. */
+  default Optional<BlockTree> tree(ChainName chain, long height) {
     return Optional.empty();
   }
 

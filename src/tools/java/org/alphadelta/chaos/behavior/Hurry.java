@@ -37,7 +37,7 @@ final class Hurry extends BuiltIn {
   }
 
   private static void propose(Chain chain, Block parent) {
-    Block block = Forger.successor(parent, chain.forger().key());
+    Block block = chain.successor(parent, chain.forger().key());
     chain.broadcast(chain.forger().proposal(0, block));
     chain.peers().forEach(peer -> support(chain, peer, block.height(), 0, block.hash()));
   }

@@ -11,6 +11,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.genesis.GenesisPair;
 
 /** What the simulator provides to the behaviours of one Byzantine node. */
@@ -28,6 +29,14 @@ record SimHost(World world, SimNode node) implements Host {
   @Override
   public Signer signer() {
     return node.signer();
+  }
+
+  @Override
+  public Optional<BlockTree> tree(ChainName chain, long height) {
+    return node.chain(chain)
+        .map(open -> open.ledger().store())
+        .filter(store -> store.height() >= height)
+        .map(store -> BlockTree.read(height, store::subtrees));
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
@@ -86,6 +87,16 @@ public class SimStore implements BlockStore {
   @Override
   public Optional<Header> header(long height) {
     return block(height).map(b -> b.block().header());
+  }
+
+  @Override
+  public Optional<AncestorProof> prove(long height, long under) {
+    return header(under)
+        .filter(known -> height < under)
+        .flatMap(
+            known ->
+                header(height)
+                    .map(block -> AncestorProof.of(Anchor.of(block), known, this::subtrees)));
   }
 
   @Override

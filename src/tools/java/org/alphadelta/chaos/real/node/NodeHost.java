@@ -24,6 +24,7 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
@@ -37,6 +38,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -180,6 +182,14 @@ final class NodeHost implements ProcessHost {
   public Optional<CommitteeHistory> committees(ChainName chain) {
     return genesis(chain.pair())
         .map(pair -> committees.getOrDefault(chain, CommitteeHistory.of(pair.committee())));
+  }
+
+  @Override
+  public Optional<BlockTree> tree(ChainName chain, long height) {
+    return genesis(chain.pair())
+        .flatMap(
+            pair ->
+                StoredBlocks.tree(new HomeLayout(home()).blocks(pair.id(), chain.kind()), height));
   }
 
   @Override

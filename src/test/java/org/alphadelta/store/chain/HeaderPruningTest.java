@@ -1,0 +1,182 @@
+package org.alphadelta.store.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two validators leave a chain, whose store later prunes four groups of headers. */
+class HeaderPruningTest {
+  private static final Retention SHORT = new Retention(3, 5, 0);
+  private static final GenesisPair PAIR = Pairs.testnet(3);
+  private static final int PRUNED = 4 * HeaderPruning.GROUP;
+  private static final int HEIGHT = PRUNED + 10;
+  private static final TestChains CHAINS = Pairs.chains(PAIR);
+  private static final List<Long> CHANGES = new ArrayList<>();
+
+  @TempDir private static Path alpha;
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void grow() {
+    for (int member : List.of(3, 2)) {
+      CHAINS.alphaTo(CHAINS.alpha.height() + 50);
+      Pairs.include(
+          CHAINS, member, new Payload.ProposeChange(new ValidatorChange.Leave(Actors.v(member))));
+    }
+    CHAINS.alphaTo(HEIGHT);
+    try (LevelBlockStore store = LevelBlockStore.open(alpha, SHORT)) {
+      CHAINS.storeAlpha(store);
+      store.changes().forEach(change -> CHANGES.add(change.header().height()));
+    }
+  }
+
+  private static Anchor block(long height) {
+    return Anchor.of(CHAINS.alphaBlocks.get((int) height - 1).block().header());
+  }
+
+  private static List<Long> withHeaders(BlockStore store) {
+    return LongStream.rangeClosed(1, store.height())
+        .filter(at -> store.header(at).isPresent())
+        .boxed()
+        .toList();
+  }
+
+  private static void assertProves(BlockStore store, List<Long> heights) {
+    for (long under : heights) {
+      for (long height : heights.subList(0, heights.indexOf(under))) {
+        AncestorProof proof = store.prove(height, under).orElseThrow();
+        assertThat(proof.ancestor()).isEqualTo(block(height));
+        assertThat(proof.check(block(under))).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void everyBlockThatStaysCanBeProvenUnderEveryLaterOne() {
+    try (LevelBlockStore store = LevelBlockStore.open(alpha, SHORT)) {
+      List<Long> kept = withHeaders(store);
+
+      assertThat(kept).filteredOn(height -> height <= PRUNED).hasSize(2).isEqualTo(CHANGES);
+      assertProves(store, kept);
+      assertThat(store.block(CHANGES.getFirst())).isPresent();
+      assertThat(store.prove(1, HEIGHT)).isEmpty();
+      assertThat(store.prove(CHANGES.getFirst(), PRUNED)).isEmpty();
+      assertThat(ChainHead.restore(CHAINS.alpha.origin(), store)).isEqualTo(CHAINS.alpha);
+    }
+    assertThat(RecordAudit.check(alpha).damages()).isEmpty();
+  }
+
+  @Test
+  void deltaMayStillReferToEveryAlphaBlock() {
+    SimStore whole = new SimStore();
+    CHAINS.storeAlpha(whole);
+    AlphaView expected = new StoredAlphaView(CHAINS.alpha.origin(), whole);
+    try (LevelBlockStore store = LevelBlockStore.open(alpha, SHORT)) {
+      AlphaView view = new StoredAlphaView(CHAINS.alpha.origin(), store);
+      for (long height = 1; height <= HEIGHT; height++) {
+        assertThat(view.at(height)).isPresent().isEqualTo(expected.at(height));
+      }
+    }
+  }
+
+  @Test
+  void anOldPinAndTheJournalAreStillComparedWithAlpha() {
+    History history = History.of(CHAINS.alpha.chain());
+    try (LevelBlockStore store = LevelBlockStore.open(alpha, SHORT)) {
+      assertThat(BlockPin.of(history, 7, block(7).hash()).checkStore(history.chain(), store))
+          .isEmpty();
+      assertThat(
+              BlockPin.of(history, 7, block(8).hash())
+                  .checkStore(history.chain(), store)
+                  .map(Rejection::code))
+          .hasValue(BlockPin.CONTRADICTED);
+    }
+    assertThat(StoredBlocks.hashes(alpha, Set.of(7L))).containsEntry(7L, block(7).hash());
+  }
+
+  @Test
+  void aStoreThatBeganFromASnapshotProvesAndPrunesFromThere() {
+    int first = PRUNED - HeaderPruning.GROUP - 5;
+    ChainHead head = CHAINS.alphaHeads.get(first);
+    SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(directory));
+    head.state().trees().forEach(tree -> files.trees().write(tree, () -> {}));
+    StateSnapshot snapshot =
+        StateSnapshot.of(
+            CHAINS.alphaBlocks.get(first - 1), head.state(), Optional.empty(), head.ancestors());
+    SimStore whole = new SimStore();
+    CHAINS.storeAlpha(whole);
+    files.changes().write(head.chain(), whole.changes(), Optional.empty());
+    files.beginWith(PAIR.id(), new PairSnapshot(snapshot, snapshot));
+
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
+      ChainOrigin origin = new ChainStart(store, files).open(PAIR.id(), PAIR.alpha());
+      head = ChainHead.restore(origin, store);
+      for (CertifiedBlock block : CHAINS.alphaBlocks.subList(first, HEIGHT)) {
+        head =
+            ((LedgerStep.Applied)
+                    Ledger.apply(
+                        head, block, new StoredAlphaView(origin, store), TestChains.VERIFIER))
+                .storeIn(store);
+        if (head.height() == first + 7 || head.height() == HEIGHT) {
+          assertProves(store, withHeaders(store));
+        }
+      }
+      assertThat(store.header(PRUNED)).isEmpty();
+      assertThat(store.hash(first)).hasValue(block(first).hash());
+      assertThat(store.hash(first - 1)).isEmpty();
+    }
+  }
+
+  @Test
+  void deltaKeepsNoRecordForEachOldBlock() {
+    TestChains chains = Pairs.chains(Pairs.testnet(1));
+    chains.alphaTo(20);
+    try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
+      store.initialize(chains.delta.origin());
+      while (chains.delta.height() < HEIGHT) {
+        store.append(chains.deltaBlock(), chains.delta.committee(), chains.delta.state());
+      }
+    }
+    try (CheckedRecords records = CheckedRecords.open(directory, damage -> {})) {
+      // Tree records, hashes, headers, and the index by hash
+      assertThat(
+              Stream.of("e", "g", "h", "i")
+                  .map(kind -> records.keys(Bytes.utf8(kind), HEIGHT).size()))
+          .containsExactly(11, 0, 10, 10);
+    }
+  }
+}
