@@ -10,6 +10,7 @@ final class CheckpointDefences {
   private static final String GUARD = "actor.chain.CheckpointGuard";
   private static final String SYNC = "actor.chain.CheckpointSyncTest#";
 
+  private static final String PRUNING = "store.chain.HeaderPruningTest#";
   private static final String PROOFS =
       "ledger.sync.AncestorSearchTest#refusesAFalseProofAndATrueProofOfAnotherHeight";
 
@@ -19,6 +20,25 @@ final class CheckpointDefences {
               "DISPUTED_ANCHOR_BLAMES_NOBODY",
               "genesis.DisputedAnchorTest",
               edit("genesis.Trust", "dispute(alpha.chain())", "Optional.<Dispute>empty()")),
+          row(
+              "ANCESTOR_ROOT",
+              "ledger.BlockRulesTest",
+              edit("ledger.BlockRules", "header.ancestorRoot(), head.tree().root()", "0, 0")),
+          row(
+              "SNAPSHOT_ANCESTORS",
+              "actor.genesis.DishonestStatePeerTest#aCertifiedSnapshotWithAnotherBlockTreeIsRefused",
+              edit("ledger.StateSnapshot", "!ancestors.precedes(header)", "false")),
+          row(
+              "KEPT_BLOCK_KEEPS_ITS_PROOF",
+              PRUNING + "everyBlockThatStaysCanBeProvenUnderEveryLaterOne",
+              edit(
+                  "store.chain.HeaderPruning",
+                  "TreeRecords.prune(batch, height, kept)",
+                  "TreeRecords.prune(batch, height, 0)")),
+          row(
+              "ANCHOR_TO_A_PRUNED_BLOCK",
+              PRUNING + "deltaMayStillReferToEveryAlphaBlock",
+              edit("ledger.StoredAlphaView", "store.hash(height)", "Optional.<Hash>empty()")),
           row(
               "ANCESTOR_PATH",
               PROOFS,

@@ -192,7 +192,7 @@ public final class ConfigKeys {
           "adn.ledger.keep-blocks",
           "0",
           ValueFormat.integer(0, Integer.MAX_VALUE),
-          "Number of recent blocks that each chain keeps. 0 keeps all. Headers and the "
+          "Number of recent blocks that each chain keeps. 0 keeps all. The "
               + "blocks that prove an upgrade are never pruned. Peers cannot sync pruned "
               + "blocks from this node. A joining node that prunes starts from a peer's "
               + "snapshot. So does one whose peers have pruned the first blocks.");

@@ -12,7 +12,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FormatFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,11 +61,9 @@ class ReleasedHomeIT {
   void aHomeOfAReleaseVerifiesAndContinues(String release, @TempDir Path home) throws IOException {
     PackedHome.unpack(Files.readString(HOMES.resolve(release)), home);
     if (release.startsWith("0.1.0")) {
-      // Its format is refused. Under a new number, it still shows whether any other bytes have
-      // changed.
       assertThat(Adn.run(Typed.words("start --home %s", home)).exitCode())
           .isEqualTo(ExitCode.WRONG_BUILD);
-      Files.writeString(home.resolve("format"), FormatFile.CURRENT + "\n");
+      return; // Its headers have no ancestor root.
     }
     type("journal verify --home %s", home);
 

@@ -450,6 +450,23 @@ class DishonestStatePeerTest {
     assertThat(files().changes().read(chains.alpha.chain())).isEmpty();
   }
 
+  /** A node that began with this snapshot would find every true block invalid. */
+  @Test
+  void aCertifiedSnapshotWithAnotherBlockTreeIsRefused() {
+    PairSnapshot lower = nextSnapshot();
+    PairSnapshot higher = nextSnapshot();
+    StateSnapshot forged =
+        Records.with(
+            higher.alpha(), "ancestors", Forger.ancestors(higher.alpha().header().height()));
+    Server liar = new Server("liar").offering(new PairSnapshot(forged, higher.delta()));
+    new Server("honest").offering(lower);
+    search();
+
+    assertBeginsWith(lower);
+    liar.assertDroppedFor("snapshot-wrong");
+    assertThat(liar.reason).contains("tree of earlier blocks");
+  }
+
   @Test
   void aTrueAlphaDoesNotVouchForADeltaOfTheFounders() {
     PairSnapshot early = nextSnapshot();

@@ -268,7 +268,9 @@ class DamagedRecordsTest {
       for (int height = 1; height <= HEIGHT; height++) {
         CertifiedBlock block = chains.alphaBlocks.get(height - 1);
         answers.add(store.block(height));
-        answers.add(store.header(height)); answers.add(store.subtrees(height)); answers.add(store.prove(height, HEIGHT));
+        answers.add(store.header(height));
+        answers.add(store.subtrees(height));
+        answers.add(store.prove(height, HEIGHT));
         answers.add(store.block(block.block().hash()));
         answers.add(store.transaction(block.block().transactions().getFirst().id()));
         store
