@@ -1,7 +1,5 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +37,10 @@ public record AncestorProof(
       Codec.of(AncestorProof.class, "ancestor proof", MAX_BYTES);
 
   public AncestorProof {
-    checkArgument(
-        ancestor.height() >= 1 && ancestor.height() < descendant.height(),
-        "block %s cannot be an ancestor of block %s",
-        ancestor.height(),
-        descendant.height());
+    if (ancestor.height() < 1 || ancestor.height() >= descendant.height()) {
+      throw new IllegalArgumentException(
+          "block " + ancestor.height() + " cannot be an ancestor of block " + descendant.height());
+    }
     path = List.copyOf(path);
   }
 

@@ -1,7 +1,5 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -34,11 +32,10 @@ public record BlockTree(
   public static final Codec<BlockTree> CODEC = Codec.of(BlockTree.class, "block tree", MAX_BYTES);
 
   public BlockTree {
-    checkArgument(
-        height >= 0 && subtrees.size() == Long.bitCount(height),
-        "a tree of %s blocks cannot have %s subtrees",
-        height,
-        subtrees.size());
+    if (height < 0 || subtrees.size() != Long.bitCount(height)) {
+      throw new IllegalArgumentException(
+          "a tree of " + height + " blocks cannot have " + subtrees.size() + " subtrees");
+    }
     subtrees = List.copyOf(subtrees);
   }
 
