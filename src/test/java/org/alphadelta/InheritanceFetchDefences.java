@@ -15,7 +15,7 @@ final class InheritanceFetchDefences {
   private static final String IMPORT = "actor.genesis.ImportedUpgrade";
   private static final String IMPORTING = IMPORT + "Test#";
   private static final String SERVING =
-      "actor.chain.InheritedTreesTest#missingFilesAreWrittenAfterPruningAndThenOutliveCleanUpsAndAHandover";
+      "actor.chain.InheritedTreesTest#missingFilesAreWrittenOnRequestAfterPruningAndThenOutliveCleanUpsAndAHandover";
 
   static final List<RemovedDefence> ROWS =
       List.of(
@@ -87,7 +87,11 @@ final class InheritanceFetchDefences {
           row(
               "BLOCK_ONE_STAYS_THE_OFFERED_PROOF",
               SERVING,
-              edit("store.chain.InheritanceFiles", "!weaker &&", "")));
+              edit("store.chain.InheritanceFiles", "!weaker &&", "")),
+          row(
+              "INHERITED_TREE_CUT_ONCE",
+              "actor.chain.InheritedTreesTest#requestsForATreeCauseItsWorkOnlyOnce",
+              edit("actor.OpenStores", "onRequest.remove(root)", "onRequest.get(root)")));
 
   private InheritanceFetchDefences() {}
 }

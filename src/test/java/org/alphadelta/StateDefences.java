@@ -244,20 +244,28 @@ final class StateDefences {
               "app.EarlyCollectionTest#aFloodOfGarbageCannotKeepTheNodePaused",
               edit("app.EarlyCollection", "begin >= restUntilMillis", "true")),
           row(
-              "STAGED_COPY_VERIFIED",
-              "store.chain.StagingStoreTest#damageIsFoundEvenInASubtreeThatNeedsNoChange",
+              "COLLECTION_SPARES_PINNED_STATES",
+              "store.chain.InheritedStoresTest#pruningKeepsTheStateAfterTheSplit",
+              edit("store.chain.LevelState", "height -> height < oldest", "height -> false")),
+          row(
+              "SHARED_PAGES_SYNCED",
+              "store.chain.InheritedStoresTest#everyCopiedFileIsSyncedBeforeTheStoreIsReady",
+              edit("store.chain.InheritedStores", "copy.sync();", "")),
+          row(
+              "UNFINISHED_STORE_DISCARDED",
+              "store.chain.InheritedStoresTest#aStoreCanBeginFromALaterSnapshotInsteadOfAnUnfinishedOne",
               edit(
-                  "store.chain.StagingStore",
-                  "LevelFiles.checkTables(directory).requireUndamaged();",
-                  "")),
+                  "store.chain.InheritedStores",
+                  "if (new StoreFiles(blocks).isUnfinished())",
+                  "if (false)")),
           row(
-              "STAGED_COPY_SKIPS_EQUAL_SUBTREES",
-              "store.chain.StagingStoreTest#onlyTheDifferenceIsWritten",
-              edit("store.chain.TreeCopy", "have.hash().equals(want.hash())", "false")),
+              "LOST_PAGES_FOUND",
+              "store.chain.DamagedRecordsTest#findsAPageThatIsChangedOrLost",
+              edit("store.chain.StoreFiles", "mismatch().ifPresent(damages::add);", "")),
           row(
-              "STAGING_NEEDS_VOTES",
-              "actor.chain.AccountStagerTest#aProposalMakesOnlyItsYesVotersCopyUntilItHasEnoughVotes",
-              edit("actor.chain.StagingPlan", "approval.approved()", "true")),
+              "OVERTAKEN_COPY_REPEATED",
+              "store.chain.DamagedRecordsTest#aCopyThatACollectionOvertakesIsFoundAndRepeated",
+              edit("store.chain.StoreFiles", "target.mismatch().isEmpty()", "true")),
           row(
               "SNAPSHOT_WITHHOLDER_RANKS_LOWER",
               "actor.genesis.DishonestStatePeerTest#aSnapshotWhoseStateIsWithheldGivesWayToALowerOne",

@@ -1,11 +1,14 @@
 package org.alphadelta.actor;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.store.disk.StoreDamage;
@@ -16,6 +19,7 @@ import org.alphadelta.store.disk.StoreDamage;
  */
 public final class OpenStores {
   private final Map<ChainId, BlockStore> stores = new ConcurrentHashMap<>();
+  private final Map<Hash, List<Runnable>> onRequest = new ConcurrentHashMap<>();
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
   public void add(ChainId chain, BlockStore store) {
@@ -52,5 +56,18 @@ public final class OpenStores {
     } finally {
       lock.readLock().unlock();
     }
+  }
+
+  /** Registers an action that makes an open store's tree available to peers. It must not block. */
+  public void onRequest(Hash root, Runnable action) {
+    onRequest.merge(
+        root,
+        List.of(action),
+        (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+  }
+
+  /** A peer has asked for a tree. Runs its actions, each of which runs only once. */
+  public void requested(Hash root) {
+    Optional.ofNullable(onRequest.remove(root)).orElse(List.of()).forEach(Runnable::run);
   }
 }

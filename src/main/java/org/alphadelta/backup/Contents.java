@@ -42,7 +42,7 @@ final class Contents {
               + "|signing/(journal\\.anchor|origin|[^/]+\\.(state|slot)|certificates/[^/]+)"
               + "|(journal|mempool|params|state)/[^/]+"
               + "|chains/(current|[^/]+/(genesis\\.pair|attestations|dropped))"
-              + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/[^/]+)"
+              + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/(pages/)?[^/]+)"
               + "|genesis\\.cache|upgrade-info\\.json|format)");
 
   private Contents() {}

@@ -15,7 +15,7 @@ import org.alphadelta.config.Home;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.StoppedJournal;
-import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -85,18 +85,20 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
     }
     for (String pair : source.pairNamesWithBlocks(new FileDisk())) {
       for (ChainKind kind : List.of(ChainKind.DELTA, ChainKind.ALPHA)) {
-        copyDatabase(source.blocks(pair, kind), target.blocks(pair, kind));
+        StoreFiles store = new StoreFiles(source.blocks(pair, kind));
+        if (store.isUnfinished()) {
+          // Without its marker, the copy would pass for a complete store.
+          new FileTree(new FileDisk(), target.blocks(pair, kind)).delete();
+        } else {
+          store.copyTo(target.blocks(pair, kind), HomeCut::copyDatabase);
+        }
       }
     }
   }
 
   /** A database that has lost its file {@code CURRENT} must not pass for one that never existed. */
   private static void copyDatabase(Path source, Path target) throws IOException {
-    boolean exists = LevelCopy.isDatabase(source);
-    if (InheritedStores.isUnfinished(new FileDisk(), source)) {
-      // Without its marker, the copy would pass for a complete store.
-      new FileTree(new FileDisk(), target).delete();
-    } else if (exists) {
+    if (LevelCopy.isDatabase(source)) {
       new LevelCopy(source, target).update();
     } else {
       LevelFiles.checkBeforeOpening(source).requireUndamaged();

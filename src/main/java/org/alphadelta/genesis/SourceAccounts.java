@@ -12,8 +12,9 @@ import org.alphadelta.ledger.tree.StateTree;
  *
  * @param proof proves the root of {@code tree}
  * @param tree is read on demand, so the source store must stay open
+ * @param store the source store
  */
-public record SourceAccounts(Inheritance proof, StateTree tree) {
+public record SourceAccounts(Inheritance proof, StateTree tree, BlockStore store) {
   /**
    * The stores of a source pair.
    *
@@ -53,6 +54,6 @@ public record SourceAccounts(Inheritance proof, StateTree tree) {
             source.alpha().changes());
     return store
         .flatMap(blocks -> blocks.state(last.get().header().height()))
-        .map(state -> new SourceAccounts(proof, state.trees().getFirst()));
+        .map(state -> new SourceAccounts(proof, state.trees().getFirst(), store.orElseThrow()));
   }
 }

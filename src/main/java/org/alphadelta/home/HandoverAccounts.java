@@ -45,7 +45,7 @@ record HandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier verifier) 
         if (late) {
           found.ifPresent(accounts -> write(target, accounts, stores));
         } else {
-          found.ifPresent(accounts -> stores.fromSource(target, accounts.proof(), accounts.tree()));
+          found.ifPresent(accounts -> stores.fromSource(target, accounts));
         }
       }
     } catch (DiskFailure failure) {

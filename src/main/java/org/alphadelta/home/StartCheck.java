@@ -10,6 +10,7 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileTree;
@@ -96,6 +97,7 @@ public final class StartCheck {
   private static List<Path> blockStores(Disk disk, HomeLayout home) {
     return home.pairNamesWithBlocks(disk).stream()
         .flatMap(pair -> Stream.of(ChainKind.values()).map(kind -> home.blocks(pair, kind)))
+        .flatMap(store -> new StoreFiles(store).databases().stream())
         .toList();
   }
 
@@ -126,7 +128,7 @@ public final class StartCheck {
   public static void runInBackground(Disk disk, HomeLayout home) {
     List<Path> left = new LeftChains(disk, home).leftStores();
     blockStores(disk, home).stream()
-        .filter(store -> !left.contains(store))
+        .filter(store -> left.stream().noneMatch(store::startsWith))
         .forEach(store -> LevelFiles.checkTables(store).requireUndamaged());
   }
 }

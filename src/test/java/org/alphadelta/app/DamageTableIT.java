@@ -99,7 +99,7 @@ class DamageTableIT {
     }
 
     private static boolean under(Path path, String directory) {
-      return path.toString().contains("/" + directory + "/");
+      return path.toString().matches(".*/" + directory + "/[^/]+");
     }
 
     private static boolean named(Path path, String suffix) {

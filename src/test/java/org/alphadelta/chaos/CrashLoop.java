@@ -48,7 +48,7 @@ final class CrashLoop {
 
   /** These come with each block or poll, so only their first syncs are struck. */
   private static final Pattern ROUTINE =
-      Pattern.compile("(consensus.log|\\.state|blocks|anchor|preflight.new)$");
+      Pattern.compile("(consensus.log|\\.state|blocks|pages|anchor|preflight.new)$");
 
   private static final int ROUTINE_SYNCS = 2;
   private static final String EVENT = "sync journal";

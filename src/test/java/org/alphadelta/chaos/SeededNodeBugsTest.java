@@ -61,7 +61,7 @@ class SeededNodeBugsTest {
         "actor.node.StateMigrator",
         "pausedTicks = Math.max(0, pausedTicks - 1);",
         "",
-        crashes("SWAP", "no-permission at rename chains/alpha.staging")),
+        crashes("SWAP", "no-permission at create chains/.*/alpha/blocks/unfinished")),
     NEW_GENESIS_NOT_ATTESTED(
         "swap.SigningFiles",
         "!governor || upgrade.isHandover()",

@@ -1,8 +1,6 @@
 package org.alphadelta.harness;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +18,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -29,7 +26,6 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.simulator.SimulatedProcess;
-import org.alphadelta.log.LogCode;
 
 /**
  * A network of real node processes on this machine. This class creates the nodes' home directories
@@ -440,16 +436,6 @@ public final class LiveNetwork implements AutoCloseable {
     return "%s exited with code %s: %s"
         .formatted(
             member.name(), exitCode(member).orElseThrow(), Processes.exitReason(log(member)));
-  }
-
-  /** Returns whether a node has copied the accounts of both chains ahead of an upgrade. */
-  public boolean hasStagedAccounts(LiveMember member) {
-    try (Stream<String> lines = Files.lines(log(member), StandardCharsets.ISO_8859_1)) {
-      return lines.filter(line -> line.contains(LogCode.STORAGE_STAGED.code())).count()
-          >= ChainKind.values().length;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   public synchronized boolean isAlive(LiveMember member) {

@@ -259,7 +259,7 @@ class PreflightTest {
   }
 
   @Test
-  void inheritedAccountsNeedAsMuchSpaceAsTheSourceChainHasAccounts() {
+  void inheritedAccountsNeedNoSpaceOnTheVolumeOfTheSourceChains() {
     GenesisPair target =
         GenesisGenerator.pair(
             WORLD.target.alpha().parameters().inheriting(),
@@ -275,7 +275,7 @@ class PreflightTest {
     }
 
     assertThat(AccountEstimate.of(blocks)).isBetween(9_500L, 10_500L);
-    assertThat(new SwapFiles(environment).storesMib(WORLD.sourceId(), target)).isEqualTo(2);
+    assertThat(new SwapFiles(environment).storesMib(WORLD.sourceId(), target)).isZero();
     assertThat(new SwapFiles(environment).storesMib(WORLD.sourceId(), WORLD.target)).isZero();
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.swap;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
@@ -21,9 +22,9 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.store.chain.AccountEstimate;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileTree;
@@ -120,31 +121,24 @@ public final class SwapFiles {
     }
     long needed = stores + FreeSpaceCheck.FLOOR_MIB;
     long free = Volumes.freeBytes(environment.home().chains()) >> 20;
-    return free + stagedMib(target) < needed
-        ? Optional.of(Obstacle.room(needed))
-        : Optional.empty();
+    return free < needed ? Optional.of(Obstacle.room(needed)) : Optional.empty();
   }
 
   /** Returns the disk space, in MiB, that the new chains need for accounts that are not listed. */
   long storesMib(GenesisPairId source, GenesisPair target) {
-    return Stream.of(ChainKind.values())
-        .mapToLong(kind -> accounts(source, target.of(kind).parameters()) / ACCOUNTS_PER_MIB)
-        .sum();
+    return Stream.of(ChainKind.values()).mapToLong(kind -> storeMib(source, target, kind)).sum();
   }
 
-  private long accounts(GenesisPairId source, GenesisParameters target) {
-    return target.inherits()
-        ? AccountEstimate.of(environment.home().blocks(source, target.kind()))
-        : target.stored().map(AccountsRoot::count).orElse(0L);
-  }
-
-  /** Returns the size of the accounts that have already been copied for the new chains. */
-  private long stagedMib(GenesisPair target) {
-    return Stream.of(ChainKind.values())
-        .filter(kind -> target.of(kind).header().inherits())
-        .map(kind -> new FileTree(environment.disk(), environment.home().staging(kind)))
-        .mapToLong(staged -> staged.bytes() >> 20)
-        .sum();
+  /** Inherited accounts take space only on another volume, which no hard link can reach. */
+  private long storeMib(GenesisPairId source, GenesisPair target, ChainKind kind) {
+    GenesisParameters parameters = target.of(kind).parameters();
+    Path pages = new StoreFiles(environment.home().blocks(source, kind)).pages();
+    boolean copies =
+        parameters.inherits()
+            && !Volumes.shareMount(pages, environment.home().blocks(target.id(), kind));
+    return copies
+        ? new FileTree(environment.disk(), pages).bytes() >> 20
+        : parameters.stored().map(AccountsRoot::count).orElse(0L) / ACCOUNTS_PER_MIB;
   }
 
   /**

@@ -194,7 +194,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final RaisedWatermarks watermarks;
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
-  private final ActorRef<AccountStager.Command> stager;
+
   private Standings standings;
 
   /** Whether peers and clients can only read these chains. */
@@ -247,7 +247,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             environment,
             context.messageAdapter(Consensus.Notification.class, FromConsensus::new),
             context.messageAdapter(ChainLedger.Notification.class, FromLedger::new));
-    this.stager = AccountStager.spawn(context, pair.id(), environment.node());
+
     this.snapshots =
         context.spawn(
             SnapshotWriter.create(pair.id(), environment),
@@ -483,7 +483,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     endAtSplits();
     chain(advanced.kind()).advanced(advanced);
     snapshots.tell(new SnapshotWriter.Advanced(advanced.kind(), advanced.view()));
-    stager.tell(new AccountStager.Advanced(advanced.view().head()));
+
     driveConsensus(advanced.kind());
     if (advanced.kind() == ChainKind.ALPHA) {
       reports.alphaAdvanced(advanced.view());

@@ -1,6 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -11,7 +10,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -25,21 +23,11 @@ import org.alphadelta.store.chain.LevelBlockStore;
 /**
  * Finds the inherited accounts that one chain pair can offer to peers: those that its chains began
  * with, and those that an upgrade passes on from them. Each is reported once per run of the node,
- * so that writing resumes after a crash.
- *
- * <p>Writing a large tree takes CPU time and disk syncs from the new chain's start. It is therefore
- * due when that chain has its block 1. A new member may be needed for that block, so writing also
- * begins after a delay.
+ * and again with a better proof when the chain has its block 1.
  */
 final class InheritedTrees {
-  /** The delay if the new committee has members that did not run the source chains. */
-  static final Duration FOR_NEW_MEMBERS = Duration.ofSeconds(5);
-
-  /** The delay if every member should have the accounts in its own source chains. */
-  static final Duration FOR_OTHERS = Duration.ofSeconds(30);
-
-  /** The accounts that {@code heir} inherits, to be written after {@code delay}. */
-  record Tree(ChainId heir, Inheritance proof, StateTree accounts, Duration delay) {}
+  /** The accounts that {@code heir} inherits. */
+  record Tree(ChainId heir, Inheritance proof, StateTree accounts) {}
 
   private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
   private final Set<ChainKind> begun = EnumSet.noneOf(ChainKind.class);
@@ -84,9 +72,7 @@ final class InheritedTrees {
         store.firstBlockProof().map(Inheritance.class::cast).or(store::inheritance);
     return best.flatMap(
         proof ->
-            store
-                .inheritedAccounts()
-                .map(accounts -> tree(head.chain(), head.origin().founders(), proof, accounts)));
+            store.inheritedAccounts().map(accounts -> new Tree(head.chain(), proof, accounts)));
   }
 
   /** Returns empty if the upgrade inherits nothing, or if this node began after the split. */
@@ -101,18 +87,6 @@ final class InheritedTrees {
     ChainId heir = UpgradeCertificates.successor(upgrade.get()).chain(kind);
     return SourceAccounts.read(
             kind, new SourceAccounts.Stores(alpha.genesis(), alpha.store(), delta))
-        .map(own -> tree(heir, upgrade.get().successor(), own.proof(), own.tree()));
-  }
-
-  private static Tree tree(ChainId heir, Committee members, Inheritance proof, StateTree accounts) {
-    Duration delay =
-        switch (proof) {
-          case Inheritance.FromFirstBlock first -> Duration.ZERO;
-          case Inheritance.FromSource source ->
-              members.keys().stream().allMatch(source.committee()::contains)
-                  ? FOR_OTHERS
-                  : FOR_NEW_MEMBERS;
-        };
-    return new Tree(heir, proof, accounts, delay);
+        .map(own -> new Tree(heir, own.proof(), own.tree()));
   }
 }

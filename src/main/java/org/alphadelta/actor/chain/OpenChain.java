@@ -41,7 +41,6 @@ import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.signer.ChainChannel;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.store.chain.ChainStart;
-import org.alphadelta.store.chain.GenesisStores;
 import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.SnapshotFiles;
@@ -104,16 +103,18 @@ record OpenChain(
       ActorRef<ChainLedger.Notification> ledgers) {
 
     OpenChain alpha() {
-      new GenesisStores(environment.node().disk(), environment.node().home()).prepare(pair);
+
       Loaded loaded = load(ChainKind.ALPHA, Optional.empty());
       return closingAtFailure(loaded.store(), () -> run(loaded));
     }
 
     /** Returns whether the accounts with which a chain starts are on disk. */
     boolean hasAccounts(ChainKind kind) {
-      return !pair.of(kind).header().inherits()
-          || new InheritedStores(environment.node().disk(), environment.node().home())
-              .canOpen(pair.id(), kind);
+      return !pair.of(kind).header().inherits() || stores().canOpen(pair.id(), kind);
+    }
+
+    private InheritedStores stores() {
+      return new InheritedStores(environment.node().disk(), environment.node().home());
     }
 
     /**
@@ -128,6 +129,7 @@ record OpenChain(
     }
 
     private Loaded load(ChainKind kind, Optional<OpenChain> above) {
+      stores().prepare(pair, kind, above.map(OpenChain::store));
       LevelBlockStore store =
           LevelBlockStore.open(
               environment.node().home().blocks(pair.id(), kind),

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.chain;
 
 import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -9,10 +10,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.OpenStores;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -40,7 +43,8 @@ import org.alphadelta.store.disk.StoreDamage;
  * Delta may grow much faster than Alpha.
  *
  * <p>The actor also writes the validator changes for joining nodes, and the accounts that cross an
- * upgrade; see {@link InheritedTrees}.
+ * upgrade ({@link InheritedTrees}). It cuts those into chunks only when a peer asks for them, and
+ * only once, so that peers cannot make the node repeat the work.
  */
 final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
   sealed interface Command extends LocalMessage {}
@@ -48,7 +52,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   /** A chain has a new head. */
   record Advanced(ChainKind kind, ChainLedger.View view) implements Command {}
 
-  private record InheritanceDue(InheritedTrees.Tree tree) implements Command {}
+  private record InheritanceDue(InheritedTrees.Tree tree, boolean isRequested) implements Command {}
 
   /** The pause before inherited accounts are written again after a failure. */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
@@ -81,6 +85,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private final TimerScheduler<Command> timers;
   private final InheritedTrees inherited = new InheritedTrees();
   private final InheritanceFiles inheritances;
+  private final OpenStores stores;
 
   /** For each chain, the height of the newest change that peers are offered. */
   private final Map<ChainKind, Long> offeredChanges = new EnumMap<>(ChainKind.class);
@@ -114,6 +119,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     super(context);
     this.timers = timers;
     this.inheritances = new InheritanceFiles(environment.node().disk(), environment.node().home());
+    this.stores = environment.node().stores();
     this.pair = pair;
     this.every = environment.settings().retention().snapshots();
     this.prunes = environment.settings().retention().blocks() > 0;
@@ -125,12 +131,12 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   public Behavior<Command> onMessage(Command command) {
     return switch (command) {
       case Advanced now -> advanced(now);
-      case InheritanceDue(InheritedTrees.Tree tree) -> offer(tree);
+      case InheritanceDue inheritance -> offer(inheritance);
     };
   }
 
   private Behavior<Command> advanced(Advanced now) {
-    inherited.advanced(now.kind(), now.view()).forEach(tree -> schedule(tree, tree.delay()));
+    inherited.advanced(now.kind(), now.view()).forEach(this::offer);
     ChainHead head = now.view().head();
     offerChanges(now.view());
     boolean possible = every > 0 && head.height() > 0 && !head.concluded();
@@ -176,29 +182,38 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     }
   }
 
-  private void schedule(InheritedTrees.Tree tree, Duration delay) {
-    timers.startSingleTimer(tree.heir(), new InheritanceDue(tree), delay);
+  private void offer(InheritedTrees.Tree tree) {
+    ActorRef<Command> self = getContext().getSelf();
+    stores.onRequest(tree.proof().root(), () -> self.tell(new InheritanceDue(tree, true)));
+    offer(new InheritanceDue(tree, false));
   }
 
-  /** Writes inherited accounts, unless their files are intact, and then their proof. */
-  private Behavior<Command> offer(InheritedTrees.Tree tree) {
+  /**
+   * Writes the proof of inherited accounts, and their chunks if those are requested and missing.
+   */
+  private Behavior<Command> offer(InheritanceDue inheritance) {
+    InheritedTrees.Tree tree = inheritance.tree();
     StateFiles trees = inheritances.trees();
     try {
-      synchronized (ONE_AT_A_TIME) {
-        trees.keepInherited(tree.proof().root());
-        if (!trees.holds(tree.proof().root())) {
-          StateFiles.writing(() -> trees.write(tree.accounts(), this::requireRunningAndFreeSpace));
-          LogCode.STORAGE_INHERITANCE_WRITTEN.log(
-              "wrote the accounts that {} inherits", tree.heir());
+      inheritances.offer(tree.heir(), tree.proof());
+      if (inheritance.isRequested()) {
+        synchronized (ONE_AT_A_TIME) {
+          trees.keepInherited(tree.proof().root());
+          if (!trees.holds(tree.proof().root())) {
+            StateFiles.writing(
+                () -> trees.write(tree.accounts(), this::requireRunningAndFreeSpace));
+            LogCode.STORAGE_INHERITANCE_WRITTEN.log(
+                "wrote the accounts that {} inherits", tree.heir());
+          }
         }
-        inheritances.offer(tree.heir(), tree.proof());
       }
     } catch (IllegalArgumentException | DiskFailure unfinished) {
       LogCode.STORAGE_INHERITANCE_POSTPONED.log(
           "cannot write the accounts that {} inherits yet: {}",
           tree.heir(),
           unfinished.getMessage());
-      schedule(tree, RETRY_DELAY);
+      timers.startSingleTimer(
+          List.of(tree.heir(), inheritance.isRequested()), inheritance, RETRY_DELAY);
     }
     return this;
   }

@@ -10,8 +10,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.SnapshotFiles;
-import org.alphadelta.store.disk.FileTree;
 
 /**
  * Delays the start from an accepted genesis until the initial chain state has been downloaded. If
@@ -75,8 +75,8 @@ final class AwaitedState {
 
   private List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
     boolean begun =
-        new FileTree(environment.disk(), environment.home().blocks(pair.id(), ChainKind.ALPHA))
-            .isUsed();
+        new InheritedStores(environment.disk(), environment.home())
+            .isReady(pair.id(), ChainKind.ALPHA);
     if (begun) {
       return List.of();
     }

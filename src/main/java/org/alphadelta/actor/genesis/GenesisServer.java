@@ -20,6 +20,7 @@ import org.alphadelta.actor.OpenStores;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -150,7 +151,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
               .map(
                   tree ->
                       new StateMessage.OutlineResponse(
-                          tree, orEmpty(() -> state.encodedOutline(tree))));
+                          tree, ofTree(tree, () -> state.encodedOutline(tree))));
       case StateMessage.SnapshotRequest ask -> Stream.of(ask.pair()).map(this::snapshot);
       case StateMessage.ChangesRequest ask ->
           Stream.of(ask.chain())
@@ -177,12 +178,20 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
               .map(
                   one ->
                       new StateMessage.ChunkResponse(
-                          one.tree(), one.part(), orEmpty(() -> state.encodedChunk(one.part()))));
+                          one.tree(),
+                          one.part(),
+                          ofTree(one.tree(), () -> state.encodedChunk(one.part()))));
       case GenesisMessage.CertificatesRequest ask ->
           Stream.of(
               GenesisMessage.Certificates.fitting(
                   offer.certificates().stream().filter(ask::matches).toList()));
     };
+  }
+
+  /** The first request for inherited accounts has their files written. The peer asks again. */
+  private Bytes ofTree(Hash root, Supplier<Optional<Bytes>> file) {
+    stores.requested(root);
+    return orEmpty(file);
   }
 
   private StateMessage.SnapshotResponse snapshot(GenesisPairId pair) {

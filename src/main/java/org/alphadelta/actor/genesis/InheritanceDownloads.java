@@ -138,8 +138,13 @@ final class InheritanceDownloads {
   /** This node's own source chains may have supplied the proof and the tree in the meantime. */
   private void ask(ChainId chain, InheritanceSearch search, Collection<PeerConnection> peers) {
     Optional<Inheritance> stored = files.proof(chain);
-    if (stored.isPresent() && search.stored(stored.get())) {
-      downloads.remove(stored.get().root());
+    if (stored.isPresent()) {
+      Hash root = stored.get().root();
+      environment.stores().requested(root);
+      if (search.stored(stored.get())
+          || download(root).filter(one -> !one.hasOutline()).isPresent()) {
+        downloads.remove(root);
+      }
     }
     search.ask(peers);
   }

@@ -23,6 +23,7 @@ import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
@@ -99,7 +100,7 @@ public final class ArchivedChains implements AutoCloseable {
     Path copy = archive.readerCopy(pair, kind);
     new FileTree(disk, copy).delete();
     try {
-      new LevelCopy(archive.blocks(pair, kind), copy).updateWithLinks();
+      new StoreFiles(archive.blocks(pair, kind)).linkTo(copy);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot copy the archived blocks to " + copy, e);
     }

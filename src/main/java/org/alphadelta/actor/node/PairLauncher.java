@@ -23,7 +23,7 @@ import org.alphadelta.genesis.Standings;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.chain.GenesisStores;
+import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.FileTree;
 
@@ -192,7 +192,7 @@ final class PairLauncher {
     for (GenesisPair pair : start.predecessors().reversed()) {
       open(pair, gate.attestations(pair.id()), true);
     }
-    GenesisStores stores = new GenesisStores(environment.disk(), environment.home());
+    InheritedStores stores = new InheritedStores(environment.disk(), environment.home());
     open(
         start.pair(),
         gate.attestations(id),

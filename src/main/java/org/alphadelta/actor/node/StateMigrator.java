@@ -29,7 +29,7 @@ import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Gets the accounts that a pair inherits, first Alpha's and then Delta's, and creates the stores
- * from which {@link ChainPair} opens the chains. The actor blocks while it copies.
+ * from which {@link ChainPair} opens the chains. The actor blocks while it builds a store.
  *
  * <p>The node's own source chains come first. If it has none, or they are stuck before the block
  * after which the accounts are inherited, peers are asked as well. A node that prunes blocks and
@@ -167,7 +167,7 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
       return false;
     }
     if (own.isPresent()) {
-      return copy(kind, () -> stores.fromSource(pair, own.get().proof(), own.get().tree()));
+      return copy(kind, () -> stores.fromSource(pair, own.get()));
     }
     Inheritance proof = fetched.get(kind);
     if (proof != null) {

@@ -30,6 +30,7 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelCopy;
@@ -106,7 +107,7 @@ final class AccountExport extends AdnCommand {
     progress().busy("Reading the block store");
     try (ScratchFolder scratch = ScratchFolder.preferably(layout.temporary())) {
       Path copy = scratch.path().resolve("blocks");
-      new LevelCopy(blocks, copy).updateWithLinks();
+      new StoreFiles(blocks).linkTo(copy);
       try (LevelBlockStore store = LevelBlockStore.open(copy)) {
         long at = height.orElse(store.height());
         ChainState state = state(store, pair.of(chain), at);

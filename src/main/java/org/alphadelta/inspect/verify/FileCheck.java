@@ -13,6 +13,7 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileTree;
@@ -96,7 +97,7 @@ public final class FileCheck {
   public void chains(Function<Path, LevelFiles.Report> look, SharedBlocks shared) {
     for (String pair : home.pairNamesWithBlocks(disk)) {
       for (ChainKind kind : ChainKind.values()) {
-        LevelFiles.Report files = look.apply(home.blocks(pair, kind));
+        LevelFiles.Report files = new StoreFiles(home.blocks(pair, kind)).check(look);
         files.damages().forEach(this::damaged);
         torn.addAll(files.torn());
       }

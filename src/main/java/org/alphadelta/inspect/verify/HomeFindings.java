@@ -8,6 +8,7 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.chain.RecordAudit;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
@@ -45,7 +46,9 @@ public final class HomeFindings {
     SigningCheck.runBesideNode(home, genesis, found::damaged);
     for (String pair : home.pairNamesWithBlocks(new ReadOnlyDisk())) {
       for (ChainKind kind : ChainKind.values()) {
-        LevelFiles.checkTables(home.blocks(pair, kind)).damages().forEach(found::damaged);
+        for (Path database : new StoreFiles(home.blocks(pair, kind)).databases()) {
+          LevelFiles.checkTables(database).damages().forEach(found::damaged);
+        }
       }
     }
     found.restorable(genesis);

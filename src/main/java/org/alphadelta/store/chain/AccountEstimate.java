@@ -10,7 +10,6 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
-import org.alphadelta.ledger.tree.StateTree;
 
 /**
  * Estimates the number of accounts in a chain's store from a few hundred records. Accounts are
@@ -29,13 +28,14 @@ public final class AccountEstimate {
 
   /** Returns the estimate for the newest state, or 0 if the directory holds no store. */
   public static long of(Path directory) {
-    List<Stored> level = root(directory);
+    StoreFiles files = new StoreFiles(directory);
+    List<Stored> level = references(files.root(StoredBlocks.height(directory)).stream());
     double weight = 1;
     double accounts = 0;
     while (!level.isEmpty()) {
       List<Stored> sample = level.subList(0, Math.min(SAMPLE, level.size()));
       weight *= (double) level.size() / sample.size();
-      List<StateNode> ends = pages(directory, sample).flatMap(AccountEstimate::ends).toList();
+      List<StateNode> ends = pages(files.pages(), sample).flatMap(AccountEstimate::ends).toList();
       accounts += weight * ends.stream().mapToInt(AccountEstimate::accountsIn).sum();
       level = references(ends.stream());
     }
@@ -47,14 +47,6 @@ public final class AccountEstimate {
       return Receipt.isTreeKey(leaf.key()) ? RECEIPT_WEIGHT : 1;
     }
     return 0;
-  }
-
-  private static List<Stored> root(Path directory) {
-    return references(
-        StoredBlocks.newest(directory, BlockKeys.stateRoots(StoredBlocks.height(directory)))
-            .stream()
-            .map(roots -> StateNodes.trees(roots, mapping -> unread -> unread).getFirst())
-            .map(StateTree::root));
   }
 
   /** Leaves out records that a running node has deleted meanwhile. */
@@ -71,7 +63,7 @@ public final class AccountEstimate {
   }
 
   private static byte[] key(Stored reference) {
-    return BlockKeys.stateNode(LevelState.ACCOUNTS, reference.number());
+    return AccountPages.key(reference.number());
   }
 
   private static Stream<StateNode> ends(StateNode page) {

@@ -16,8 +16,7 @@ import org.alphadelta.ledger.tree.StateTree;
 /**
  * Initializes a chain's store from its genesis or from a snapshot. The initial state is built only
  * once; later starts read it from the store. A store with inherited accounts is initialized by
- * {@link InheritedStores} instead, unless it begins from a snapshot. {@link GenesisStores} may have
- * put the genesis accounts into the store already.
+ * {@link InheritedStores} instead, unless it begins from a snapshot.
  */
 public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
   public ChainOrigin open(GenesisPairId pair, Genesis genesis) {
@@ -44,16 +43,14 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
     List<StateTree> trees = new ArrayList<>();
     for (Hash root : roots) {
       trees.add(
-          root.equals(StateTree.EMPTY.root().hash())
-              ? StateTree.EMPTY
-              : store.staged(trees.size(), root).orElseGet(() -> load(trees.size(), root)));
+          root.equals(StateTree.EMPTY.root().hash()) ? StateTree.EMPTY : load(trees.size(), root));
     }
     return trees;
   }
 
   private StateTree load(int mapping, Hash root) {
     try (ChunkLoader chunks = new ChunkLoader(files.trees(), root)) {
-      return store.load(mapping, chunks);
+      return store.load(mapping, chunks, () -> {});
     }
   }
 }

@@ -96,8 +96,8 @@ final class CheckedRecords implements AutoCloseable {
   }
 
   /** Like {@link LevelDatabase#keys}. Only {@link #get} shows that such a record is sound. */
-  List<Bytes> keys(Bytes prefix, int limit) {
-    return database.keys(prefix, limit);
+  List<Bytes> keys(Bytes prefix, Bytes first, int limit) {
+    return database.keys(prefix, first, limit);
   }
 
   /** Reports damage that the caller found in a record, and returns the exception to throw. */
@@ -115,7 +115,9 @@ final class CheckedRecords implements AutoCloseable {
   /** Like {@link LevelDatabase#compact}, for the records in a key range and their witnesses. */
   void compact(byte[] first, byte[] last) {
     database.compact(first, last);
-    database.compact(BlockKeys.witness(first), BlockKeys.witness(last));
+    if (BlockKeys.hasWitness(first)) {
+      database.compact(BlockKeys.witness(first), BlockKeys.witness(last));
+    }
   }
 
   /** See {@link LevelDatabase#releaseIfUnused}. */

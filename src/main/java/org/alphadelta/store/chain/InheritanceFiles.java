@@ -20,8 +20,8 @@ import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Stores the proofs of inherited accounts that this node serves to peers, one file for each chain
- * that inherits. {@link StateFiles} stores the trees that they prove. A proof is written after its
- * tree, and both stay until the operator drops that chain.
+ * that inherits. {@link StateFiles} stores the trees that they prove. A tree is written when a peer
+ * first asks for it, or when this node downloads it. Both stay until the operator drops that chain.
  */
 public final class InheritanceFiles {
   private static final String SUFFIX = ".inheritance";
@@ -52,8 +52,8 @@ public final class InheritanceFiles {
   }
 
   /**
-   * Serves a verified proof whose tree is stored. A proof from block 1 is never replaced by one
-   * from the source chain, which fewer peers accept.
+   * Serves a verified proof. A proof from block 1 is never replaced by one from the source chain,
+   * which fewer peers accept.
    */
   public void offer(ChainId heir, Inheritance proof) {
     synchronized (ONE_WRITER) {

@@ -2,8 +2,10 @@ package org.alphadelta.store.chain;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.primitives.Ints;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,31 +15,26 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
-import org.alphadelta.ledger.tree.StateNode;
-import org.alphadelta.ledger.tree.StateNode.Empty;
-import org.alphadelta.ledger.tree.StateNode.Stored;
-import org.alphadelta.ledger.tree.StateOutline;
-import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelCopy;
 
 /**
- * Creates the block stores of chains that inherit their accounts (ADR 113). A store is built in
- * {@link HomeLayout#staging} and then renamed, so a chain's directory holds a complete store or
- * none. {@link #stage} does most of the work before the upgrade, and only the difference is left.
+ * Creates the block stores of chains that begin with the accounts of another chain (ADR 162). The
+ * new store gets hard links to the other store's {@link AccountPages}, so no account is read. On
+ * another volume, it gets copies of those files. The stores are independent from then on.
  *
- * <p>All methods block, may be called from any thread, and can be repeated after a crash. Memory
- * use does not depend on the number of accounts.
+ * <p>A store is {@linkplain StoreFiles#isUnfinished marked} until it is durable, and a marked store
+ * is built again from the start. All methods block, and can be repeated after a crash.
  */
 public final class InheritedStores {
-  /** Marks a store that is being built in its final directory, because no rename can reach it. */
-  private static final String UNFINISHED = "unfinished";
-
   /** The {@link DiskFailure#operation} if a copy stops because the disk is nearly full. */
   public static final String FINDING_ROOM = "find room in";
 
@@ -47,8 +44,6 @@ public final class InheritedStores {
   private final int spareMib;
   private final Disk disk;
   private final HomeLayout home;
-  private final StagingStore alpha;
-  private final StagingStore delta;
 
   public InheritedStores(Disk disk, HomeLayout home) {
     this(disk, home, SPARE_MIB);
@@ -58,19 +53,29 @@ public final class InheritedStores {
     this.spareMib = spareMib;
     this.disk = disk;
     this.home = home;
-    this.alpha = StagingStore.at(home.staging(ChainKind.ALPHA));
-    this.delta = StagingStore.at(home.staging(ChainKind.DELTA));
   }
 
   /** Returns whether the chain has a store for {@link ChainStart} to open. It may be open. */
   public boolean isReady(GenesisPairId pair, ChainKind kind) {
     Path blocks = home.blocks(pair, kind);
-    return !disk.list(blocks).isEmpty() && !isUnfinished(disk, blocks);
+    return !disk.list(blocks).isEmpty() && !new StoreFiles(blocks).isUnfinished();
   }
 
-  /** Returns whether a chain's store is still being built in this directory. */
-  public static boolean isUnfinished(Disk disk, Path blocks) {
-    return disk.exists(blocks.resolve(UNFINISHED));
+  /** Returns whether the chain is ready, or will begin from a downloaded snapshot. */
+  public boolean canOpen(GenesisPairId pair, ChainKind kind) {
+    return isReady(pair, kind) || new SnapshotFiles(disk, home).begin(pair).isPresent();
+  }
+
+  /**
+   * Returns whether this node has run the pair's Delta chain. A store with inherited accounts does
+   * not show that, because it is created before an upgrade starts Delta.
+   */
+  public boolean deltaWasStarted(GenesisPair pair) {
+    Path blocks = home.blocks(pair.id(), ChainKind.DELTA);
+    return new FileTree(disk, blocks).isUsed()
+        && (!pair.delta().header().inherits()
+            || disk.exists(home.consensusLog(pair.id(), ChainKind.DELTA))
+            || StoredBlocks.height(blocks) > 0);
   }
 
   /**
@@ -80,189 +85,142 @@ public final class InheritedStores {
    * @throws DiskFailure with the operation {@link #FINDING_ROOM} otherwise
    */
   public void requireRoom(Path folder) {
-    Optional<String> full = new FreeSpaceCheck(folder, spareMib).warning();
+    requireRoom(folder, 0);
+  }
+
+  private void requireRoom(Path folder, long bytes) {
+    int mib = Ints.saturatedCast(spareMib + (bytes >> 20));
+    Optional<String> full = new FreeSpaceCheck(folder, mib).warning();
     if (full.isPresent()) {
-      // The home is named, because a failure in the copy's own directory would discard the copy.
-      throw new DiskFailure(FINDING_ROOM, home.home(), full.get());
+      throw new DiskFailure(FINDING_ROOM, folder, full.get());
     }
   }
 
-  /** Returns whether the chain is ready, or will begin from a downloaded snapshot. */
-  public boolean canOpen(GenesisPairId pair, ChainKind kind) {
-    return isReady(pair, kind) || new SnapshotFiles(disk, home).begin(pair).isPresent();
-  }
-
   /**
-   * Creates the store of the chain {@code proof.kind()}, unless it {@linkplain #isReady is ready}.
+   * Creates the store of the chain that inherits these accounts, unless it {@linkplain #isReady is
+   * ready}. The source chain may go on meanwhile.
    *
-   * @param proof must already be verified
-   * @param accounts the tree of the source chain's {@link LevelBlockStore#splitState}, whose store
-   *     must stay open during the call
-   * @throws IllegalArgumentException if the tree does not have the proven root
+   * @param source accounts in a {@link LevelBlockStore}, whose proof is already verified
+   * @throws IllegalArgumentException if the accounts do not have the proven root
    */
-  public void fromSource(GenesisPair target, Inheritance proof, StateTree accounts) {
-    Hash root = accounts.root().hash();
+  public void fromSource(GenesisPair target, SourceAccounts source) {
+    Inheritance proof = source.proof();
+    Hash root = source.tree().root().hash();
     checkArgument(
         root.equals(proof.root()), "found accounts with root %s, expected %s", root, proof.root());
-    create(target, proof, store -> copy(accounts, store));
+    Genesis genesis = target.of(proof.kind());
+    build(
+        target.id(),
+        proof.kind(),
+        Optional.of(((LevelBlockStore) source.store()).files()),
+        store -> store.inherit(genesis, store.adopt(source.tree()), proof));
   }
 
   /**
    * Like {@link #fromSource}, for a tree that is in the home's {@link StateFiles}.
    *
-   * @throws StoreDamage if the tree's outline or a needed chunk is missing or damaged
+   * @throws StoreDamage if the tree's outline or a chunk is missing or damaged
    */
   public void fromChunks(GenesisPair target, Inheritance proof) {
-    create(target, proof, store -> load(proof.root(), store));
+    Genesis genesis = target.of(proof.kind());
+    build(
+        target.id(),
+        proof.kind(),
+        Optional.empty(),
+        store -> store.inherit(genesis, load(store, proof.root()), proof));
   }
 
-  private void load(Hash root, StagingStore store) {
-    if (store.isEmpty() && !root.equals(StateTree.EMPTY.root().hash())) {
-      store.load(new StateFiles(disk, home.state()), root, () -> requireRoom(store.directory()));
-    } else {
-      copy(chunked(root), store);
+  private StateTree load(LevelBlockStore store, Hash root) {
+    if (root.equals(StateTree.EMPTY.root().hash())) {
+      return StateTree.EMPTY;
     }
-  }
-
-  private void copy(StateTree accounts, StagingStore store) {
-    boolean differs = true;
-    while (differs) {
-      requireRoom(store.directory());
-      differs = store.approach(accounts, StagingStore.CHANGES_PER_BATCH);
+    try (ChunkLoader chunks = new ChunkLoader(new StateFiles(disk, home.state()), root)) {
+      return store.load(LevelState.ACCOUNTS, chunks, () -> requireRoom(store.files().pages()));
     }
   }
 
   /**
-   * Writes one bounded batch that brings the staged copy closer to {@code accounts}. Each call may
-   * pass another tree. A damaged copy is deleted and begun again. Call {@link #release} when done.
+   * Prepares a chain's directory for {@link ChainStart}, by deleting an unfinished store. A new
+   * Delta then shares the accounts that Alpha has loaded from a large genesis, if it has the same.
    *
-   * @return true if more batches are needed; false if the copy is equal, or if another thread is
-   *     using it
+   * @param alpha the pair's open Alpha store, if {@code kind} is Delta
    */
-  public boolean stage(ChainKind kind, StateTree accounts) {
-    StagingStore store = staging(kind);
-    return store.unlessBusy(
-        () -> {
-          // LevelDB would create the directory too, but would not sync its parent.
-          disk.mkdirs(store.directory());
-          return store.rebuildingIfDamaged(
-              () -> store.approach(accounts, StagingStore.CHANGES_PER_BATCH),
-              () -> store.delete(disk));
-        });
+  public void prepare(GenesisPair pair, ChainKind kind, Optional<LevelBlockStore> alpha) {
+    Path blocks = home.blocks(pair.id(), kind);
+    if (new StoreFiles(blocks).isUnfinished()) {
+      new FileTree(disk, blocks).deleteAllBut(StoreFiles.UNFINISHED);
+      new FileTree(disk, blocks.resolve(StoreFiles.UNFINISHED)).delete();
+    }
+    Genesis genesis = pair.of(kind);
+    Optional<StateTree> same =
+        genesis
+            .parameters()
+            .stored()
+            .flatMap(accounts -> alpha.flatMap(store -> store.genesisAccounts(accounts.root())));
+    if (same.isPresent() && !canOpen(pair.id(), kind)) {
+      build(
+          pair.id(),
+          kind,
+          alpha.map(LevelBlockStore::files),
+          store -> store.begin(genesis, List.of(store.adopt(same.get()))));
+    }
   }
 
-  /** Closes the staged copy and keeps its files, unless another thread is using it. */
-  public void release(ChainKind kind) {
-    StagingStore store = staging(kind);
-    store.unlessBusy(
-        () -> {
-          store.close();
-          return true;
-        });
-  }
-
-  /** Returns whether a staged copy exists, complete or not. */
-  public boolean isStaged(ChainKind kind) {
-    return disk.exists(home.staging(kind));
-  }
-
-  /** Deletes the staged copy, unless another thread is using it. */
-  public void discard(ChainKind kind) {
-    StagingStore store = staging(kind);
-    store.unlessBusy(
-        () -> {
-          store.delete(disk);
-          return true;
-        });
-  }
-
-  private StagingStore staging(ChainKind kind) {
-    return switch (kind) {
-      case ALPHA -> alpha;
-      case DELTA -> delta;
-    };
-  }
-
-  private void create(GenesisPair target, Inheritance proof, Consumer<StagingStore> fill) {
-    Genesis genesis = target.of(proof.kind());
-    checkArgument(genesis.header().inherits(), "%s inherits nothing", genesis.header().chain());
-    Path blocks = home.blocks(target.id(), proof.kind());
-    StagingStore staged = staging(proof.kind());
-    staged.exclusively(
-        () -> {
-          if (isReady(target.id(), proof.kind())) {
-            return;
-          }
-          Build build = new Build(genesis, proof, fill);
-          if (staged.canMoveTo(disk, blocks)) {
-            build.in(staged, () -> staged.delete(disk));
-            disk.mkdirs(home.chain(target.id(), proof.kind()));
-            staged.moveTo(disk, blocks);
-          } else {
-            staged.delete(disk);
-            buildInPlace(build, blocks);
-          }
-        });
-  }
-
-  private void buildInPlace(Build build, Path blocks) {
-    Path mark = blocks.resolve(UNFINISHED);
+  private void build(
+      GenesisPairId pair,
+      ChainKind kind,
+      Optional<StoreFiles> shared,
+      Consumer<LevelBlockStore> begin) {
+    if (isReady(pair, kind)) {
+      return;
+    }
+    Path blocks = home.blocks(pair, kind);
+    Path mark = blocks.resolve(StoreFiles.UNFINISHED);
     disk.mkdirs(blocks);
     if (!disk.exists(mark)) {
       disk.create(mark).close();
-      disk.syncDirectory(blocks);
     }
-    StagingStore store = StagingStore.at(blocks);
-    store.exclusively(
-        () -> build.in(store, () -> new FileTree(disk, blocks).deleteAllBut(UNFINISHED)));
+    new FileTree(disk, blocks).deleteAllBut(StoreFiles.UNFINISHED);
+    requireRoom(blocks);
+    shared.ifPresent(source -> share(source.pages(), new StoreFiles(blocks).pages()));
+    try (LevelBlockStore store = LevelBlockStore.open(blocks)) {
+      begin.accept(store);
+    }
+    disk.syncDirectory(blocks);
     new FileTree(disk, mark).delete();
   }
 
-  private record Build(Genesis genesis, Inheritance proof, Consumer<StagingStore> fill) {
-    /** Completes and closes the store. {@code delete} empties it if it turns out to be damaged. */
-    void in(StagingStore store, Runnable delete) {
-      store.rebuildingIfDamaged(() -> complete(store), delete);
-      store.close();
-    }
-
-    private boolean complete(StagingStore store) {
-      // After a crash in buildInPlace, the chain may have begun there from a snapshot instead.
-      if (store.hasBlocks()) {
-        return false;
+  private void share(Path from, Path to) {
+    disk.mkdirs(to);
+    try {
+      if (!canLink(from, to)) {
+        requireRoom(to, new FileTree(disk, from).bytes());
       }
-      fill.accept(store);
-      store.seal(genesis, proof);
+      new LevelCopy(from, to).updateWithLinks();
+      for (String name : disk.list(to)) {
+        syncUnlessLinked(to.resolve(name));
+      }
+    } catch (IOException e) {
+      throw new DiskFailure("copy the accounts to", to, e);
+    }
+    disk.syncDirectory(to);
+  }
+
+  private static boolean canLink(Path from, Path to) {
+    try {
+      Files.delete(Files.createLink(to.resolve("probe"), from.resolve("CURRENT")));
       return true;
+    } catch (IOException | UnsupportedOperationException otherVolume) {
+      return false;
     }
   }
 
-  /** Returns a tree that reads and verifies a chunk file whenever that subtree is needed. */
-  private StateTree chunked(Hash root) {
-    if (root.equals(StateTree.EMPTY.root().hash())) {
-      return StateTree.EMPTY;
+  /** LevelDB has synced every table that its manifest lists. */
+  private void syncUnlessLinked(Path file) throws IOException {
+    if (Files.getAttribute(file, "unix:nlink").equals(1)) {
+      try (DiskFile copy = disk.open(file)) {
+        copy.sync();
+      }
     }
-    StateFiles files = new StateFiles(disk, home.state());
-    StateOutline outline =
-        files.outline(root).orElseThrow(() -> unreadable("the outline of the tree " + root));
-    List<StatePart> parts = new ArrayList<>();
-    StateNode top =
-        outline.tree(
-            part -> {
-              parts.add(part);
-              return part.entries() == 0 ? new Empty() : new Stored(parts.size() - 1L, part.hash());
-            });
-    return StateTree.stored(top, stored -> read(files, parts.get((int) stored.number())));
-  }
-
-  private StateNode read(StateFiles files, StatePart part) {
-    return files
-        .chunk(part)
-        .map(part::check)
-        .flatMap(StatePart.Content::node)
-        .orElseThrow(() -> unreadable("the state chunk " + part.hash()));
-  }
-
-  private StoreDamage unreadable(String what) {
-    return new StoreDamage(home.state(), 0, what + " is missing or damaged");
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
@@ -47,20 +48,26 @@ import org.pcollections.TreePSet;
 
 /**
  * Stores one chain's blocks and recent states in LevelDB. New blocks and their state changes are
- * written in one LevelDB batch, which is synced before {@link #append} returns. Any thread may
- * read, but only one may append. Blocks must be validated before they are appended.
+ * synced before {@link #append} returns, and a crash keeps all or none ({@link StoreFiles}). Any
+ * thread may read, but only one may append. Blocks must be validated before they are appended.
  *
  * <p>Every read is verified ({@link CheckedRecords}) and throws {@link StoreDamage} rather than
  * return wrong data. An empty result means that the data was never stored or has been pruned.
  */
 public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final CheckedRecords database;
+  private final AccountPages pages;
+  private final Retention retention;
   private final LevelState state;
   private final BlockRecords blocks;
   private final BlockPruning pruning;
   private final LevelAccountIndex index;
   private final boolean isIndexing;
   private volatile long height;
+  private volatile boolean isClosed;
+
+  /** The last collection of garbage. Empty while one runs, and after one has failed. */
+  private volatile Optional<AccountPages.Sweep> swept;
 
   /** Each Delta block needs the committee of its anchor, which is rarely another one. */
   private volatile Optional<Committee> lastCommittee = Optional.empty();
@@ -71,9 +78,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   /** The heights of the blocks that change the committee; null until they are first needed. */
   private @Nullable TreePSet<Long> changeHeights;
 
-  private LevelBlockStore(CheckedRecords database, Retention retention) {
+  private LevelBlockStore(CheckedRecords database, AccountPages pages, Retention retention) {
     this.database = database;
-    this.state = new LevelState(database::get, database::damaged, retention);
+    this.pages = pages;
+    this.retention = retention;
+    this.swept = Optional.of(AccountPages.Sweep.of(pages.records().get(AccountPages.SWEEP)));
+    this.state = new LevelState(database::get, database::damaged, pages, retention);
     this.blocks = new BlockRecords(database::get, database::damaged);
     this.pruning = new BlockPruning(database::get, blocks, retention);
     this.index = new LevelAccountIndex(database::get, database::damaged);
@@ -92,12 +102,27 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   public static LevelBlockStore open(
       Path directory, Retention retention, Consumer<StoreDamage> found) {
     CheckedRecords database = CheckedRecords.open(directory, found);
+    return closingAtFailure(
+        database,
+        () -> {
+          CheckedRecords pages = CheckedRecords.open(new StoreFiles(directory).pages(), found);
+          return closingAtFailure(
+              pages, () -> new LevelBlockStore(database, new AccountPages(pages), retention));
+        });
+  }
+
+  private static LevelBlockStore closingAtFailure(
+      CheckedRecords records, Supplier<LevelBlockStore> opening) {
     try {
-      return new LevelBlockStore(database, retention);
+      return opening.get();
     } catch (RuntimeException e) {
-      database.close();
+      records.close();
       throw e;
     }
+  }
+
+  StoreFiles files() {
+    return new StoreFiles(database.directory());
   }
 
   /** Opens a store that reports damage only to the reader that finds it. */
@@ -147,16 +172,39 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         ChainState.of(header.network(), header.kind(), trees));
   }
 
-  /** Writes a state tree that need not fit in memory into a new store. */
-  StateTree load(int mapping, ChunkLoader chunks) {
-    return state.load(mapping, chunks, database::commit);
+  /**
+   * Writes a state tree that need not fit in memory into a new store.
+   *
+   * @param beforeBatch may throw to abort
+   */
+  StateTree load(int mapping, ChunkLoader chunks, Runnable beforeBatch) {
+    CheckedRecords records = mapping == LevelState.ACCOUNTS ? pages.records() : database;
+    StateTree tree =
+        state.load(
+            mapping,
+            chunks,
+            filling -> {
+              beforeBatch.run();
+              return records.commit(filling);
+            });
+    if (mapping == LevelState.ACCOUNTS) {
+      // All these pages are live, which a collection need not find out.
+      AccountPages.Sweep none = new AccountPages.Sweep(0, LevelState.number(tree.root()));
+      records.commit(batch -> batch.put(AccountPages.SWEEP, none.encoded()));
+      swept = Optional.of(none);
+    }
+    return tree;
   }
 
-  /** Returns the tree with this root, if the store was a {@link StagingStore} that holds it. */
-  Optional<StateTree> staged(int mapping, Hash root) {
-    return mapping == LevelState.ACCOUNTS && state.keeps(0)
-        ? Optional.of(state.trees(0).getFirst()).filter(tree -> tree.root().hash().equals(root))
-        : Optional.empty();
+  /** See {@link LevelState#adopt}. */
+  StateTree adopt(StateTree accounts) {
+    return state.adopt(accounts);
+  }
+
+  /** Returns the accounts at height 0, if the store keeps them and they have this root. */
+  Optional<StateTree> genesisAccounts(Hash root) {
+    return Optional.of(state.trees(0).getFirst())
+        .filter(tree -> state.pinsGenesis() && tree.root().hash().equals(root));
   }
 
   /**
@@ -203,14 +251,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return begun(genesis).orElseThrow();
   }
 
-  /** Completes a {@link StagingStore} that holds the accounts with the proven root. */
-  static void inherit(CheckedRecords database, Genesis genesis, Inheritance proof) {
-    LevelBlockStore store = new LevelBlockStore(database, Retention.STANDARD);
-    StateTree accounts = store.state.keeps(0) ? store.state.trees(0).getFirst() : StateTree.EMPTY;
+  /** Like {@link #begin(Genesis, List)}, for stored accounts that have the proven root. */
+  void inherit(Genesis genesis, StateTree accounts, Inheritance proof) {
     ChainOrigin origin = GenesisGenerator.origin(genesis, accounts);
     database.commit(
-        batch ->
-            store.found(batch, origin).put(BlockKeys.INHERITANCE, proof.canonical().toArray()));
+        batch -> found(batch, origin).put(BlockKeys.INHERITANCE, proof.canonical().toArray()));
   }
 
   private WriteBatch found(WriteBatch batch, ChainOrigin origin) {
@@ -249,7 +294,32 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     }
     height = header.height();
     newest = Optional.of(after.in(state.trees(height)));
+    collectIfDue(LevelState.number(newest.get().trees().getFirst().root()));
     return newest.get();
+  }
+
+  private void collectIfDue(long newestPage) {
+    swept
+        .filter(last -> newestPage >= PageCollector.dueAt(last, retention))
+        .flatMap(last -> state.collector(last, PageCollector.dueAt(last, retention)))
+        .ifPresent(
+            collector -> {
+              swept = Optional.empty();
+              inBackground(
+                  "page-collector",
+                  () -> swept = Optional.of(collector.run()),
+                  () -> {},
+                  this::collectionFailed);
+            });
+  }
+
+  private void collectionFailed(RuntimeException failure) {
+    if (!isClosed) {
+      LogCode.STORAGE_PRUNING_FAILED.log(
+          "{} keeps its old states until the node restarts: {}",
+          files().pages(),
+          failure.getMessage());
+    }
   }
 
   private LevelAccountIndex.Changes putIndex(WriteBatch batch, List<Block> added) {
@@ -369,7 +439,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   @Override
   public List<Hash> completions(Bytes prefix, int limit) {
     return BlockKeys.abbreviated(prefix).stream()
-        .flatMap(start -> database.keys(start, limit).stream())
+        .flatMap(start -> database.keys(start, start, limit).stream())
         .filter(key -> key.length() == 1 + Hash.LENGTH)
         .map(key -> Hash.of(key.slice(1, key.length()).toArray()))
         .toList();
@@ -538,7 +608,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   /** Waits for running reads and closes the store. Later calls are refused. */
   @Override
   public void close() {
-    database.close();
+    isClosed = true;
+    try {
+      pages.records().close();
+    } finally {
+      database.close();
+    }
   }
 
   /**
@@ -546,7 +621,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * stays usable: the next read opens it again.
    */
   public void releaseIfUnused() {
-    if (database.releaseIfUnused()) {
+    boolean released = pages.records().releaseIfUnused();
+    if (database.releaseIfUnused() && released) {
       state.clearCache();
     }
   }

@@ -28,10 +28,11 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * Stores a chain's state trees in its LevelDB. Tree nodes are never changed; they are written as
- * new, consecutively numbered records ({@link StateNodes}). With each block, the store saves the
- * new tree roots and a list of the nodes that the block made obsolete. Obsolete nodes are deleted
- * later, when the old states that use them are no longer kept.
+ * Stores a chain's state trees. Tree nodes are never changed; they are written as new,
+ * consecutively numbered records ({@link StateNodes}). With each block, the store saves the new
+ * tree roots. The accounts are in {@link AccountPages}. The other trees are small, and are beside
+ * the blocks, each of which lists their nodes that it made obsolete. Those nodes are deleted when
+ * the old states that use them are no longer kept.
  *
  * <p>Two states are <em>pinned</em> and kept forever, because an upgrade passes accounts from one
  * to the other: the state after the committee split, and an inherited state at height 0. A genesis
@@ -59,6 +60,7 @@ final class LevelState {
 
   private final Function<byte[], Optional<byte[]>> database;
   private final BiFunction<byte[], String, StoreDamage> damaged;
+  private final AccountPages pages;
   private final long kept;
   private final PageCache cache = new PageCache();
 
@@ -74,7 +76,9 @@ final class LevelState {
   LevelState(
       Function<byte[], Optional<byte[]>> database,
       BiFunction<byte[], String, StoreDamage> damaged,
+      AccountPages pages,
       Retention retention) {
+    this.pages = pages;
     this.damaged = damaged;
     this.database = database;
     this.kept = retention.states();
@@ -118,22 +122,48 @@ final class LevelState {
     if (cached != null) {
       return cached;
     }
+    PackedPage read = new PackedPage(read(mapping, stored, height));
+    cache.put(mapping, stored.number(), read);
+    return read;
+  }
+
+  private StateNode read(int mapping, Stored stored, long height) {
     byte[] key = BlockKeys.stateNode(mapping, stored.number());
-    Optional<byte[]> bytes = database.apply(key);
+    boolean isAccounts = mapping == ACCOUNTS;
+    Optional<byte[]> bytes = isAccounts ? pages.records().get(key) : database.apply(key);
+    BiFunction<byte[], String, StoreDamage> damage =
+        isAccounts ? pages.records()::damaged : damaged;
     if (bytes.isEmpty()) {
       // Read after the node, because a new block may have pruned this state in the meantime.
       throw height < dropped() && !pinned().contains(height)
           ? new IllegalArgumentException("this state is no longer kept: " + stored)
-          : damaged.apply(key, "is missing from the state of height " + height);
+          : damage.apply(key, "is missing from the state of height " + height);
     }
-    PackedPage read;
     try {
-      read = new PackedPage(StateNodes.decode(bytes.get(), stored));
+      return StateNodes.decode(bytes.get(), stored);
     } catch (IllegalArgumentException other) {
-      throw damaged.apply(key, "is not part of the state: " + other.getMessage());
+      throw damage.apply(key, "is not part of the state: " + other.getMessage());
     }
-    cache.put(mapping, stored.number(), read);
-    return read;
+  }
+
+  /**
+   * Returns a collection of the accounts' garbage, if the states up to the page {@code dueAt} are
+   * no longer kept. Call it between two blocks.
+   */
+  Optional<PageCollector> collector(AccountPages.Sweep last, long dueAt) {
+    long oldest = dropped();
+    if (oldest == 0 || number(trees(oldest).getFirst().root()) < dueAt) {
+      return Optional.empty();
+    }
+    List<Stored> roots =
+        Stream.concat(pinned().stream().filter(height -> height < oldest), Stream.of(oldest))
+            .map(height -> trees(height).getFirst().root())
+            .filter(Stored.class::isInstance)
+            .map(Stored.class::cast)
+            .toList();
+    // No page of these trees can be missing, so the height is one that is never dropped.
+    return Optional.of(
+        new PageCollector(pages, page -> read(ACCOUNTS, page, Long.MAX_VALUE), roots, last));
   }
 
   /** Returns the lowest height whose state is complete. */
@@ -164,7 +194,8 @@ final class LevelState {
 
   /**
    * Adds the state after the block at {@code height} to the block's write batch. The batch also
-   * deletes tree nodes that belong only to states too old to keep.
+   * deletes tree nodes that belong only to states too old to keep. New account pages are synced
+   * before this method returns, and so before the batch that refers to them.
    *
    * @param previous the height of the newest stored state. The heights in between get no state.
    */
@@ -174,9 +205,13 @@ final class LevelState {
     List<StateTree> before = height == 0 ? List.of() : trees(previous);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
       long last = before.isEmpty() ? 0 : number(before.get(mapping).root());
+      Writing writing = new Writing(mapping, last, Optional.of(cache));
+      StateNode root = state.trees().get(mapping).root();
+      boolean hasPages = mapping == ACCOUNTS && (root instanceof Branch || root instanceof Leaf);
       roots.add(
-          new Writing(mapping, last, Optional.of(cache))
-              .put(batch, state.trees().get(mapping).root(), 0));
+          hasPages
+              ? pages.records().commit(own -> writing.put(own, root, 0))
+              : writing.put(batch, root, 0));
     }
     batch.put(BlockKeys.stateRoots(height), StateNodes.roots(roots));
     byte[] replaced = replaced(state);
@@ -203,7 +238,7 @@ final class LevelState {
    * Returns the record number of a state tree's root, or 0 for an empty tree. The root is written
    * last, so this is the highest record number in the tree.
    */
-  private static long number(StateNode root) {
+  static long number(StateNode root) {
     return root instanceof Stored stored ? stored.number() : 0;
   }
 
@@ -245,14 +280,18 @@ final class LevelState {
   }
 
   /**
-   * Adds one step of a {@link StagingStore} to a batch. The step's root replaces {@code before} as
-   * the accounts tree at height 0, and the records that it no longer uses are deleted at once.
+   * Returns a tree of another store, whose pages this store has received. The root is verified, and
+   * written again after all those pages. New pages thus continue the numbers, and the other store's
+   * later pages count as garbage.
    */
-  static WriteBatch stage(WriteBatch batch, StateTree before, TreeCopy.Step step) {
-    step.replaced().forEach(number -> batch.delete(BlockKeys.stateNode(ACCOUNTS, number)));
-    StateNode root =
-        new Writing(ACCOUNTS, number(before.root()), Optional.empty()).put(batch, step.root(), 0);
-    return batch.put(BlockKeys.stateRoots(0), StateNodes.roots(List.of(root)));
+  StateTree adopt(StateTree accounts) {
+    if (!(accounts.root() instanceof Stored root)) {
+      return StateTree.EMPTY;
+    }
+    StateNode page = read(ACCOUNTS, root, 0);
+    Writing writing = new Writing(ACCOUNTS, pages.lastNumber(), Optional.empty());
+    return StateTree.stored(
+        pages.records().commit(batch -> writing.put(batch, page, 0)), reader(ACCOUNTS, 0));
   }
 
   /**
@@ -338,9 +377,9 @@ final class LevelState {
 
   private static byte[] replaced(ChainState state) {
     List<StateTree> trees = state.trees();
-    int count = trees.stream().mapToInt(tree -> tree.replaced().size()).sum();
+    int count = trees.stream().skip(ACCOUNTS + 1).mapToInt(tree -> tree.replaced().size()).sum();
     ByteBuffer bytes = ByteBuffer.allocate(count * (1 + Long.BYTES));
-    for (int mapping = 0; mapping < trees.size(); mapping++) {
+    for (int mapping = ACCOUNTS + 1; mapping < trees.size(); mapping++) {
       for (long number : trees.get(mapping).replaced()) {
         bytes.put((byte) mapping).putLong(number);
       }

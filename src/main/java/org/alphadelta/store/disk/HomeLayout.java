@@ -19,7 +19,6 @@ import org.alphadelta.crypto.ValidatorKeyFiles;
  *     machines uses a subdirectory instead (see {@link #follower}).
  */
 public record HomeLayout(Path home, Path records) {
-  private static final String STAGING = ".staging";
 
   public HomeLayout {
     home = home.toAbsolutePath().normalize();
@@ -91,18 +90,9 @@ public record HomeLayout(Path home, Path records) {
     return chains().resolve("current");
   }
 
-  /**
-   * Returns the directory in which accounts are copied for a chain that will inherit them, or
-   * loaded from a large genesis. It is in {@link #chains}, so that a rename can make it that
-   * chain's store.
-   */
-  public Path staging(ChainKind kind) {
-    return chains().resolve(kind.label() + STAGING);
-  }
-
-  /** Returns the sorted names in {@link #chains}, except those of {@link #staging} directories. */
+  /** Returns the sorted names in {@link #chains}. */
   public List<String> pairNames(Disk disk) {
-    return disk.list(chains()).stream().filter(name -> !name.endsWith(STAGING)).toList();
+    return disk.list(chains());
   }
 
   /** Like {@link #pairNames}, without the pairs whose blocks were dropped. */
@@ -129,7 +119,7 @@ public record HomeLayout(Path home, Path records) {
     return pair(pair).resolve(kind.label());
   }
 
-  /** Returns the LevelDB directory of one chain. */
+  /** Returns the directory of one chain's block store, which holds two LevelDBs. */
   public Path blocks(GenesisPairId pair, ChainKind kind) {
     return blocks(pair.directory(), kind);
   }

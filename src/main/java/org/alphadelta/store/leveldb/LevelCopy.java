@@ -80,7 +80,7 @@ public record LevelCopy(Path from, Path to) {
       }
     }
     for (String name : new FileDisk().list(to)) {
-      if (!kept.contains(to.resolve(name))) {
+      if (!kept.contains(to.resolve(name)) && !Files.isDirectory(to.resolve(name))) {
         Files.delete(to.resolve(name));
       }
     }

@@ -102,18 +102,18 @@ public final class LevelDatabase implements AutoCloseable {
   }
 
   /**
-   * Returns at most {@code limit} keys that begin with a prefix. They are unverified, and a
-   * concurrent write or compaction may hide some.
+   * Returns at most {@code limit} keys that begin with a prefix, from the key {@code first} on.
+   * They are unverified, and a concurrent write or compaction may hide some.
    */
-  public List<Bytes> keys(Bytes prefix, int limit) {
+  public List<Bytes> keys(Bytes prefix, Bytes first, int limit) {
     return whileOpen(
         db -> {
           List<Bytes> found = new ArrayList<>();
           try (DBIterator entries = db.iterator(new ReadOptions().fillCache(false))) {
-            entries.seek(prefix.toArray());
+            entries.seek(first.toArray());
             while (found.size() < limit && entries.hasNext()) {
               Bytes key = Bytes.of(entries.next().getKey());
-              if (!key.hex().startsWith(prefix.hex())) {
+              if (key.length() < prefix.length() || !key.slice(0, prefix.length()).equals(prefix)) {
                 break;
               }
               found.add(key);

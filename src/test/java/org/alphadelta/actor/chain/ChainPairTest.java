@@ -28,6 +28,7 @@ import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.ledger.InheritingChains;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,9 +122,10 @@ class ChainPairTest extends ActorSystemTest {
     pair.tell(new ChainPair.AccountsReady());
     assertThat(look(ChainKind.ALPHA)).isEmpty();
 
-    new InheritedStores(new FileDisk(), new HomeLayout(home))
-        .fromSource(
-            InheritingChains.TARGET, InheritingChains.ALPHA_PROOF, InheritingChains.ALPHA_ACCOUNTS);
+    HomeLayout layout = new HomeLayout(home);
+    new StateFiles(new FileDisk(), layout.state()).write(InheritingChains.ALPHA_ACCOUNTS, () -> {});
+    new InheritedStores(new FileDisk(), layout)
+        .fromChunks(InheritingChains.TARGET, InheritingChains.ALPHA_PROOF);
     pair.tell(new ChainPair.AccountsReady());
     ChainPair.Inherited inherited = node.expectMessageClass(ChainPair.Inherited.class);
     assertThat(inherited.proof()).isEqualTo(InheritingChains.ALPHA_PROOF);

@@ -14,12 +14,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.InheritingUpgrade;
+import org.alphadelta.actor.OpenStores;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -81,8 +84,11 @@ class InheritedTreesTest {
   }
 
   private LevelBlockStore targetStore() {
-    new InheritedStores(disk, new HomeLayout(home))
-        .fromSource(TARGET, REAL.fromSource(ALPHA), REAL.accounts(ALPHA));
+    LevelBlockStore source = (LevelBlockStore) source(ALPHA, REAL.source).store();
+    SourceAccounts own =
+        new SourceAccounts(
+            REAL.fromSource(ALPHA), source.splitState().orElseThrow().trees().getFirst(), source);
+    new InheritedStores(disk, new HomeLayout(home)).fromSource(TARGET, own);
     return open(TARGET, ALPHA);
   }
 
@@ -97,29 +103,35 @@ class InheritedTreesTest {
     return executed(TARGET, ALPHA, heirs, store);
   }
 
-  private static void assertOffers(
-      List<InheritedTrees.Tree> found, Duration delay, Inheritance... proofs) {
+  private static void assertOffers(List<InheritedTrees.Tree> found, Inheritance... proofs) {
     assertThat(found).extracting(InheritedTrees.Tree::proof).containsExactly(proofs);
     for (InheritedTrees.Tree tree : found) {
       assertThat(tree.heir()).isEqualTo(TARGET.id().chain(tree.proof().kind()));
       assertThat(tree.accounts().root().hash()).isEqualTo(tree.proof().root());
       assertThat(tree.proof().check(TARGET, TestChains.VERIFIER)).isEmpty();
-      assertThat(tree.delay()).isEqualTo(delay);
     }
   }
 
   @Test
-  void theSourceChainsOfferBothTreesOnceButNotAtOnce() {
+  void theSourceChainsOfferBothTreesOnce() {
     InheritedTrees trees = new InheritedTrees();
     assertThat(trees.advanced(DELTA, source(DELTA, REAL.source))).isEmpty();
     ChainLedger.View alpha = source(ALPHA, REAL.source);
 
-    assertOffers(
-        trees.advanced(ALPHA, alpha),
-        InheritedTrees.FOR_NEW_MEMBERS,
-        REAL.fromSource(ALPHA),
-        REAL.fromSource(DELTA));
+    assertOffers(trees.advanced(ALPHA, alpha), REAL.fromSource(ALPHA), REAL.fromSource(DELTA));
+
     assertThat(trees.advanced(ALPHA, alpha)).isEmpty();
+  }
+
+  @Test
+  void requestsForATreeCauseItsWorkOnlyOnce() {
+    OpenStores open = new OpenStores();
+    List<String> work = new ArrayList<>();
+    open.onRequest(FIRST.root(), () -> work.add("cut"));
+
+    Stream.of(TARGET.id().alpha(), FIRST.root(), FIRST.root()).forEach(open::requested);
+
+    assertThat(work).hasSize(1);
   }
 
   @Test
@@ -128,20 +140,18 @@ class InheritedTreesTest {
   }
 
   @Test
-  void theTargetChainOffersItsFirstProofLaterAndBlockOneAtOnce() {
+  void theTargetChainOffersItsFirstProofAndThenBlockOne() {
     InheritedTrees trees = new InheritedTrees();
     LevelBlockStore store = targetStore();
 
-    assertOffers(
-        trees.advanced(ALPHA, target(store, 0)),
-        InheritedTrees.FOR_NEW_MEMBERS,
-        REAL.fromSource(ALPHA));
-    assertOffers(trees.advanced(ALPHA, target(store, 1)), Duration.ZERO, FIRST);
+    assertOffers(trees.advanced(ALPHA, target(store, 0)), REAL.fromSource(ALPHA));
+
+    assertOffers(trees.advanced(ALPHA, target(store, 1)), FIRST);
   }
 
   /** A kill leaves the same gaps as the loss of a chunk. */
   @Test
-  void missingFilesAreWrittenAfterPruningAndThenOutliveCleanUpsAndAHandover() {
+  void missingFilesAreWrittenOnRequestAfterPruningAndThenOutliveCleanUpsAndAHandover() {
     HomeLayout layout = new HomeLayout(home);
     InheritanceFiles files = new InheritanceFiles(disk, layout);
     StateFiles trees = files.trees();
@@ -172,9 +182,18 @@ class InheritedTreesTest {
     await()
         .pollInterval(Duration.ofMillis(10))
         .atMost(ActorSystemRun.PATIENCE)
+        .until(() -> files.offered(TARGET.id().chain(ALPHA)).isPresent());
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .during(ActorSystemRun.SILENCE)
+        .until(() -> !isStored(files));
+
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(ActorSystemRun.PATIENCE)
         .until(
             () -> {
-              life.time.timePasses(Duration.ofSeconds(1));
+              environment.node().stores().requested(FIRST.root());
               return isStored(files);
             });
     life.kit.stop(writer, ActorSystemRun.PATIENCE);

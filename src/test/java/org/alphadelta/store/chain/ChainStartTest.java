@@ -12,8 +12,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
@@ -45,10 +43,8 @@ import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -196,69 +192,23 @@ class ChainStartTest {
         Optional.empty());
   }
 
-  /** Opens both chains as a node does, and then deletes their stores. */
-  private void assertBothChainsStart(GenesisPair pair) {
-    HomeLayout home = new HomeLayout(directory);
-    new GenesisStores(new FileDisk(), home).prepare(pair);
-    for (ChainKind kind : ChainKind.values()) {
-      try (LevelBlockStore store = LevelBlockStore.open(home.blocks(pair.id(), kind))) {
-        ChainOrigin origin = new ChainStart(store, snapshots()).open(pair.id(), pair.of(kind));
-        assertThat(origin.state().root()).isEqualTo(pair.of(kind).header().stateRoot());
-        assertThat(origin.state().account(owner(7)).balance()).isEqualTo(7);
-      }
-    }
-    new FileTree(new FileDisk(), home.chains()).delete();
-  }
-
   @Test
-  void bothChainsStartFromAccountsThatWereLoadedOnce() {
+  void deltaStartsFromTheAccountsThatAlphaHasLoaded() {
     StateOutline accounts = accounts();
-    new GenesisStores(new FileDisk(), new HomeLayout(directory)).prepare(pair(accounts));
-    accounts.parts().forEach(files()::remove);
-    assertBothChainsStart(pair(accounts));
-  }
-
-  @Test
-  void aPreparedStoreDoesNotMeanThatDeltaWasStarted() {
-    GenesisPair pair = pair(accounts());
-    HomeLayout home = new HomeLayout(directory);
-    GenesisStores stores = new GenesisStores(new FileDisk(), home);
-    stores.prepare(pair);
-    assertThat(stores.deltaWasStarted(pair)).isFalse();
-    new FileDisk().mkdirs(home.consensusLog(pair.id(), ChainKind.DELTA));
-    assertThat(stores.deltaWasStarted(pair)).isTrue();
-  }
-
-  @Test
-  @Tag("slow")
-  void bothChainsStartAfterACrashAtAnyChangeOfTheirDirectories() {
-    StateOutline accounts = StatePartitioner.divide(List.of(leaf(7)).iterator(), files()::write);
-    files().write(accounts);
     GenesisPair pair = pair(accounts);
-    boolean crashed = true;
-    for (int changes = 0; crashed; changes++) {
-      try {
-        new GenesisStores(crashingAfter(changes), new HomeLayout(directory)).prepare(pair);
-        crashed = false;
-      } catch (CancellationException crash) {
-        // The next start finds the files as they are.
-      }
-      assertBothChainsStart(pair);
+    HomeLayout home = new HomeLayout(directory);
+    try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(pair.id(), ChainKind.ALPHA))) {
+      new ChainStart(alpha, snapshots()).open(pair.id(), pair.alpha());
+      accounts.parts().forEach(files()::remove);
+      new InheritedStores(new FileDisk(), home).prepare(pair, ChainKind.DELTA, Optional.of(alpha));
     }
-  }
 
-  private static Disk crashingAfter(int changes) {
-    AtomicInteger left = new AtomicInteger(changes);
-    return (Disk)
-        Proxy.newProxyInstance(
-            Disk.class.getClassLoader(),
-            new Class<?>[] {Disk.class},
-            (disk, method, arguments) -> {
-              if (method.getName().matches("create|rename") && left.getAndDecrement() == 0) {
-                throw new CancellationException();
-              }
-              return method.invoke(new FileDisk(), arguments);
-            });
+    try (LevelBlockStore delta = LevelBlockStore.open(home.blocks(pair.id(), ChainKind.DELTA))) {
+      ChainOrigin origin = new ChainStart(delta, snapshots()).open(pair.id(), pair.delta());
+      assertThat(origin.state().root()).isEqualTo(pair.delta().header().stateRoot());
+      assertThat(origin.state().account(owner(7)).balance()).isEqualTo(7);
+      assertThat(delta.keepsGenesisState()).isTrue();
+    }
   }
 
   /** A joining node would reject a genesis that describes the accounts differently. */

@@ -32,6 +32,7 @@ import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelCopy;
 import org.alphadelta.store.leveldb.LevelDatabase;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.leveldb.LevelFiles;
@@ -149,8 +150,46 @@ class DamagedRecordsTest {
   }
 
   @Test
+  void findsAPageThatIsChangedOrLost() throws IOException {
+    Path store = grow(HEIGHT);
+    SortedMap<Bytes, byte[]> pages = records(new StoreFiles(store).pages());
+    byte[] key = pages.lastKey().toArray();
+    List<Consumer<DB>> damages =
+        List.of(db -> db.put(key, flipped(pages.get(pages.lastKey()), 0)), db -> db.delete(key));
+    for (Consumer<DB> damage : damages) {
+      edit(new StoreFiles(store).pages(), damage);
+
+      assertThat(new StoreFiles(store).check(LevelFiles::checkBeforeOpening).damages()).hasSize(1);
+      assertThatThrownBy(() -> answers(store)).isInstanceOf(StoreDamage.class);
+    }
+    assertThat(reported).hasSize(2);
+  }
+
+  @Test
+  void aCopyThatACollectionOvertakesIsFoundAndRepeated() throws IOException {
+    StoreFiles store = new StoreFiles(grow(HEIGHT));
+    StoreFiles copy = new StoreFiles(directory.resolve("copy"));
+    List<Integer> damages = new ArrayList<>();
+    store.copyTo(
+        copy.directory(),
+        (from, to) -> {
+          if (from.equals(store.pages()) && damages.isEmpty()) {
+            assertThat(OpenState.collect(grow(HEIGHT + 1))).isNotEmpty();
+          }
+          new LevelCopy(from, to).updateWithLinks();
+          if (from.equals(store.pages())) {
+            damages.add(copy.check(LevelFiles::checkBeforeOpening).damages().size());
+          }
+        });
+
+    assertThat(damages).containsExactly(1, 0);
+  }
+
+  @Test
   void aPrunedStateIsNoDamage() {
-    try (LevelBlockStore store = open(grow(HEIGHT))) {
+    Path collected = grow(HEIGHT);
+    assertThat(OpenState.collect(collected)).doesNotContain(1L);
+    try (LevelBlockStore store = open(collected)) {
       ChainState genesis = store.initialize(chains.alpha.origin()).state();
       assertThatThrownBy(() -> genesis.account(Actors.v(1)))
           .isInstanceOf(IllegalArgumentException.class);

@@ -175,7 +175,7 @@ class HeaderPruningTest {
       // Tree records, hashes, headers, and the index by hash
       assertThat(
               Stream.of("e", "g", "h", "i")
-                  .map(kind -> records.keys(Bytes.utf8(kind), HEIGHT).size()))
+                  .map(kind -> records.keys(Bytes.utf8(kind), Bytes.utf8(kind), HEIGHT).size()))
           .containsExactly(11, 0, 10, 10);
     }
   }

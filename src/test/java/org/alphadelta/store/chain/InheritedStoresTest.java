@@ -3,19 +3,30 @@ package org.alphadelta.store.chain;
 import static org.alphadelta.core.chain.ChainKind.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.alphadelta.Records;
+import org.alphadelta.TestFiles;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
@@ -32,11 +43,13 @@ import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.disk.Volumes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,8 +146,7 @@ class InheritedStoresTest {
 
   private void assertReady() {
     assertThat(stores().isReady(TARGET.id(), ALPHA)).isTrue();
-    assertThat(home().staging(ALPHA)).doesNotExist();
-    assertThat(RecordAudit.check(blocks()).damages()).isEmpty();
+    assertThat(new StoreFiles(blocks()).check(RecordAudit::check).damages()).isEmpty();
     try (LevelBlockStore store = LevelBlockStore.open(blocks())) {
       assertThat(origin(store).inherited()).contains(PROOF.root());
       assertThat(store.inheritance()).contains(PROOF);
@@ -160,72 +172,170 @@ class InheritedStoresTest {
     return outline;
   }
 
-  private void stageAnEarlierState() {
-    InheritedStores early = stores();
-    assertThat(early.stage(ALPHA, OLD.alphaHeads.get(1).state().trees().getFirst())).isFalse();
-    early.release(ALPHA);
+  private Path sourceBlocks() {
+    return home().blocks(SOURCE.id(), ALPHA);
+  }
+
+  /** Runs the stayer's chain past the split, and offers its accounts while its store is open. */
+  private void withSource(Consumer<SourceAccounts> use) {
+    try (LevelBlockStore store = LevelBlockStore.open(sourceBlocks(), SHORT)) {
+      execute(store.initialize(OLD.alpha.origin()), store, OLD);
+      use.accept(
+          new SourceAccounts(PROOF, store.splitState().orElseThrow().trees().getFirst(), store));
+    }
+  }
+
+  private void inherit() {
+    withSource(source -> stores().fromSource(TARGET, source));
   }
 
   @Test
   void pruningKeepsTheStateAfterTheSplit() {
-    try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
-      assertThat(store.splitState()).isEmpty();
-      execute(store.initialize(OLD.alpha.origin()), store, OLD);
-    }
-    try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
+    withSource(source -> assertInherited(source.tree()));
+    assertThat(OpenState.collect(sourceBlocks())).doesNotContain(1L);
+
+    try (LevelBlockStore store = LevelBlockStore.open(sourceBlocks(), SHORT)) {
       ChainState split = store.splitState().orElseThrow();
       assertThat(split.governance()).isEqualTo(SPLIT.state().governance());
       assertInherited(split.trees().getFirst());
       assertThat(store.state(ACTIVATION - 1)).isEmpty();
       assertThat(store.state(ACTIVATION + 1)).isEmpty();
     }
+    inherit();
+    assertReady();
   }
 
   @Test
   void pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse() {
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
-    long inheritedRecords;
+    inherit();
+    long root;
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
-      inheritedRecords = ((Stored) store.inheritedAccounts().orElseThrow().root()).number();
+      root = ((Stored) store.inheritedAccounts().orElseThrow().root()).number();
       assertThat(store.firstBlockProof()).isEmpty();
       execute(origin(store), store, NEW);
+
       assertThat(store.block(2)).isEmpty();
       assertThat(store.firstBlockProof().orElseThrow().check(TARGET, TestChains.VERIFIER))
           .isEmpty();
     }
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    // The last page of the stayer's chain and the first of the new chain are both garbage.
+    assertThat(OpenState.collect(blocks())).contains(root).doesNotContain(root - 1, root + 1);
+    inherit();
+
     assertReady();
     assertThat(StoredBlocks.height(blocks())).isEqualTo(NEW.alpha.height());
-    try (CheckedRecords records = CheckedRecords.open(blocks(), damage -> {})) {
-      assertThat(records.get(BlockKeys.stateNode(0, inheritedRecords + 1))).isEmpty();
+  }
+
+  @Test
+  void theNewChainSharesTheTablesAndOutlivesItsSource() throws IOException {
+    withSource(source -> assertInherited(source.tree()));
+    inherit(); // opening the source again has turned its log into a table
+
+    Path table = TestFiles.first(new StoreFiles(sourceBlocks()).pages(), ".sst");
+    assertThat(
+            Files.isSameFile(table, new StoreFiles(blocks()).pages().resolve(table.getFileName())))
+        .isTrue();
+    assertThat(OpenState.collect(sourceBlocks())).isNotEmpty();
+    new FileTree(disk, sourceBlocks()).delete();
+    assertReady();
+  }
+
+  @Test
+  void anotherVolumeGetsCopiesOfTheTables() throws IOException {
+    Path memory = Path.of("/dev/shm");
+    assumeTrue(
+        Files.isWritable(memory) && !Volumes.shareMount(memory, directory), "needs /dev/shm");
+    Path volume = Files.createTempDirectory(memory, "adn");
+    try {
+      disk.mkdirs(home().chain(TARGET.id(), ALPHA));
+      Files.createSymbolicLink(blocks(), volume);
+      withSource(source -> assertInherited(source.tree()));
+
+      inherit();
+
+      assertReady();
+      assertThat(blocks()).isSymbolicLink();
+    } finally {
+      Directories.delete(volume);
     }
   }
 
   @Test
-  void takesOverACopyThatIsStillOpen() {
-    InheritedStores early = stores();
-    early.stage(ALPHA, OLD.alpha.state().trees().getFirst());
-    assertThat(GenesisFiles.read(disk, home()).faults()).isEmpty();
-    assertThat(early.isReady(TARGET.id(), ALPHA)).isFalse();
+  void everyCopiedFileIsSyncedBeforeTheStoreIsReady() {
+    List<Path> opened = new ArrayList<>();
+    Disk watched =
+        InterceptedDisk.of(
+            disk,
+            (operation, path) -> {
+              if (operation.toString().equalsIgnoreCase("sync")
+                  && !stores().isReady(TARGET.id(), ALPHA)) {
+                opened.add(path);
+              }
+            });
 
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
-    early.release(ALPHA);
-    assertReady();
+    withSource(source -> new InheritedStores(watched, home()).fromSource(TARGET, source));
+
+    assertThat(opened)
+        .map(Path::toString)
+        .anyMatch(file -> file.endsWith("CURRENT"))
+        .anyMatch(file -> file.contains("MANIFEST"))
+        .anyMatch(file -> file.endsWith(".log"));
+  }
+
+  @Test
+  void isCompletedAfterACrashAtAnyStep() {
+    withSource(
+        source -> {
+          boolean crashed = true;
+          for (int steps = 0; crashed; steps++) {
+            AtomicInteger left = new AtomicInteger(steps);
+            Disk crashing =
+                InterceptedDisk.of(
+                    disk,
+                    (operation, path) -> {
+                      if (left.getAndDecrement() == 0) {
+                        throw new CancellationException();
+                      }
+                    });
+            crashed =
+                catchThrowable(
+                        () -> new InheritedStores(crashing, home()).fromSource(TARGET, source))
+                    instanceof CancellationException;
+
+            assertThat(new StoreFiles(blocks()).check(RecordAudit::check).damages()).isEmpty();
+            stores().fromSource(TARGET, source);
+            assertReady();
+            new FileTree(disk, blocks()).delete();
+          }
+        });
+  }
+
+  @Test
+  void anInheritedStoreDoesNotMeanThatDeltaWasStarted() {
+    disk.mkdirs(home().blocks(TARGET.id(), ChainKind.DELTA));
+    assertThat(stores().deltaWasStarted(TARGET)).isFalse();
+
+    disk.mkdirs(home().consensusLog(TARGET.id(), ChainKind.DELTA));
+    assertThat(stores().deltaWasStarted(TARGET)).isTrue();
   }
 
   @Test
   void refusesAccountsOfAnotherHeight() {
-    StateTree later = OLD.alpha.state().trees().getFirst();
-    assertThatThrownBy(() -> stores().fromSource(TARGET, PROOF, later))
-        .isInstanceOf(IllegalArgumentException.class);
+    withSource(
+        source -> {
+          SourceAccounts later = Records.with(source, "tree", OLD.alpha.state().trees().getFirst());
+          assertThatThrownBy(() -> stores().fromSource(TARGET, later))
+              .isInstanceOf(IllegalArgumentException.class);
+        });
     assertThat(blocks()).doesNotExist();
   }
 
   @Test
-  void aMissingChunkLeavesNoStore() {
+  void aMissingChunkLeavesNoReadyStore() {
     writeChunks(ACCOUNTS).parts().forEach(snapshots().trees()::remove);
+
     assertThatThrownBy(() -> stores().fromChunks(TARGET, PROOF)).isInstanceOf(StoreDamage.class);
-    assertThat(blocks()).doesNotExist();
+    assertThat(stores().isReady(TARGET.id(), ALPHA)).isFalse();
 
     writeChunks(ACCOUNTS);
     stores().fromChunks(TARGET, PROOF);
@@ -233,52 +343,22 @@ class InheritedStoresTest {
   }
 
   @Test
-  void aCopyStopsBeforeTheDiskIsFullAndKeepsWhatItHas() {
-    stageAnEarlierState();
+  void noStoreIsBuiltOnANearlyFullDisk() {
     InheritedStores cramped = new InheritedStores(disk, home(), Integer.MAX_VALUE);
-    assertThatThrownBy(() -> cramped.fromSource(TARGET, PROOF, ACCOUNTS))
+
+    assertThatThrownBy(() -> withSource(source -> cramped.fromSource(TARGET, source)))
         .isInstanceOfSatisfying(
             DiskFailure.class,
             full -> assertThat(full.operation()).isEqualTo(InheritedStores.FINDING_ROOM));
-    assertThat(blocks()).doesNotExist();
-    assertThat(cramped.isStaged(ALPHA)).isTrue();
 
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
-    assertReady();
-  }
-
-  @Test
-  void aCopyThatHasLostAFileIsRebuilt() throws IOException {
-    stageAnEarlierState();
-    Files.delete(home().staging(ALPHA).resolve("CURRENT"));
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
-    assertReady();
-  }
-
-  @Test
-  void continuesAfterAKillJustBeforeTheRename() throws IOException {
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
-    Files.move(blocks(), home().staging(ALPHA));
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
-    assertReady();
-  }
-
-  @Test
-  void aLinkedDirectoryIsFilledInPlaceAndIsNotReadyUntilComplete() throws IOException {
-    stageAnEarlierState();
-    disk.mkdirs(home().chain(TARGET.id(), ALPHA));
-    Files.createSymbolicLink(blocks(), Files.createDirectory(directory.resolve("volume")));
-    writeChunks(ACCOUNTS).parts().forEach(snapshots().trees()::remove);
-    assertThatThrownBy(() -> stores().fromChunks(TARGET, PROOF)).isInstanceOf(StoreDamage.class);
     assertThat(stores().isReady(TARGET.id(), ALPHA)).isFalse();
-
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
-    assertReady();
-    assertThat(blocks()).isSymbolicLink();
   }
 
   @Test
-  void aStoreCanBeginFromALaterSnapshotInstead() {
+  void aStoreCanBeginFromALaterSnapshotInsteadOfAnUnfinishedOne() throws IOException {
+    inherit();
+    Files.createFile(blocks().resolve(StoreFiles.UNFINISHED));
+    stores().prepare(TARGET, ALPHA, Optional.empty());
     ChainState state = NEW.alphaHeads.get(2).state();
     state.trees().forEach(this::writeChunks);
     StateSnapshot snapshot =
@@ -288,7 +368,7 @@ class InheritedStoresTest {
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
       execute(origin(store), store, NEW);
     }
-    assertThat(RecordAudit.check(blocks()).damages()).isEmpty();
+    assertThat(new StoreFiles(blocks()).check(RecordAudit::check).damages()).isEmpty();
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
       assertThat(ChainHead.restore(origin(store), store).hash()).isEqualTo(NEW.alpha.hash());
       assertThat(origin(store).inherited()).isEmpty();

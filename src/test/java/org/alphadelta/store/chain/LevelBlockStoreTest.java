@@ -2,6 +2,7 @@ package org.alphadelta.store.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,6 @@ import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -152,19 +152,18 @@ class LevelBlockStoreTest {
     }
   }
 
-  /** Every block changes two accounts, so each replaces as many nodes as it writes. */
+  /** Every block writes a page, and a collection is due after 32 pages for each kept state. */
   @Test
-  @Tag("slow")
-  void deletesReplacedNodesThatNoRetainedHeightNeeds() {
-    int kept = (int) Retention.STANDARD.states();
-    try (LevelBlockStore store = open("a")) {
-      grow(store, kept + 5);
+  void collectsPagesThatNoRetainedHeightNeeds() {
+    int kept = 1;
+    try (LevelBlockStore store =
+        LevelBlockStore.open(directory.resolve("a"), new Retention(kept, 0, 0))) {
+      grow(store, 40);
+      await()
+          .ignoreExceptions()
+          .until(() -> StoredBlocks.newest(store.files().pages(), AccountPages.SWEEP).isPresent());
     }
-    int full = stateNodes("a");
-    try (LevelBlockStore store = open("a")) {
-      grow(store, kept + 40);
-    }
-    assertThat(stateNodes("a")).isEqualTo(full).isGreaterThan(kept);
+    assertThat(stateNodes("a/pages")).isLessThan(30);
     try (LevelBlockStore store = open("a")) {
       assertThat(ChainHead.restore(chains.alpha.origin(), store)).isEqualTo(chains.alpha);
       assertThat(store.state().account(Actors.v(2)))

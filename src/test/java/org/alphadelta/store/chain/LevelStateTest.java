@@ -18,6 +18,8 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateTree;
@@ -47,31 +49,27 @@ class LevelStateTest {
     return changes;
   }
 
-  private static ChainState store(CheckedRecords database, long height, ChainState state) {
-    return store(database, new LevelState(database::get, database::damaged, KEPT), height, state);
+  private OpenState open() {
+    return new OpenState(directory, KEPT);
   }
 
-  private static ChainState store(
-      CheckedRecords database, LevelState level, long height, ChainState state) {
-    database.commit(
+  private static ChainState store(OpenState open, long height, ChainState state) {
+    open.database.commit(
         batch -> {
-          level.put(batch, height - 1, height, state);
+          open.level.put(batch, height - 1, height, state);
           return batch;
         });
-    return state.in(level.trees(height));
+    return state.in(open.level.trees(height));
   }
 
-  /** The accounts at a height, with nothing cached; the keys that were read go to {@code read}. */
-  private static StateTree accounts(CheckedRecords database, long height, Set<Bytes> read) {
-    LevelState cold =
-        new LevelState(
-            key -> {
-              read.add(Bytes.of(key));
-              return database.get(key);
-            },
-            database::damaged,
-            KEPT);
-    return cold.trees(height).getFirst();
+  private static void addPages(StateTree tree, StateNode node, Set<Long> numbers) {
+    if (node instanceof Stored stored) {
+      numbers.add(stored.number());
+    }
+    if (tree.read(node) instanceof Branch branch) {
+      addPages(tree, branch.zero(), numbers);
+      addPages(tree, branch.one(), numbers);
+    }
   }
 
   private static List<Leaf> leaves(StateTree tree) {
@@ -82,42 +80,39 @@ class LevelStateTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 40, 1_000})
-  void theRecordsThatStayAreExactlyThoseOfKeptHeights(int accounts) {
+  void aCollectionLeavesExactlyThePagesOfKeptHeights(int accounts) {
     Random random = new Random(accounts);
     List<ChainState> inMemory = new ArrayList<>(List.of(ChainState.empty(DEVNET, DELTA)));
-    try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
-      ChainState stored = store(database, 0, inMemory.getFirst());
+    try (OpenState open = open()) {
+      ChainState stored = store(open, 0, inMemory.getFirst());
       for (int height = 1; height <= HEIGHTS; height++) {
         SortedMap<PublicKey, Account> changes = changes(random, height, accounts);
         inMemory.add(inMemory.getLast().with(changes, GovernanceState.EMPTY));
-        stored = store(database, height, stored.with(changes, GovernanceState.EMPTY));
+        stored = store(open, height, stored.with(changes, GovernanceState.EMPTY));
+        if (height % (HEIGHTS / 2) == 0) {
+          open.collect();
+        }
       }
-
-      Set<Bytes> needed = new HashSet<>();
+    }
+    assertThat(new StoreFiles(directory).check(RecordAudit::check).damages()).isEmpty();
+    try (OpenState cold = open()) {
+      Set<Long> needed = new HashSet<>();
       for (int height = HEIGHTS; height >= HEIGHTS - KEPT.states(); height--) {
-        assertThat(leaves(accounts(database, height, needed)))
-            .isEqualTo(leaves(inMemory.get(height).trees().getFirst()));
+        StateTree tree = cold.level.trees(height).getFirst();
+        assertThat(leaves(tree)).isEqualTo(leaves(inMemory.get(height).trees().getFirst()));
+        addPages(tree, tree.root(), needed);
       }
-      for (long number = ((Stored) stored.trees().getFirst().root()).number();
-          number > 0;
-          number--) {
-        byte[] key = BlockKeys.stateNode(0, number);
-        assertThat(database.get(key).isPresent())
-            .as("record " + number)
-            .isEqualTo(needed.contains(Bytes.of(key)));
-      }
+      assertThat(Set.copyOf(cold.numbers())).isEqualTo(needed);
     }
   }
 
   @Test
   void aTreeHasFewerRecordsThanAccounts() {
     SortedMap<PublicKey, Account> all = changes(new Random(1), 2_000, 1_000_000);
-    try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
-      store(database, 0, ChainState.of(DEVNET, DELTA, all));
-      Set<Bytes> read = new HashSet<>();
+    try (OpenState open = open()) {
+      store(open, 0, ChainState.of(DEVNET, DELTA, all));
 
-      assertThat(leaves(accounts(database, 0, read))).hasSize(all.size());
-      assertThat(read.size()).isLessThan(all.size() / 2);
+      assertThat(open.numbers()).hasSizeBetween(1, all.size() / 2);
     }
   }
 
@@ -125,15 +120,14 @@ class LevelStateTest {
   @ValueSource(ints = {2, 40, 1_000})
   void eachVersionShowsItsOwnAccountsWhateverWasReadOfOthers(int accounts) {
     Random random = new Random(accounts);
-    try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
-      LevelState level = new LevelState(database::get, database::damaged, KEPT);
+    try (OpenState open = open()) {
+
       ChainState inMemory = ChainState.empty(DEVNET, DELTA);
-      ChainState stored = store(database, level, 0, inMemory);
+      ChainState stored = store(open, 0, inMemory);
       for (int height = 1; height <= HEIGHTS; height++) {
         SortedMap<PublicKey, Account> changes = changes(random, height, accounts);
         SortedMap<PublicKey, Account> rival = changes(random, height, accounts);
-        ChainState next =
-            store(database, level, height, stored.with(changes, GovernanceState.EMPTY));
+        ChainState next = store(open, height, stored.with(changes, GovernanceState.EMPTY));
         assertSame(
             stored.with(rival, GovernanceState.EMPTY),
             inMemory.with(rival, GovernanceState.EMPTY),
@@ -155,17 +149,15 @@ class LevelStateTest {
   @Test
   void aPageIsReadOnceForALookupAndTheUpdateThatFollows() {
     SortedMap<PublicKey, Account> all = changes(new Random(1), 2_000, 1_000_000);
-    try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
-      store(database, 0, ChainState.of(DEVNET, DELTA, all));
-      Set<Bytes> read = new HashSet<>();
-      ChainState state = ChainState.of(DEVNET, DELTA, List.of(accounts(database, 0, read)));
+    try (OpenState open = open()) {
+      ChainState state = store(open, 0, ChainState.of(DEVNET, DELTA, all));
+      open.level.clearCache();
       all.forEach((owner, account) -> assertThat(state.account(owner)).isEqualTo(account));
-      read.clear();
+      open.pages.records().close();
       all.replaceAll((owner, account) -> new Account(7, 1));
 
       assertThat(state.with(all, GovernanceState.EMPTY))
           .isEqualTo(ChainState.of(DEVNET, DELTA, all));
-      assertThat(read).isEmpty();
     }
   }
 }

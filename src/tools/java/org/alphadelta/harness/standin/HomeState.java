@@ -21,6 +21,7 @@ import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
@@ -104,7 +105,7 @@ public final class HomeState implements AutoCloseable {
     if (!Volumes.shareMount(blocks, copy) || !Files.getOwner(blocks).equals(Files.getOwner(copy))) {
       room.requireDisk(new FileTree(new ReadOnlyDisk(), blocks).bytes());
     }
-    new LevelCopy(blocks, copy).updateWithLinks();
+    new StoreFiles(blocks).linkTo(copy);
     estimatedAccounts += AccountEstimate.of(copy);
     stores.put(kind, LevelBlockStore.open(copy));
   }

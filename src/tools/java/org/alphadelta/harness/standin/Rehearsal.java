@@ -140,9 +140,7 @@ public final class Rehearsal {
     try {
       progress.accept("Propose the upgrade, vote Yes and prepare");
       nodes.approve(files, plan.activation());
-      if (real.inherits()) {
-        nodes.awaitStagedAccounts();
-      }
+
       progress.accept("Activate, and wait for both new chains");
       nodes.activate(plan.activation(), target);
       progress.accept("Compare the balances");

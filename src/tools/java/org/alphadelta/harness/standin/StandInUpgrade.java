@@ -110,11 +110,6 @@ final class StandInUpgrade {
                 .isPresent());
   }
 
-  /** A real vote takes hours, in which each node copies the accounts that will be inherited. */
-  void awaitStagedAccounts() {
-    await("the early copy of the accounts", network::hasStagedAccounts);
-  }
-
   /** Returns when both target chains have a block on every node. */
   void activate(long activation, GenesisPairId target) {
     runTo(activation);

@@ -1,0 +1,146 @@
+package org.alphadelta.store.chain;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateNode.Branch;
+import org.alphadelta.ledger.tree.StateNode.Stored;
+import org.alphadelta.store.chain.AccountPages.Sweep;
+
+/**
+ * One collection of garbage in {@link AccountPages}, by mark and sweep (ADR 162). Deleting a few
+ * pages with every block would make LevelDB rewrite the pages around them again and again. A
+ * collection deletes many at once, in the order of their keys, and has that range compacted once.
+ *
+ * <p>A page is written after its children, and each tree is derived from the one before it. So the
+ * pages of a tree that are no newer than an earlier root are pages of that earlier tree. Blocks can
+ * therefore be appended during a collection, which looks only at pages up to its newest root.
+ */
+final class PageCollector {
+  /** A collection reads and rewrites the live pages. It waits for this many times more garbage. */
+  private static final int GROWTH = 3;
+
+  /** A small tree is collected after this many pages for each kept state, about 30 MB at most. */
+  private static final int PAGES_PER_STATE = 32;
+
+  private static final int MAX_AWAITED_PAGES = 32 * 1024;
+
+  /** The number of pages that one batch examines. They fill about one table. */
+  private static final int BATCH_PAGES = 8 * 1024;
+
+  /** A batch with a smaller share of garbage is left alone, so that its tables stay shared. */
+  private static final double MIN_GARBAGE = 0.25;
+
+  /** Closing the store waits for a compaction, so one covers at most this many batches. */
+  private static final int BATCHES_PER_COMPACTION = 32;
+
+  private static final int BITS_PER_PAGE = 32;
+
+  private final AccountPages pages;
+  private final Function<Stored, StateNode> reader;
+  private final List<Stored> roots;
+  private final long limit;
+
+  /**
+   * One bit stands for many page numbers if there are more numbers than bits. Some garbage then
+   * passes for live, until a later collection divides the numbers differently.
+   */
+  private final BitSet marks;
+
+  private final int bits;
+  private long live;
+
+  /**
+   * Prepares a collection. It takes at most a sixteenth of the heap.
+   *
+   * @param reader reads and verifies a page
+   * @param roots the accounts trees to keep, oldest first. All later trees are kept too.
+   */
+  PageCollector(
+      AccountPages pages, Function<Stored, StateNode> reader, List<Stored> roots, Sweep last) {
+    this.pages = pages;
+    this.reader = reader;
+    this.roots = List.copyOf(roots);
+    this.limit = roots.getLast().number();
+    long wanted = BITS_PER_PAGE * (last.live() + limit - last.limit());
+    long most = Math.min(Runtime.getRuntime().maxMemory() / 2, Integer.MAX_VALUE / 2);
+    this.bits = (int) (Math.min(wanted, most) + limit % 1021 + 1);
+    this.marks = new BitSet(bits);
+  }
+
+  /** Returns the page number that the oldest kept state must reach for the next collection. */
+  static long dueAt(Sweep last, Retention retention) {
+    long least =
+        PAGES_PER_STATE * Math.min(retention.states(), MAX_AWAITED_PAGES / PAGES_PER_STATE);
+    return last.limit() + Math.max(least, GROWTH * last.live());
+  }
+
+  /**
+   * Blocks until the garbage is deleted and its space is free. Damage leaves all pages in place.
+   */
+  Sweep run() {
+    long marked = 0;
+    for (Stored root : roots) {
+      mark(root, marked);
+      marked = root.number();
+    }
+    Sweep sweep = new Sweep(limit, live);
+    sweep(sweep);
+    return sweep;
+  }
+
+  private void mark(StateNode node, long marked) {
+    if (node instanceof Branch branch) {
+      mark(branch.zero(), marked);
+      mark(branch.one(), marked);
+    } else if (node instanceof Stored page && page.number() > marked) {
+      marks.set(bit(page.number()));
+      live++;
+      mark(reader.apply(page), marked);
+    }
+  }
+
+  private int bit(long number) {
+    return (int) (number % bits);
+  }
+
+  private void sweep(Sweep sweep) {
+    long next = 1;
+    while (next <= limit) {
+      long first = next;
+      int batches = 0;
+      long last = 0;
+      while (next <= limit && batches < BATCHES_PER_COMPACTION) {
+        List<Long> stored =
+            pages.numbers(next, BATCH_PAGES).stream().filter(number -> number <= limit).toList();
+        next = (stored.isEmpty() ? limit : stored.getLast()) + 1;
+        List<Long> garbage = stored.stream().filter(number -> !marks.get(bit(number))).toList();
+        if (garbage.size() <= MIN_GARBAGE * stored.size()) {
+          break;
+        }
+        delete(garbage, sweep);
+        batches++;
+        last = garbage.getLast();
+      }
+      if (batches > 0) {
+        pages.records().compact(AccountPages.key(first), AccountPages.key(last));
+      }
+    }
+    delete(List.of(), sweep);
+  }
+
+  /**
+   * The record of the sweep shows a copier of the store that pages have gone. It comes last,
+   * because the file check needs the database's last change, and a compaction drops deletions.
+   */
+  private void delete(List<Long> garbage, Sweep sweep) {
+    pages
+        .records()
+        .commit(
+            batch -> {
+              garbage.forEach(number -> batch.delete(AccountPages.key(number)));
+              return batch.put(AccountPages.SWEEP, sweep.encoded());
+            });
+  }
+}
