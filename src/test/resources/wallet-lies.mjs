@@ -10,9 +10,10 @@ import { Trust } from "adn-verifier/trust.js";
 import { VerifiedChain } from "adn-verifier/verified-chain.js";
 import { pay, publicKey } from "./payment.mjs";
 
-const { cases, address, pins, seed, nodes, statuses, headers, audits } = JSON.parse(readFileSync(new URL("nodes.json", import.meta.url)));
+const { cases, address, pins, seed, nodes, statuses, proofs, audits } = JSON.parse(readFileSync(new URL("nodes.json", import.meta.url)));
 const key = createPrivateKey({ key: Buffer.from(`302e020100300506032b657004220420${seed}`, "hex"), format: "der", type: "pkcs8" });
-const [BROADCAST, STATUS, HEADERS] = ["/network/transaction/broadcast", "/network/alpha/transaction", "/network/alpha/headers"];
+const [BROADCAST, STATUS] = ["/network/transaction/broadcast", "/network/alpha/transaction"];
+const PROOF = `/network/alpha/block/${statuses.plain.height}/proof`;
 
 /** The paths that the node has been asked for. */
 let asked;
@@ -32,7 +33,8 @@ function serve(before, after = before) {
 }
 
 const open = (trust = new Trust(parsePins(pins)), kind = "alpha") => VerifiedChain.open("localhost", trust, kind);
-const saying = (node, status, links = headers) => ({ ...node, [STATUS]: JSON.stringify(status), [HEADERS]: JSON.stringify({ headers: links }) });
+const saying = (node, status, canonical = proofs.split) => ({ ...node, [STATUS]: JSON.stringify(status), [PROOF]: JSON.stringify({ canonical }) });
+const uncertified = (status) => ({ ...status, proof: { ...status.proof, certificate: undefined } });
 
 /** Signs the transfer of a status again, with these changes, and returns the height at which the wallet reports it. */
 async function send(status, changes) {
@@ -105,10 +107,19 @@ test("nothing is signed for a chain that has ended", async () => {
 });
 
 test("keys that have left cannot put a transfer below the split", async () => {
-  for (const links of [headers, [statuses.forged.proof.header]]) {
-    serve(nodes.early, saying(nodes.split, statuses.forged, links));
-    await refuses("checkpoint-contradicted", HEADERS, send(statuses.late));
+  for (const [code, proof] of [["not-ancestor", proofs.split], ["ancestor-proof-wrong", proofs.forged]]) {
+    serve(nodes.early, saying(nodes.split, statuses.forged, proof));
+    await refuses(code, PROOF, send(statuses.late));
   }
+});
+
+test("a transfer without a certificate needs a proof under the newest block", async () => {
+  serve(nodes.early, saying(nodes.paid, uncertified(statuses.plain), proofs.paid));
+  assert.equal(await send(statuses.plain), statuses.plain.height);
+  serve(nodes.early, saying(nodes.paid, uncertified(statuses.forged), proofs.paid));
+  await refuses("not-ancestor", PROOF, send(statuses.late));
+  serve(nodes.paid, saying(nodes.paid, uncertified(statuses.late)));
+  await refuses("timeout", STATUS, send(statuses.late));
 });
 
 test("a node cannot send another block than the one asked for", async () => {

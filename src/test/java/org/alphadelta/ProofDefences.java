@@ -114,7 +114,7 @@ final class ProofDefences {
               "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
               edit(
                   "cli.node.SavedHistory",
-                  "signers.checkHeader(header, certificate, before)",
+                  "signers.checkHeader(header, certificate.get(), before)",
                   "Optional.empty()")),
           row(
               "PROOF_KEY_SPELLING",

@@ -38,12 +38,24 @@ final class WalletDefences {
                   "cli.client.LightClient", "!alpha.get(epoch).equals(delta.get(epoch))", "false")),
           row(
               "FILE_OLD_BLOCKS",
-              "cli.node.ProofCommandTest#aBlockBelowACheckpointPassesOnlyIfHashesLinkIt",
+              "cli.node.ProofCommandTest#aBlockBelowACheckpointPassesOnlyWithItsProof",
               edit("cli.node.SavedHistory", "requireTrusted(block);", "")),
           row(
-              "FILE_HASH_LINKS",
-              "cli.node.ProofCommandTest#aBlockBelowACheckpointPassesOnlyIfHashesLinkIt",
-              edit("cli.node.SavedHistory", "!linked.equals(header.hash())", "false")),
+              "FILE_ANCESTOR_PROOFS",
+              "cli.node.ProofCommandTest#aBlockBelowACheckpointPassesOnlyWithItsProof",
+              edit(
+                  "cli.node.SavedHistory", "proof.check(trustedAbove(proof))", "Optional.empty()")),
+          row(
+              "FILE_LOWEST_CHECKPOINT",
+              "cli.node.ProofCommandTest#theRemainingValidatorCannotVouchForABlockBeforeTheSplit",
+              edit("cli.node.SavedHistory", "if (checkpoint.isPresent())", "if (false)")),
+          row(
+              "FILE_UNCERTIFIED_BLOCKS",
+              "cli.node.ProofCommandTest#aBlockWithoutACertificateNeedsAProofUnderACertifiedOne",
+              edit(
+                  "cli.node.SavedHistory",
+                  "checkpoint.isEmpty() && !block.isCertified()",
+                  "false")),
           row(
               "CLIENT_PAGES_COUNT",
               "cli.client.LightClientTest#aChangeBetweenTwoRequestsIsWaitedOut",
@@ -89,12 +101,26 @@ final class WalletDefences {
               PAYMENT + "aForgedInclusionIsNoSuccess",
               edit(
                   "cli.client.ProvenChain",
-                  "head.trust().checkHeader(header, certified.certificate(), head.split())",
+                  "head.trust().checkHeader(header, certificate.get(), head.split())",
                   "Optional.empty()")),
           row(
               "WALLET_BLOCK_LINKS",
               PAYMENT + "keysThatHaveLeftCannotRewriteABlockBelowTheSplit",
-              edit("cli.client.ProvenChain", "requireLinked(header, deadline);", "")),
+              edit(
+                  "cli.client.ProvenChain",
+                  "client.checkpoint(id(), height)",
+                  "Optional.<Anchor>empty()")),
+          row(
+              "WALLET_ANCESTOR_PATH",
+              PAYMENT + "keysThatHaveLeftCannotRewriteABlockBelowTheSplit",
+              edit("cli.client.ChainReader", "proof.check(known)", "Optional.empty()")),
+          row(
+              "WALLET_UNCERTIFIED_BLOCK",
+              PAYMENT + "aBlockWithoutACertificateIsProvenUnderTheNewestBlock",
+              edit(
+                  "cli.client.ProvenChain",
+                  ".filter(newest -> certificate.isEmpty())",
+                  ".filter(newest -> false)")),
           row(
               "WALLET_RIVAL_SIGNATURE",
               PAYMENT + "aForgedRivalGetsNoSecondSignature",

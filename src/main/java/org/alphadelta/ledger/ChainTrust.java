@@ -13,6 +13,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -245,11 +246,19 @@ public final class ChainTrust {
    */
   public Optional<Rejection> checkHeader(
       Header header, CommitCertificate certificate, Optional<SplitProof> split) {
-    return checkChain(header)
-        .or(() -> split.isPresent() ? checkAgainst(split.get(), header) : checkKnown(header))
-        .or(() -> checkAgainstChanges(header))
+    return checkFits(header, split)
         .or(() -> checkCertified(header, certificate, committee(header.height(), split)))
         .or(() -> checkEpoch(header, epoch(header.height(), split)));
+  }
+
+  /**
+   * Checks only that this history has room for a header. That proves nothing: the header also needs
+   * a certificate ({@link #checkHeader}) or an {@link AncestorProof}.
+   */
+  public Optional<Rejection> checkFits(Header header, Optional<SplitProof> split) {
+    return checkChain(header)
+        .or(() -> split.isPresent() ? checkAgainst(split.get(), header) : checkKnown(header))
+        .or(() -> checkAgainstChanges(header));
   }
 
   /**

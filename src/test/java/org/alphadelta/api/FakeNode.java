@@ -33,6 +33,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -66,6 +67,7 @@ import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
 
@@ -105,6 +107,9 @@ public final class FakeNode implements NodePort {
 
   /** Whether the node has pruned all its blocks. */
   volatile boolean pruned;
+
+  /** Whether only the newest block has a certificate. */
+  volatile boolean hasCaughtUp;
 
   /** The ledger that replaces the fixed chains. */
   volatile Optional<LedgerView> ledger = Optional.empty();
@@ -364,7 +369,8 @@ public final class FakeNode implements NodePort {
 
   LedgerView view(ChainKind kind) {
     List<CertifiedBlock> blocks = kind == ChainKind.ALPHA ? world.alpha : world.delta;
-    return new View(world.pair.of(kind), world.state(kind), blocks, world.committee, pruned);
+    return new View(
+        world.pair.of(kind), world.state(kind), blocks, world.committee, pruned, hasCaughtUp);
   }
 
   private record View(
@@ -372,8 +378,15 @@ public final class FakeNode implements NodePort {
       ChainState state,
       List<CertifiedBlock> blocks,
       Committee nextCommittee,
-      boolean pruned)
+      boolean pruned,
+      boolean hasCaughtUp)
       implements LedgerView, AccountIndex {
+    private CommittedBlock served(CertifiedBlock one) {
+      return hasCaughtUp && one.block().height() < height()
+          ? CommittedBlock.linked(one.block())
+          : CommittedBlock.of(one);
+    }
+
     @Override
     public Optional<AccountIndex> accountIndex() {
       return Optional.of(this);
@@ -414,7 +427,7 @@ public final class FakeNode implements NodePort {
       return blocks.stream()
           .filter(b -> !pruned && b.block().height() == height)
           .findFirst()
-          .map(CommittedBlock::of);
+          .map(this::served);
     }
 
     @Override
@@ -422,7 +435,12 @@ public final class FakeNode implements NodePort {
       return blocks.stream()
           .filter(b -> b.block().hash().equals(hash))
           .findFirst()
-          .map(CommittedBlock::of);
+          .map(this::served);
+    }
+
+    @Override
+    public Optional<AncestorProof> prove(long height, long under) {
+      return block(height).map(kept -> TestChains.prove(blocks, height, under));
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.metrics.RecentVotes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,6 +40,35 @@ class HistoryRoutesTest {
 
     assertThat(marks(4)).isEqualTo("mvs");
     assertThat(marks(5)).isEqualTo("ss?");
+  }
+
+  @Test
+  void provesABlockUnderALaterOne() {
+    String route = "/network/alpha/block/1/proof";
+    assertThat(servers.getJson(route).path("under").asText()).isEqualTo("3");
+    assertThat(servers.getJson(route + "?under=2").path("canonical").asText())
+        .isEqualTo(TestChains.prove(world.alpha, 1, 2).canonical().hex());
+    LoopbackServers.problem(servers.get(route + "?under=1"), 400, "malformed-under");
+    LoopbackServers.problem(servers.get(route + "?under=4"), 404, "unknown-height");
+    LoopbackServers.problem(servers.get("/network/alpha/block/3/proof"), 404, "unknown-height");
+  }
+
+  @Test
+  void servesBlocksWithoutACertificate() {
+    try (LoopbackServers late = new LoopbackServers()) {
+      late.node.hasCaughtUp = true;
+      JsonNode block = late.getJson("/network/alpha/block/1");
+      String id = block.at("/transactions/0/id").asText();
+      JsonNode proof =
+          late.getJson("/network/alpha/transaction/" + id + "?proof=true").path("proof");
+      JsonNode list = late.getJson("/network/alpha/blocks").path("blocks");
+
+      assertThat(List.of(block, proof))
+          .allMatch(one -> one.has("header") && !one.has("certificate"));
+      assertThat(list).hasSize(3);
+      assertThat(list.findValues("signatures")).hasSize(1);
+      assertThat(late.getJson("/network/alpha/transactions").findValuesAsText("id")).hasSize(4);
+    }
   }
 
   @Test

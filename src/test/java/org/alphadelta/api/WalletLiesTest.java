@@ -31,6 +31,8 @@ import org.alphadelta.api.json.StateApi;
 import org.alphadelta.cli.client.ProofCase;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.KeyPair;
@@ -41,6 +43,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.Payload.TransferPublic;
 import org.alphadelta.ledger.Receipt;
@@ -72,7 +75,7 @@ class WalletLiesTest {
   void theExampleWalletReportsOnlyItsOwnTransferThatCounts(@TempDir Path directory)
       throws IOException {
     CertifiedBlock paid = payTwice();
-    splitAndPayAgain(paid);
+    Header rival = splitAndPayAgain(paid);
     var cases =
         ProofCase.all()
             .map(
@@ -86,10 +89,15 @@ class WalletLiesTest {
                         one.verdict(),
                         "nodes",
                         Json.list(one.nodes(), ProofCase.Node::responses)));
-    var headers =
-        Json.list(
-            chains.alphaBlocks.subList(0, ACTIVATION).reversed(),
-            one -> one.block().header().canonical());
+    AncestorProof real = TestChains.prove(chains.alphaBlocks, paid.block().height(), ACTIVATION);
+    var proofs =
+        Map.of(
+            "split", real.canonical(),
+            "forged", Records.with(real, "ancestor", Anchor.of(rival)).canonical(),
+            "paid",
+                TestChains.prove(
+                        chains.alphaBlocks, paid.block().height(), paid.block().height() + 1)
+                    .canonical());
     var audits =
         IntStream.range(0, paid.block().transactions().size()).mapToObj(i -> status(paid, i));
     var all =
@@ -106,8 +114,8 @@ class WalletLiesTest {
             nodes,
             "statuses",
             statuses,
-            "headers",
-            headers,
+            "proofs",
+            proofs,
             "audits",
             audits.toList());
     ExampleWallet.install(directory);
@@ -142,8 +150,11 @@ class WalletLiesTest {
     return paid;
   }
 
-  /** The founders also sign a rival of an old block, with the payment that missed the split. */
-  private void splitAndPayAgain(CertifiedBlock old) {
+  /**
+   * Returns a rival of an old block, which the founders sign with the payment that missed the
+   * split.
+   */
+  private Header splitAndPayAgain(CertifiedBlock old) {
     chains.upgrade(
         Records.with(Pairs.terms(PAIR, NEXT, ACTIVATION), "readinessRequired", false), YES);
     CertifiedBlock closing = chains.deltaBlock();
@@ -168,6 +179,7 @@ class WalletLiesTest {
                 new Block(rival, late.block().transactions()),
                 PAIR.committee().keys()),
             0));
+    return rival;
   }
 
   private static TransferPublic payment(String name, boolean idempotent) {
@@ -181,7 +193,9 @@ class WalletLiesTest {
             block.hash(),
             index,
             TransactionJson.of(block.transactions().get(index)))
-        .on(block.header().chain(), Optional.of(InclusionProofJson.of(certified).apply(index)));
+        .on(
+            block.header().chain(),
+            Optional.of(InclusionProofJson.of(CommittedBlock.of(certified)).apply(index)));
   }
 
   /** Returns each body by its path, like {@link ProofCase.Node#responses}. */

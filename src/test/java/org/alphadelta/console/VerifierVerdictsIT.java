@@ -31,6 +31,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Vectors;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -320,6 +321,62 @@ class VerifierVerdictsIT {
             block.canonical().hex(),
             trees.stream().map(Hash::hex).toList(),
             split.canonical().hex());
+    assertThat(found).isEqualTo(expected);
+    return found;
+  }
+
+  @Test
+  void onAncestorProofs() {
+    List<CertifiedBlock> blocks = CHAINS.alphaBlocks;
+    for (int under : List.of(2, 3, 6, 17, 18, 32)) {
+      for (int height : List.of(1, under / 2, under - 1)) {
+        AncestorProof proof = TestChains.prove(blocks, height, under);
+        assertThat(judge(header(height), header(under), proof)).isEqualTo(OK);
+      }
+    }
+    Header old = header(5);
+    Header known = header(20);
+    Header forged = with(old, "timeMillis", 7L);
+    AncestorProof real = TestChains.prove(blocks, 5, 20);
+    List<Hash> path = real.path();
+    Header claiming = with(header(2), "ancestorRoot", MerkleTree.leaf(forged.hash().bytes()));
+
+    assertThat(judge(forged, known, real)).isEqualTo(AncestorProof.NOT_ANCESTOR);
+    assertThat(judge(header(6), known, real)).isEqualTo(AncestorProof.NOT_ANCESTOR);
+    assertThat(
+            List.of(
+                with(real, "ancestor", Anchor.of(forged)),
+                with(real, "ancestor", new Anchor(6, old.hash())),
+                with(real, "descendant", with(known, "timeMillis", 7L)),
+                with(real, "path", path.subList(1, path.size())),
+                with(real, "path", Stream.concat(path.stream(), Stream.of(old.hash())).toList()),
+                with(real, "path", path.reversed()),
+                TestChains.prove(blocks, 5, 21),
+                new AncestorProof(new Anchor(1, forged.hash()), claiming, List.of())))
+        .map(proof -> judge(old, known, proof))
+        .containsOnly(AncestorProof.WRONG);
+  }
+
+  private static Header header(int height) {
+    return CHAINS.alphaBlocks.get(height - 1).block().header();
+  }
+
+  /** Returns the code on which the browser and {@link AncestorProof} agree. */
+  private String judge(Header header, Header known, AncestorProof proof) {
+    String expected =
+        proof
+            .check(Anchor.of(known))
+            .map(Rejection::code)
+            .orElse(proof.ancestor().equals(Anchor.of(header)) ? OK : AncestorProof.NOT_ANCESTOR);
+    String found =
+        call(
+            """
+            (v, header, height, hash, proof) => v.checkAncestor(
+              v.Header.decode(header), { height: BigInt(height), hash }, v.AncestorProof.decode(proof)) ?? 'ok'""",
+            header.canonical().hex(),
+            Long.toString(known.height()),
+            known.hash().hex(),
+            proof.canonical().hex());
     assertThat(found).isEqualTo(expected);
     return found;
   }

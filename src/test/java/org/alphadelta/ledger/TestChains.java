@@ -18,10 +18,12 @@ import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -352,5 +354,15 @@ public final class TestChains {
   public static StateKey accountKey(ChainKind kind, PublicKey owner) {
     return new StateKey(
         Mappings.program(kind), Mappings.ACCOUNT, new Address(NetworkId.TESTNET, owner).toString());
+  }
+
+  /** Proves one of a chain's blocks, which must be listed from block 1 on, under a later one. */
+  public static AncestorProof prove(List<CertifiedBlock> blocks, long height, long under) {
+    List<Header> headers = blocks.stream().limit(under).map(one -> one.block().header()).toList();
+    List<Hash> leaves =
+        headers.stream().limit(under - 1).map(one -> MerkleTree.leaf(one.hash().bytes())).toList();
+    int index = (int) height - 1;
+    return new AncestorProof(
+        Anchor.of(headers.get(index)), headers.getLast(), MerkleTree.paths(leaves).apply(index));
   }
 }

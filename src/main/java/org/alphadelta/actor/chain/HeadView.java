@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.ChainHead;
@@ -120,7 +120,7 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
-  default Optional<Header> header(long height) {
-    return height > height() ? Optional.empty() : store().header(height);
+  default Optional<AncestorProof> prove(long height, long under) {
+    return under > height() ? Optional.empty() : store().prove(height, under);
   }
 }

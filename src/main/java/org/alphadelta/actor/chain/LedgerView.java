@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -136,8 +136,11 @@ public interface LedgerView {
     return Optional.empty();
   }
 
-  /** Returns the header at a height, also of a pruned block. */
-  default Optional<Header> header(long height) {
-    return block(height).map(certified -> certified.block().header());
+  /**
+   * Proves the block at a height under a later block. Returns empty if the first is pruned, or the
+   * second is above {@link #height}.
+   */
+  default Optional<AncestorProof> prove(long height, long under) {
+    return Optional.empty();
   }
 }

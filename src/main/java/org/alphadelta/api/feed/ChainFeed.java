@@ -21,8 +21,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -153,14 +153,15 @@ final class ChainFeed {
 
   private void read(long height) {
     BitSet newAccounts = index.newAccounts(height);
-    Optional<CertifiedBlock> found = view.certified(height);
+    Optional<CommittedBlock> found = view.block(height);
     requireKept(height);
-    CertifiedBlock certified = found.orElseThrow();
-    Block block = certified.block();
+    CommittedBlock committed = found.orElseThrow();
+    Block block = committed.block();
     int size = block.transactions().size();
-    work += BLOCK_WORK + size + certified.certificate().signatures().size();
+    work +=
+        BLOCK_WORK + size + committed.certificate().map(own -> own.signatures().size()).orElse(0);
     Optional<IntFunction<InclusionProofJson>> proofs =
-        withProofs ? Optional.of(InclusionProofJson.of(certified)) : Optional.empty();
+        withProofs ? Optional.of(InclusionProofJson.of(committed)) : Optional.empty();
     for (int i = 0; i < size; i++) {
       Position at = new Position(height, scope.newestFirst() ? size - 1 - i : i);
       SignedTransaction signed = block.transactions().get(at.index());

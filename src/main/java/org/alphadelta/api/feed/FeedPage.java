@@ -12,8 +12,10 @@ import org.alphadelta.api.feed.FeedCursor.Scope;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.json.FeedApi.FeedEntryJson;
 import org.alphadelta.api.json.FeedApi.FeedJson;
+import org.alphadelta.api.json.FeedApi.InclusionProofJson;
 import org.alphadelta.api.json.FeedApi.TransferEntryJson;
 import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -118,7 +120,8 @@ final class FeedPage {
       }
       entries.add(next.get().take(reached(chains, from)));
       if (entries.getLast() instanceof TransferEntryJson transfer) {
-        proofBytes += transfer.proof().map(proof -> proof.certificate().length()).orElse(0);
+        proofBytes +=
+            transfer.proof().flatMap(InclusionProofJson::certificate).map(Bytes::length).orElse(0);
       }
     }
     return false;

@@ -18,6 +18,7 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -31,6 +32,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.DropReasons;
@@ -114,6 +116,7 @@ public interface ChainApi {
       long height,
       @Numeric long timeMillis,
       Hash previous,
+      Hash ancestorRoot,
       Hash transactionRoot,
       Hash stateRoot,
       Hash committee,
@@ -130,6 +133,7 @@ public interface ChainApi {
           h.height(),
           h.timeMillis(),
           h.previous(),
+          h.ancestorRoot(),
           h.transactionRoot(),
           h.stateRoot(),
           h.committee(),
@@ -143,12 +147,16 @@ public interface ChainApi {
     }
   }
 
-  /** A committed block with its commit certificate. */
+  /**
+   * A final block.
+   *
+   * @param certificate absent if the node has caught up past this block without verifying one
+   */
   record BlockJson(
       Hash hash,
       HeaderJson header,
       List<TransactionJson> transactions,
-      CommitJson certificate,
+      @JsonInclude(NON_ABSENT) Optional<CommitJson> certificate,
       @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {
     /** Returns the JSON of a block that counts. */
     public static BlockJson of(CertifiedBlock certified) {
@@ -156,12 +164,36 @@ public interface ChainApi {
     }
 
     public static BlockJson of(CertifiedBlock certified, boolean afterSplit) {
-      Block block = certified.block();
+      return of(CommittedBlock.of(certified), afterSplit);
+    }
+
+    public static BlockJson of(CommittedBlock committed, boolean afterSplit) {
+      Block block = committed.block();
       var transactions =
           Json.list(block.transactions(), one -> TransactionJson.of(one, afterSplit));
-      var commit = CommitJson.of(block.header().chain().network(), certified.certificate());
+      var commit =
+          committed.certificate().map(own -> CommitJson.of(block.header().chain().network(), own));
       return new BlockJson(
           block.hash(), HeaderJson.of(block.header()), transactions, commit, Json.flag(afterSplit));
+    }
+  }
+
+  /**
+   * Proves the hash of a block to a client that trusts a later block.
+   *
+   * @param block the hash of the block at {@code height}
+   * @param under the height of the later block
+   * @param canonical the {@link AncestorProof}, which holds the later header and the audit path
+   */
+  record AncestorProofJson(
+      ChainIdJson chain, long height, Hash block, long under, Bytes canonical) {
+    public static AncestorProofJson of(AncestorProof proof) {
+      return new AncestorProofJson(
+          ChainIdJson.of(proof.descendant().chain()),
+          proof.ancestor().height(),
+          proof.ancestor().hash(),
+          proof.descendant().height(),
+          proof.canonical());
     }
   }
 

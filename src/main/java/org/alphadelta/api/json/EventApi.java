@@ -30,7 +30,9 @@ public interface EventApi {
       @JsonPropertyDescription("The block's height.") long height,
       @JsonPropertyDescription("The block's hash.") Hash hash,
       @JsonPropertyDescription("The validator that built it.") Address proposer,
-      @JsonPropertyDescription("The round of its commit certificate.") @Numeric long round,
+      @JsonPropertyDescription("The round of its commit certificate, if this node has one.")
+          @JsonInclude(NON_ABSENT)
+          Optional<Integer> round,
       @JsonPropertyDescription("The number of its transactions.") int transactions,
       @JsonPropertyDescription("`true` after the split of an upgrade: it does not count.")
           @JsonInclude(NON_ABSENT)

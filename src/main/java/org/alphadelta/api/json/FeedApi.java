@@ -11,6 +11,7 @@ import java.util.function.IntFunction;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
@@ -18,7 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -139,21 +140,25 @@ public interface FeedApi {
   }
 
   /**
-   * Proves that a certified block holds a transaction. It does not prove the transaction's index.
+   * Proves that a block holds a transaction. It does not prove the transaction's index.
    *
    * @param header the canonical bytes of the block's header
-   * @param certificate the canonical bytes of its commit certificate
+   * @param certificate the canonical bytes of its commit certificate, if this node has one
    * @param transactions the number of transactions in the block
    * @param path the audit path to the header's transaction root (RFC 6962, section 2.1.1)
    */
-  record InclusionProofJson(Bytes header, Bytes certificate, int transactions, List<Hash> path) {
+  record InclusionProofJson(
+      Bytes header,
+      @JsonInclude(NON_ABSENT) Optional<Bytes> certificate,
+      int transactions,
+      List<Hash> path) {
     /** Hashes a block once, and returns the proof for each index. */
-    public static IntFunction<InclusionProofJson> of(CertifiedBlock certified) {
+    public static IntFunction<InclusionProofJson> of(CommittedBlock committed) {
       List<Hash> leaves =
-          Json.list(certified.block().transactions(), one -> MerkleTree.leaf(one.canonical()));
+          Json.list(committed.block().transactions(), one -> MerkleTree.leaf(one.canonical()));
       IntFunction<List<Hash>> paths = MerkleTree.paths(leaves);
-      Bytes header = certified.block().header().canonical();
-      Bytes certificate = certified.certificate().canonical();
+      Bytes header = committed.block().header().canonical();
+      Optional<Bytes> certificate = committed.certificate().map(CommitCertificate::canonical);
       return index ->
           new InclusionProofJson(header, certificate, leaves.size(), paths.apply(index));
     }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.Json.Numeric;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -33,7 +32,8 @@ public interface HistoryApi {
   /**
    * A block in a list.
    *
-   * @param signatures the number of signatures in this node's commit certificate
+   * @param signatures the number of signatures in this node's commit certificate. Like {@code
+   *     round}, it is absent if the node has none.
    * @param upgrade the proposal that this block activates
    */
   record BlockSummaryJson(
@@ -41,8 +41,8 @@ public interface HistoryApi {
       Hash hash,
       @Numeric long timeMillis,
       Address proposer,
-      int round,
-      int signatures,
+      @JsonInclude(NON_ABSENT) Optional<Integer> round,
+      @JsonInclude(NON_ABSENT) Optional<Integer> signatures,
       int transactions,
       Optional<Hash> upgrade,
       @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
@@ -70,12 +70,6 @@ public interface HistoryApi {
       List<IncludedJson> transactions,
       Optional<String> next,
       boolean pruned) {}
-
-  /**
-   * The canonical bytes of consecutive headers. Fewer than were requested means that the node has
-   * no older one.
-   */
-  record HeadersJson(ChainIdJson chain, List<Bytes> headers) {}
 
   /** A transaction with the height and the time of its block. */
   record IncludedJson(long height, @Numeric long timeMillis, TransactionJson transaction) {}

@@ -29,6 +29,7 @@ import org.alphadelta.api.json.EventApi.HeadEventJson;
 import org.alphadelta.api.json.EventApi.TransactionEventJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -37,7 +38,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 
 /**
  * The topics {@code head}, {@code transaction} and {@code after-split}, read from the stored
@@ -184,7 +185,7 @@ final class BlockEvents implements EventSource {
                 key ->
                     chain
                         .view()
-                        .certified(height)
+                        .block(height)
                         .map(block -> summary(chain.view(), block))
                         .orElse(null)));
   }
@@ -223,8 +224,8 @@ final class BlockEvents implements EventSource {
                 : new EventBatch.Event(Topic.HEAD, read.head()));
   }
 
-  private static Read summary(LedgerView view, CertifiedBlock certified) {
-    Block block = certified.block();
+  private static Read summary(LedgerView view, CommittedBlock committed) {
+    Block block = committed.block();
     Header header = block.header();
     int count = block.transactions().size();
     boolean afterSplit = view.isAfterSplit(block.height());
@@ -234,7 +235,7 @@ final class BlockEvents implements EventSource {
             block.height(),
             block.hash(),
             new Address(header.chain().network(), header.proposer()),
-            certified.certificate().round(),
+            committed.certificate().map(CommitCertificate::round),
             count,
             Json.flag(afterSplit),
             header.timeMillis(),

@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
@@ -39,23 +40,24 @@ final class BlockSummaries {
   /**
    * A block without most of its transactions.
    *
-   * @param signers the validators in this node's commit certificate
+   * @param round empty if this node has no commit certificate of the block
+   * @param signers the validators in that certificate
    * @param newest the block's last transactions, in the order of the block
    */
   record Summary(
       Hash hash,
       Header header,
-      int round,
+      Optional<Integer> round,
       List<PublicKey> signers,
       int transactions,
       List<SignedTransaction> newest) {
-    private static Summary of(CertifiedBlock certified) {
-      List<SignedTransaction> all = certified.block().transactions();
+    private static Summary of(CommittedBlock committed) {
+      List<SignedTransaction> all = committed.block().transactions();
       return new Summary(
-          certified.block().hash(),
-          certified.block().header(),
-          certified.certificate().round(),
-          Json.list(certified.certificate().signatures(), VoteSignature::validator),
+          committed.block().hash(),
+          committed.block().header(),
+          committed.certificate().map(CommitCertificate::round),
+          Json.list(signatures(committed), VoteSignature::validator),
           all.size(),
           List.copyOf(all.subList(Math.max(0, all.size() - KEPT_TRANSACTIONS), all.size())));
     }
@@ -65,6 +67,10 @@ final class BlockSummaries {
       int encoded = newest.stream().mapToInt(one -> one.canonical().length()).sum();
       return 1024 + 100 * signers.size() + 3 * encoded;
     }
+  }
+
+  private static List<VoteSignature> signatures(CommittedBlock committed) {
+    return committed.certificate().map(CommitCertificate::signatures).orElse(List.of());
   }
 
   private record At(ChainId chain, long height) {}
@@ -138,14 +144,10 @@ final class BlockSummaries {
               .map(found -> found.block().transactions().subList(start, end));
     }
 
-    private Optional<CertifiedBlock> read(long height) {
-      Optional<CertifiedBlock> found = view.certified(height);
+    private Optional<CommittedBlock> read(long height) {
+      Optional<CommittedBlock> found = view.block(height);
       found.ifPresent(
-          one ->
-              work +=
-                  BLOCK_WORK
-                      + one.block().transactions().size()
-                      + one.certificate().signatures().size());
+          one -> work += BLOCK_WORK + one.block().transactions().size() + signatures(one).size());
       return found;
     }
   }

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
@@ -15,6 +16,7 @@ import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.ChainApi.AncestorProofJson;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
@@ -32,12 +34,12 @@ import org.alphadelta.api.json.StateApi.AvailableJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
@@ -56,11 +58,20 @@ public record ChainRoutes(NodeClient client) {
     return List.of(
         HttpOperation.get(
                 "/{network}/{chain}/block/{block}",
-                "Get a block and its certificate by height, by hash, or as 'latest'",
+                "Get a block, and its certificate if the node has one, by height, by hash, or as 'latest'",
                 this::block)
             .named("getBlock", BlockJson.class)
             .producing(BINARY)
             .with("canonical", "If true, the response is the canonical bytes instead of JSON.")
+            .ofGeneration(),
+        HttpOperation.get(
+                "/{network}/{chain}/block/{height}/proof",
+                "Get a Merkle proof that a block precedes a later one",
+                this::ancestor)
+            .named("getAncestorProof", AncestorProofJson.class)
+            .with(
+                "under",
+                "The later height. Default: the next validator change or split, or else the latest.")
             .ofGeneration(),
         HttpOperation.get("/{network}/{chain}/height/latest", "Get the latest height", this::latest)
             .named("getLatestHeight", HeadJson.class)
@@ -107,7 +118,7 @@ public record ChainRoutes(NodeClient client) {
       return client.chainOf(
           call,
           view -> {
-            CertifiedBlock latest = latestBlock(view);
+            CommittedBlock latest = latestBlock(view);
             return canonical
                 ? Answer.of(Status.OK, BINARY, latest.canonical())
                 : Answer.ok(json(view, latest));
@@ -124,28 +135,26 @@ public record ChainRoutes(NodeClient client) {
         view ->
             canonical
                 ? Answer.immutable(BINARY, present(view, view.encoded(height), height))
-                : fixed(view, present(view, view.certified(height), height), false));
+                : fixed(view, present(view, view.block(height), height), false));
   }
 
   /** A view also finds blocks that were stored later, but cannot tell whether they count. */
-  private static Optional<CertifiedBlock> executed(LedgerView view, Hash hash) {
-    return view.block(hash)
-        .flatMap(CommittedBlock::certified)
-        .filter(found -> found.block().height() <= view.height());
+  private static Optional<CommittedBlock> executed(LedgerView view, Hash hash) {
+    return view.block(hash).filter(found -> found.block().height() <= view.height());
   }
 
-  private static BlockJson json(LedgerView view, CertifiedBlock certified) {
-    return BlockJson.of(certified, view.isAfterSplit(certified.block().height()));
+  private static BlockJson json(LedgerView view, CommittedBlock committed) {
+    return BlockJson.of(committed, view.isAfterSplit(committed.block().height()));
   }
 
-  private static Answer fixed(LedgerView view, CertifiedBlock block, boolean canonical) {
+  private static Answer fixed(LedgerView view, CommittedBlock block, boolean canonical) {
     return canonical
         ? Answer.immutable(BINARY, block.canonical())
         : Answer.immutable(json(view, block));
   }
 
-  private static CertifiedBlock latestBlock(LedgerView view) {
-    return view.certified(view.height())
+  private static CommittedBlock latestBlock(LedgerView view) {
+    return view.block(view.height())
         .orElseThrow(
             () ->
                 Problem.of(Status.NOT_FOUND, "no-block-yet", "height 0", "height 1 or more")
@@ -161,6 +170,32 @@ public record ChainRoutes(NodeClient client) {
   private static <T> T present(LedgerView view, Optional<T> found, long height) {
     return found.orElseThrow(
         () -> NodeClient.noHeight(view, height, "block", "adn.ledger.keep-blocks"));
+  }
+
+  private CompletionStage<Answer> ancestor(Call call) {
+    long height = Call.number("height", call.pathParam("height"), 1, Long.MAX_VALUE - 1);
+    Optional<Long> wanted =
+        call.text("under").map(text -> Call.number("under", text, height + 1, Long.MAX_VALUE));
+    return client.chainOf(
+        call,
+        view -> {
+          long under = wanted.orElseGet(() -> Math.max(height + 1, nextCheckpoint(view, height)));
+          AncestorProof proof =
+              under > view.height()
+                  ? present(view, Optional.empty(), under)
+                  : present(view, view.prove(height, under), height);
+          return Answer.ok(AncestorProofJson.of(proof));
+        });
+  }
+
+  /** Returns the height of the next block that changes the committee, or else of the latest. */
+  private static long nextCheckpoint(LedgerView view, long height) {
+    return LongStream.concat(
+            view.changes(view.changeCount(height), 1).stream()
+                .mapToLong(change -> change.header().height()),
+            view.splitHeight().stream().filter(split -> split > height))
+        .findFirst()
+        .orElse(view.height());
   }
 
   private CompletionStage<Answer> latest(Call call) {
@@ -264,18 +299,18 @@ public record ChainRoutes(NodeClient client) {
 
   private static Answer inBlock(LedgerView view, long height, Hash id, boolean withProof) {
     boolean afterSplit = view.isAfterSplit(height);
-    Optional<CertifiedBlock> certified = view.certified(height);
+    Optional<CommittedBlock> committed = view.block(height);
     TransactionStatusJson status =
-        certified
+        committed
             .map(one -> included(one.block(), id))
             .orElseGet(() -> TransactionStatusJson.pruned(height, view.hash(height)))
             .marked(afterSplit);
     Optional<InclusionProofJson> proof =
-        certified
+        committed
             .filter(one -> withProof)
             .map(one -> InclusionProofJson.of(one).apply(status.index().orElseThrow()));
     TransactionStatusJson json = status.on(view.chain(), proof);
-    return certified.isPresent() ? Answer.immutable(json) : Answer.ok(json);
+    return committed.isPresent() ? Answer.immutable(json) : Answer.ok(json);
   }
 
   private static TransactionStatusJson included(Block block, Hash id) {

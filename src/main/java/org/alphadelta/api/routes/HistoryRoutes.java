@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -20,7 +19,6 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.HistoryApi.BlockSummaryJson;
 import org.alphadelta.api.json.HistoryApi.BlocksJson;
-import org.alphadelta.api.json.HistoryApi.HeadersJson;
 import org.alphadelta.api.json.HistoryApi.IncludedJson;
 import org.alphadelta.api.json.HistoryApi.SignaturesJson;
 import org.alphadelta.api.json.HistoryApi.SignerJson;
@@ -28,7 +26,6 @@ import org.alphadelta.api.json.HistoryApi.TransactionsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.routes.BlockSummaries.Reader;
 import org.alphadelta.api.routes.BlockSummaries.Summary;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
@@ -47,8 +44,6 @@ import org.alphadelta.metrics.RecentVotes;
 public record HistoryRoutes(NodeClient client) {
   private static final int DEFAULT_BLOCKS = 20;
   private static final int MAX_BLOCKS = 100;
-
-  private static final int MAX_HEADERS = 1_000;
 
   /** The most blocks, empty ones included, that one page of transactions covers. */
   private static final int MAX_COVERED = 400;
@@ -69,14 +64,8 @@ public record HistoryRoutes(NodeClient client) {
             .with("limit", "The most blocks, from 1 to 100. Default: 20."),
         get("transactions", "List the transactions in blocks, the newest first", this::transactions)
             .named("listTransactions", TransactionsJson.class)
-            .with("before", "A height, or the value of 'next' in the previous page. Default: all."),
-        get(
-                "headers",
-                "List headers, the newest first, also of pruned blocks",
-                HistoryRoutes::headers)
-            .named("listHeaders", HeadersJson.class)
-            .with("before", BEFORE)
-            .with("limit", "The most headers, from 1 to 1000. Default: 20."));
+            .with(
+                "before", "A height, or the value of 'next' in the previous page. Default: all."));
   }
 
   /** The page is made on the request's thread, so that no thread of the actors is held up. */
@@ -110,7 +99,7 @@ public record HistoryRoutes(NodeClient client) {
         header.timeMillis(),
         new Address(header.chain().network(), header.proposer()),
         summary.round(),
-        summary.signers().size(),
+        summary.round().map(any -> summary.signers().size()),
         summary.transactions(),
         header.upgrade(),
         Json.flag(view.isAfterSplit(header.height())));
@@ -167,17 +156,6 @@ public record HistoryRoutes(NodeClient client) {
       }
       return Optional.ofNullable(voted.get(validator)).map(yes -> yes ? "v" : "m").orElse("?");
     }
-  }
-
-  private static HeadersJson headers(Call call, LedgerView view) {
-    List<Bytes> found =
-        LongStream.iterate(top(call, view), height -> height - 1)
-            .limit(call.number("limit", DEFAULT_BLOCKS, 1, MAX_HEADERS))
-            .mapToObj(view::header)
-            .takeWhile(Optional::isPresent)
-            .map(header -> header.orElseThrow().canonical())
-            .toList();
-    return new HeadersJson(ChainIdJson.of(view.chain()), found);
   }
 
   private TransactionsJson transactions(Call call, LedgerView view) {

@@ -112,7 +112,7 @@ public record MappingRoutes(NodeClient client) {
       throw NodeClient.unknown("key", at.key(), expected);
     }
     Optional<SplitProof> split = view.isAfterSplit(height) ? view.split() : Optional.empty();
-    Hash block = view.hash(height).orElseThrow();
+    Hash block = view.hash(height).orElseThrow(() -> notKept(view, height));
     return Answer.ok(
         new Version(
                 view.chain(),

@@ -3,20 +3,21 @@ package org.alphadelta.cli.client;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.api.json.HistoryApi.HeadersJson;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.tree.StateKey;
@@ -56,44 +57,44 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
    *
    * @throws OperatorError with exit code 4 if the node lacks it, or 3 if it sends another
    */
-  public CertifiedBlock block(long height) {
+  public CommittedBlock block(long height) {
     Bytes bytes =
         node.findBytes(path("/" + id.kind() + "/block/" + height) + "&canonical=true")
             .orElseThrow(() -> lacks("block " + height));
-    CertifiedBlock certified = RemoteGenesis.decoded(bytes, CertifiedBlock.CODEC);
-    if (certified.block().height() != height || !certified.block().matchesHeader()) {
+    CommittedBlock committed = RemoteGenesis.decoded(bytes, CommittedBlock.CODEC);
+    if (committed.block().height() != height || !committed.block().matchesHeader()) {
       throw lie("wrong-block", "The answer is not block " + height + " with its transactions.");
     }
-    return certified;
+    return committed;
   }
 
   /** Returns the header that {@code child} names as its parent. Fails like {@link #block}. */
   public Header parent(Header child) {
-    return linked(block(child.height() - 1).block().header(), child.previous());
+    Header parent = block(child.height() - 1).block().header();
+    if (!parent.hash().equals(child.previous())) {
+      throw lie(AncestorProof.notAncestor(parent, Anchor.of(child)));
+    }
+    return parent;
   }
 
-  /** Returns from 1 to {@code most} unverified headers, from the height {@code top} downwards. */
-  List<Header> headers(long top, int most) {
-    List<Bytes> found =
-        node.get(
-                path("/" + id.kind() + "/headers") + "&before=" + (top + 1) + "&limit=" + most,
-                HeadersJson.class)
-            .headers();
-    if (found.isEmpty()) {
-      throw lacks("header " + top);
+  /** Proves that a header is a trusted block, or precedes it. Fails like {@link #block}. */
+  void requireAncestor(Header header, Anchor known) {
+    Anchor proven = known;
+    if (header.height() < known.height()) {
+      String route = "/" + id.kind() + "/block/" + header.height() + "/proof";
+      JsonNode json =
+          node.find(path(route) + "&under=" + known.height())
+              .orElseThrow(() -> lacks("a proof of block " + header.height()));
+      AncestorProof proof = ProvenEntry.canonical(json, AncestorProof.CODEC, node);
+      Optional<Rejection> wrong = proof.check(known);
+      if (wrong.isPresent()) {
+        throw lie(wrong.get());
+      }
+      proven = proof.ancestor();
     }
-    return found.stream()
-        .limit(most)
-        .map(bytes -> RemoteGenesis.decoded(bytes, Header.CODEC))
-        .toList();
-  }
-
-  Header linked(Header header, Hash hash) {
-    if (!header.hash().equals(hash)) {
-      throw lie(
-          "broken-link", "Block " + header.height() + " is not the one that later blocks rest on.");
+    if (!proven.equals(Anchor.of(header))) {
+      throw lie(AncestorProof.notAncestor(header, known));
     }
-    return header;
   }
 
   /**
@@ -122,5 +123,9 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
   /** Returns the error, with exit code 3, for a false answer. */
   public OperatorError lie(String code, String sentence) {
     return OperatorError.no(node + ": " + code + ": " + sentence + " Try another node.");
+  }
+
+  private OperatorError lie(Rejection why) {
+    return OperatorError.no(node + ": " + why.sentence() + " Try another node.");
   }
 }

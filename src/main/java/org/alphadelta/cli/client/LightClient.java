@@ -59,8 +59,6 @@ public final class LightClient {
   /** How each epoch of a chain ended, in the longest history that the pins admit. */
   private final Map<ChainId, List<EpochEnd>> ends = new HashMap<>();
 
-  private final Map<ChainId, HeaderLinks> links = new HashMap<>();
-
   private record EpochEnd(Hash nextCommittee, boolean isUpgrade) {}
 
   /** Starts from a genesis that the caller has verified or trusts. */
@@ -114,13 +112,13 @@ public final class LightClient {
     return follows ? Optional.of(new LightClient(successor, trust, verifier)) : Optional.empty();
   }
 
-  /** Returns the lowest block at or above a height whose hash is known. */
-  Optional<Anchor> checkpoint(ChainId chain, long height) {
+  /**
+   * Returns the lowest block at or above a height whose hash is known. Only this block may prove
+   * that height. A later one could be the work of keys that have left, or of the validators that
+   * remained after the split.
+   */
+  public Optional<Anchor> checkpoint(ChainId chain, long height) {
     return trust.checkpoint(chain, height);
-  }
-
-  HeaderLinks links(ChainId chain) {
-    return links.computeIfAbsent(chain, first -> new HeaderLinks());
   }
 
   public GenesisPair pair() {
@@ -198,6 +196,11 @@ public final class LightClient {
   /** Asks {@link Trust#check} about a header that was verified against {@code claim}, and shown. */
   public Optional<Rejection> check(History claim, Header header) {
     return checkUndisputed().or(() -> trust.check(claim, header));
+  }
+
+  /** Like {@link #check}, for a caller that proves the header under its {@link #checkpoint}. */
+  public Optional<Rejection> checkAncestor(History claim, Header header) {
+    return check(claim, header).filter(why -> !why.code().equals(Trust.BEFORE_CHECKPOINT));
   }
 
   /** Checks that the state in a chain's genesis is not known to be out of date. */

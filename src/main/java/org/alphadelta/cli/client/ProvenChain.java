@@ -1,17 +1,15 @@
 package org.alphadelta.cli.client;
 
 import java.util.Optional;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.genesis.Trust;
 import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.SplitProof;
@@ -70,32 +68,26 @@ public record ProvenChain(
 
   /**
    * Returns a verified block, which may be after the split. Below a pinned block, a validator
-   * change or the split, this reads every header in between (rule 6 of docs/background/trust.md).
+   * change or the split, this needs one {@link AncestorProof} (rule 6 of docs/background/trust.md).
+   * So does a block without a certificate, which is proven under the head.
    */
-  public CertifiedBlock block(long height, Deadline deadline) {
+  public CommittedBlock block(long height) {
     if (height > head.height()) {
       throw reader.lacks("block " + height);
     }
-    CertifiedBlock certified = reader.block(height);
-    Header header = certified.block().header();
+    CommittedBlock committed = reader.block(height);
+    Header header = committed.block().header();
+    Optional<CommitCertificate> certificate = committed.certificate();
     LightClient.require(
-        head.trust().checkHeader(header, certified.certificate(), head.split()), reader.node());
-    Optional<Rejection> doubt = client.check(head.history(), header);
-    if (doubt.filter(why -> why.code().equals(Trust.BEFORE_CHECKPOINT)).isPresent()) {
-      requireLinked(header, deadline);
-    } else {
-      LightClient.require(doubt, reader.node());
-    }
-    return certified;
-  }
-
-  private void requireLinked(Header header, Deadline deadline) {
-    Anchor checkpoint = client.checkpoint(id(), header.height()).orElseThrow();
-    Hash expected = client.links(id()).hashAt(header.height(), checkpoint, reader, deadline);
-    if (!expected.equals(header.hash())) {
-      throw reader.lie(
-          "broken-link",
-          "Block " + header.height() + " does not lead to block " + checkpoint.height() + ".");
-    }
+        certificate.isPresent()
+            ? head.trust().checkHeader(header, certificate.get(), head.split())
+            : head.trust().checkFits(header, head.split()),
+        reader.node());
+    LightClient.require(client.checkAncestor(head.history(), header), reader.node());
+    client
+        .checkpoint(id(), height)
+        .or(() -> head.header().map(Anchor::of).filter(newest -> certificate.isEmpty()))
+        .ifPresent(known -> reader.requireAncestor(header, known));
+    return committed;
   }
 }

@@ -16,13 +16,15 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.SplitProof;
 
 /**
@@ -32,17 +34,13 @@ import org.alphadelta.ledger.SplitProof;
 final class SavedHistory {
   private final Path file;
   private final LightClient client;
-  private final List<Signed> blocks = new ArrayList<>();
+  private final List<Shown> blocks = new ArrayList<>();
 
   private final Optional<Header> lastChange;
   private ChainTrust claim;
 
-  /** A header whose commit certificate was verified against the first changes of a claim. */
-  private record Signed(Header header, ChainTrust signers, Optional<SplitProof> split) {
-    Optional<Rejection> check(LightClient client) {
-      return client.check(signers.history(split), header);
-    }
-  }
+  /** A header that fits a history. If it is certified, that history's committee has signed it. */
+  private record Shown(Header header, History history, boolean isCertified) {}
 
   /** Verifies and shows changes. They may repeat or contradict each other. */
   SavedHistory(Path file, LightClient client, ChainKind kind, Stream<CommitteeChange> changes) {
@@ -90,47 +88,103 @@ final class SavedHistory {
   }
 
   /**
-   * Verifies the signatures of a block and shows it. {@code split} is the one in the state proof.
+   * Verifies the signatures of a block, if it has any, and shows it. {@code split} is the one in
+   * the state proof.
    */
-  void show(Header header, CommitCertificate certificate, Optional<SplitProof> split) {
+  void show(Header header, Optional<CommitCertificate> certificate, Optional<SplitProof> split) {
     Optional<SplitProof> before =
         split.filter(
             at ->
                 at.header().chain().equals(claim.chain()) && at.header().epoch() < header.epoch());
     Header last = before.map(SplitProof::header).orElse(header);
     ChainTrust signers = claim.first(last.epoch());
-    LightClient.require(signers.checkHeader(header, certificate, before), file);
-    client.show(signers, Optional.of(last));
-    blocks.add(new Signed(header, signers, before));
+    if (certificate.isPresent()) {
+      LightClient.require(signers.checkHeader(header, certificate.get(), before), file);
+      client.show(signers, Optional.of(last));
+    } else {
+      LightClient.require(signers.checkFits(header, before), file);
+    }
+    blocks.add(new Shown(header, signers.history(before), certificate.isPresent()));
   }
 
-  /** Fails unless every block is trusted, or is the parent of one that is. */
-  void requireProven() {
+  /** Fails unless every block and every one of these proofs of its chain is trusted. */
+  void requireProven(List<AncestorProof> proofs) {
     lastChange.ifPresent(
         last -> LightClient.require(client.check(claim.history(Optional.empty()), last), file));
-    Map<Long, Hash> proven = new HashMap<>();
-    blocks.sort(Comparator.comparingLong(block -> -block.header().height()));
-    for (Signed block : blocks) {
+    Map<Long, Hash> hashes = new HashMap<>();
+    for (AncestorProof proof : proofs) {
+      LightClient.require(proof.check(trustedAbove(proof)), file);
+      requireSame(hashes, proof.ancestor());
+    }
+    for (Shown block : blocks) {
       Header header = block.header();
-      Hash linked = proven.putIfAbsent(header.height(), header.hash());
-      if (linked == null) {
+      LightClient.require(client.checkAncestor(block.history(), header), file);
+      if (proofs.stream().noneMatch(proof -> proof.ancestor().equals(Anchor.of(header)))) {
         requireTrusted(block);
-      } else if (!linked.equals(header.hash())) {
-        throw OperatorError.no(
-            lenientFormat(
-                "%s: block %s contradicts another block in the file. Try another node.",
-                file, header.height()));
       }
-      proven.put(header.height() - 1, header.previous());
+      LightClient.require(client.checkCaughtUp(claim.chain().kind()), file);
+      requireSame(hashes, Anchor.of(header));
+      requireSame(hashes, new Anchor(header.height() - 1, header.previous()));
     }
   }
 
-  private void requireTrusted(Signed block) {
-    Optional<Rejection> doubt = block.check(client);
-    if (doubt.filter(why -> why.code().equals(Trust.BEFORE_CHECKPOINT)).isPresent()) {
-      throw OperatorError.no(
-          file + ": " + doubt.get().sentence() + " Remove it, or add every block up to that one.");
+  /** Returns the block that may vouch for the ancestor of a proof. */
+  private Anchor trustedAbove(AncestorProof proof) {
+    long height = proof.ancestor().height();
+    Anchor under = Anchor.of(proof.descendant());
+    Optional<Anchor> checkpoint = client.checkpoint(claim.chain(), height);
+    if (checkpoint.isPresent()) {
+      if (checkpoint.get().height() > height && checkpoint.get().height() != under.height()) {
+        throw needsProof(height, checkpoint.get());
+      }
+      return checkpoint.get();
     }
-    LightClient.require(doubt.or(() -> client.checkCaughtUp(claim.chain().kind())), file);
+    if (blocks.stream()
+        .noneMatch(one -> one.isCertified() && Anchor.of(one.header()).equals(under))) {
+      throw lacks("a certificate of block " + under.height(), "block/" + under.height());
+    }
+    return under;
+  }
+
+  /** Fails unless a block needs no proof. */
+  private void requireTrusted(Shown block) {
+    long height = block.header().height();
+    Optional<Anchor> checkpoint = client.checkpoint(claim.chain(), height);
+    if (checkpoint.isEmpty() && !block.isCertified()) {
+      throw lacks("a certificate or a proof of block " + height, "block/" + height + "/proof");
+    }
+    if (checkpoint.filter(known -> !known.equals(Anchor.of(block.header()))).isPresent()) {
+      throw needsProof(height, checkpoint.get());
+    }
+  }
+
+  private void requireSame(Map<Long, Hash> hashes, Anchor block) {
+    if (!hashes.computeIfAbsent(block.height(), first -> block.hash()).equals(block.hash())) {
+      throw OperatorError.no(
+          lenientFormat(
+              "%s: block %s contradicts another block in the file. Try another node.",
+              file, block.height()));
+    }
+  }
+
+  private OperatorError needsProof(long height, Anchor checkpoint) {
+    return OperatorError.no(
+        lenientFormat(
+            "%s: %s: Block %s comes before block %s, which is pinned or changes the committee. Prove it only with /network/%s/block/%s/proof?under=%s.",
+            file,
+            Trust.BEFORE_CHECKPOINT,
+            height,
+            checkpoint.height(),
+            claim.chain().kind().label(),
+            height,
+            checkpoint.height()));
+  }
+
+  private OperatorError lacks(String missing, String route) {
+    return new OperatorError(
+        ExitCode.CANNOT_TELL,
+        lenientFormat(
+            "%s: the file lacks %s. Add the response of /network/%s/%s.",
+            file, missing, claim.chain().kind().label(), route));
   }
 }

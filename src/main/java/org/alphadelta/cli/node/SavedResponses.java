@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.AncestorProofJson;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
@@ -24,13 +25,14 @@ import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
@@ -38,7 +40,7 @@ import org.alphadelta.ledger.SplitProof;
 /**
  * A file with a node's JSON responses: one state entry with its proof, the block at its height, the
  * pages of validator changes if the proof needs any, and optionally committees of the same chain
- * and further blocks and changes of either chain.
+ * and further blocks, their proofs and changes of either chain.
  *
  * <p>People and scripts believe the readable fields of a file that has passed. Each response is
  * therefore rebuilt from verified data, and every field in the file must equal the rebuilt field.
@@ -81,7 +83,9 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     SavedHistory other =
         shown(client, kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA, entry);
     ProvenEntry proven = ProvenEntry.verify(client, own.claim(), entry, block, file);
-    List.of(own, other).forEach(SavedHistory::requireProven);
+    for (SavedHistory history : List.of(own, other)) {
+      history.requireProven(ancestors(history.claim().chain().kind()));
+    }
     for (JsonNode response : responses) {
       JsonNode rebuilt =
           Json.parse(Json.write(rebuilt(response, proven, client.pair().id())).utf8());
@@ -148,8 +152,21 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     return ProvenEntry.canonical(block.path("header"), Header.CODEC, file);
   }
 
-  private CommitCertificate certificate(JsonNode block) {
-    return ProvenEntry.canonical(block.path("certificate"), CommitCertificate.CODEC, file);
+  private Optional<CommitCertificate> certificate(JsonNode block) {
+    return Optional.ofNullable(block.get("certificate"))
+        .map(json -> ProvenEntry.canonical(json, CommitCertificate.CODEC, file));
+  }
+
+  private List<AncestorProof> ancestors(ChainKind kind) {
+    return responses.stream()
+        .filter(one -> one.has("under"))
+        .map(this::ancestor)
+        .filter(proof -> proof.descendant().chain().kind() == kind)
+        .toList();
+  }
+
+  private AncestorProof ancestor(JsonNode response) {
+    return ProvenEntry.canonical(response, AncestorProof.CODEC, file);
   }
 
   private Record rebuilt(JsonNode response, ProvenEntry proven, GenesisPairId pair) {
@@ -158,6 +175,9 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     }
     if (response.has("header")) {
       return rebuiltBlock(response, proven);
+    }
+    if (response.has("under")) {
+      return AncestorProofJson.of(ancestor(response));
     }
     if (response.has("members")) {
       return rebuiltCommittee(response, proven);
@@ -204,7 +224,7 @@ record SavedResponses(Path file, List<JsonNode> responses) {
                 at -> at.header().chain().equals(header.chain()) && at.isBefore(header.height()))
             .isPresent();
     return BlockJson.of(
-        new CertifiedBlock(new Block(header, transactions), certificate(response)), afterSplit);
+        new CommittedBlock(new Block(header, transactions), certificate(response)), afterSplit);
   }
 
   private CommitteeAtJson rebuiltCommittee(JsonNode response, ProvenEntry proven) {

@@ -28,7 +28,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Quantities;
-import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
@@ -98,14 +97,6 @@ final class AccountHistory extends ContextCommand {
           "Verify the entries and their order, and reconcile them with proven balances. The pin file "
               + "must be of the oldest listed generation or earlier.")
   private Optional<Path> pins = Optional.empty();
-
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      converter = TimeInput.InSeconds.class,
-      description =
-          "Time limit for linking the old blocks of one page to the pins (default: 600s).")
-  private long timeoutSeconds = 600;
 
   private Optional<String> cursor = Optional.empty();
   private Optional<ProvenChains> chains = Optional.empty();
@@ -231,7 +222,7 @@ final class AccountHistory extends ContextCommand {
     trusted.refresh();
     GenesisPairId pair = trusted.pair().id();
     try {
-      return showReconciled(new FeedCheck(trusted, scope(), timeoutSeconds), link);
+      return showReconciled(new FeedCheck(trusted, scope()), link);
     } catch (OperatorError failure) {
       trusted.refresh();
       if (pair.equals(trusted.pair().id())) {

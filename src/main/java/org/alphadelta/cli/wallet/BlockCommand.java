@@ -17,8 +17,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Quantities;
-import org.alphadelta.cli.TimeInput;
-import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.ProvenChain;
@@ -30,7 +28,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,14 +79,6 @@ public final class BlockCommand extends CommandGroup {
         description = "Verify the block from this pin file. Without it, the node is believed.")
     private Optional<Path> pins = Optional.empty();
 
-    @Option(
-        names = "--timeout",
-        paramLabel = "TIME",
-        converter = TimeInput.InSeconds.class,
-        description =
-            "Time limit for verifying an old block (default: 60s). Exits with 4 if it is exceeded.")
-    private int timeout = 60;
-
     Show(CliContext context) {
       super(context);
     }
@@ -125,7 +115,7 @@ public final class BlockCommand extends CommandGroup {
                               claimed.header().chain().genesisHash()))
                   .orElse(running));
       long height = block.equals("latest") ? proven.head().height() : claimed.header().height();
-      CertifiedBlock found = proven.block(height, new Deadline(timeout));
+      CommittedBlock found = proven.block(height);
       if (!List.of("latest", Long.toString(height), found.block().hash().hex()).contains(block)) {
         throw proven.reader().lie("wrong-block", "The answer is not block " + block + ".");
       }
@@ -149,9 +139,11 @@ public final class BlockCommand extends CommandGroup {
       header.upgrade().ifPresent(id -> lines.add("upgrade       activates proposal " + id));
       lines.add("proposer      " + json.proposer());
       lines.add(
-          lenientFormat(
-              "signatures    %s, in round %s",
-              block.certificate().signatures().size(), block.certificate().round()));
+          "signatures    "
+              + block
+                  .certificate()
+                  .map(own -> own.signatures().size() + ", in round " + own.round())
+                  .orElse("none on this node; a later block certifies this one"));
       lines.add(
           "proof         "
               + (pins.isPresent()

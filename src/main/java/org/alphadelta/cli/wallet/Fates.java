@@ -32,7 +32,7 @@ record Fates(ProvenChains chains, Deadline deadline) {
         chains.reader(sent.chain()).status(sent.id()).flatMap(TransactionStatusJson::height);
     ProvenChain chain = chains.prove(sent.chain(), sent.sender());
     if (claimed.isPresent() && !chain.isAfterSplit(claimed.get()) && key(sent).isEmpty()) {
-      return Optional.of(inBlock(chain, claimed.get(), sent.id(), deadline));
+      return Optional.of(inBlock(chain, claimed.get(), sent.id()));
     }
     Optional<Fate> used = ifUsed(chain, sent);
     if (used.isPresent()) {
@@ -41,8 +41,7 @@ record Fates(ProvenChains chains, Deadline deadline) {
     if (chain.split().isPresent()) {
       return Optional.of(
           new Fate.Missed(
-              deadline.attempt(
-                  () -> claimed.map(height -> inBlock(chain, height, sent.id(), deadline)))));
+              deadline.attempt(() -> claimed.map(height -> inBlock(chain, height, sent.id())))));
     }
     return sent.payload() instanceof TransferPublic transfer
             && transfer.isExpiredAt(chain.height() + 1)
@@ -71,7 +70,7 @@ record Fates(ProvenChains chains, Deadline deadline) {
     SequenceSearch.Place place =
         new SequenceSearch(chain.reader(), sent.sender(), sent.sequence())
             .find(chain.height(), deadline);
-    Fate.Included user = inBlock(chain, place.height(), place.transaction(), deadline);
+    Fate.Included user = inBlock(chain, place.height(), place.transaction());
     return Optional.of(
         isSamePayment(user.transaction(), sent) ? user : new Fate.Replaced(Optional.of(user)));
   }
@@ -80,8 +79,8 @@ record Fates(ProvenChains chains, Deadline deadline) {
    * Proves that a block holds a transaction. The block may be after the split. The sender's
    * signature is verified too, so that not even old validator keys can invent a rival.
    */
-  static Fate.Included inBlock(ProvenChain chain, long height, Hash id, Deadline deadline) {
-    Block block = chain.block(height, deadline).block();
+  static Fate.Included inBlock(ProvenChain chain, long height, Hash id) {
+    Block block = chain.block(height).block();
     return block.transactions().stream()
         .filter(one -> one.id().equals(id) && one.transaction().chain().equals(chain.id()))
         .findFirst()

@@ -23,7 +23,6 @@ import org.alphadelta.api.json.FeedApi.FeedJson;
 import org.alphadelta.api.json.FeedApi.TransferEntryJson;
 import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.ProvenChain;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -60,20 +59,18 @@ final class FeedCheck {
 
   private final ProvenChains chains;
   private final Scope scope;
-  private final long timeoutSeconds;
+
   private final Map<ChainId, ProvenChain> proven = new HashMap<>();
   private final Set<String> doubts = new TreeSet<>();
   private final FeeCheck fees = new FeeCheck();
   private Optional<Block> lastBlock = Optional.empty();
-  private Deadline deadline;
+
   private CountedCursor reader;
 
-  /** {@code timeoutSeconds} limits the linking of old blocks for each page. */
-  FeedCheck(ProvenChains chains, Scope scope, long timeoutSeconds) {
+  FeedCheck(ProvenChains chains, Scope scope) {
     this.chains = chains;
     this.scope = scope;
-    this.timeoutSeconds = timeoutSeconds;
-    this.deadline = new Deadline(timeoutSeconds);
+
     this.reader =
         CountedCursor.of(
             FeedCursor.of(
@@ -229,7 +226,7 @@ final class FeedCheck {
 
   /** Verifies the entries of a page. Returns its upgrade, unverified. */
   private Optional<FeedEntryJson> take(FeedJson page, Consumer<FeedEntryJson> out) {
-    deadline = new Deadline(timeoutSeconds);
+
     Optional<FeedEntryJson> upgrade = Optional.empty();
     for (FeedEntryJson entry : page.entries()) {
       requireOrder(upgrade.isEmpty());
@@ -414,7 +411,7 @@ final class FeedCheck {
     Block block =
         lastBlock
             .filter(last -> last.height() == height && last.header().chain().equals(chain.id()))
-            .orElseGet(() -> chain.block(height, deadline).block());
+            .orElseGet(() -> chain.block(height).block());
     lastBlock = Optional.of(block);
     return block;
   }

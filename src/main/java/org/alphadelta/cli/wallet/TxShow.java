@@ -169,8 +169,7 @@ final class TxShow extends ContextCommand {
     if (height.isPresent()) {
       return wantsProof()
           ? Verdicts.report(
-              Fates.inBlock(
-                  fates.chains().prove(found.chain()), height.get(), claim.id(), fates.deadline()))
+              Fates.inBlock(fates.chains().prove(found.chain()), height.get(), claim.id()))
           : claim;
     }
     Supplier<Optional<Fate>> fate = () -> claim.content().flatMap(fates::of);

@@ -116,18 +116,15 @@ final class Verdicts {
               "Nothing was paid: the idempotency key has already paid with another chain, recipient, amount or memo, as transaction %s in block %s of %s. Use a new key for a new payment.",
               receipt.transaction(), receipt.height(), receipt.chain()));
     }
-    // The block adds only details, so it is not worth a long walk or a failure.
-    Deadline brief = new Deadline(0);
-    return brief
+    // The block adds only details, so it is not worth a failure.
+    return new Deadline(0)
         .attempt(
             () ->
                 Optional.of(used.chain())
                     .filter(chain -> chain.id().equals(receipt.chain()))
                     .map(
                         chain ->
-                            report(
-                                Fates.inBlock(
-                                    chain, receipt.height(), receipt.transaction(), brief))))
+                            report(Fates.inBlock(chain, receipt.height(), receipt.transaction()))))
         .orElseGet(() -> withoutBlock(terms, used));
   }
 

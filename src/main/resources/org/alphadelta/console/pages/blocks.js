@@ -60,8 +60,8 @@ async function oneChain(query, kind) {
   const page = await ask(chain, 'blocks', { limit: BLOCKS_PER_PAGE, before: query.before });
   const details = [
     { title: 'Hash', cell: (block) => id(block.hash), class: 'wide-only' },
-    { title: 'Round', cell: (block) => block.round, class: 'numeric wide-only' },
-    { title: 'Signatures', cell: (block) => block.signatures, class: 'numeric wide-only' },
+    { title: 'Round', cell: (block) => block.round ?? '–', class: 'numeric wide-only' },
+    { title: 'Signatures', cell: (block) => block.signatures ?? '–', class: 'numeric wide-only' },
   ];
   const address = (before) => within(chain, ['blocks', kind], { before });
   return html`${heading(`${format.label(kind)} blocks`, `${chainName(chain)}.`)}
@@ -149,7 +149,11 @@ function contents(chain, { header, transactions }, from) {
     ${rows.length < transactions.length ? pages : nothing}`;
 }
 
-function signers(chain, { round, signatures }) {
+function signers(chain, certificate) {
+  if (!certificate) {
+    return empty('This node caught up past this block, and verified the certificate of a later one.');
+  }
+  const { round, signatures } = certificate;
   return html`<p class="muted">
       Decided in round ${round} with ${format.count(signatures.length, 'signature')}. A certificate
       needs more than two thirds of the committee, so it may leave out validators that also voted.

@@ -134,20 +134,34 @@ export function checkTransactions({ header, transactions }) {
     `The transactions of block ${header.height} were altered.`);
 }
 
-/** Verifies the audit path (RFC 6962, 2.1.1) of an encoded SignedTransaction. */
-export function checkInclusion(header, signed, index, { transactions: size, path }) {
-  const require = (holds) => check(holds, 'not-included',
-    `The proof of the transaction does not match block ${header.height}.`);
-  require([index, size].every((number) => number === (number | 0)) && index >= 0 && index < size);
+/** Returns the root to which an audit path leads (RFC 9162, 2.1.3.2), or null if it does not fit. */
+function rootOfPath(leaf, index, size, path) {
   const siblings = [...path];
-  let root = hash('00', signed);
-  for (let at = index, last = size - 1; last > 0; at >>= 1, last >>= 1) {
-    if ((at ^ 1) > last) continue;
+  let root = hash('00', leaf);
+  for (let at = index, last = size - 1n; last > 0n; at >>= 1n, last >>= 1n) {
+    if ((at ^ 1n) > last) continue;
     const sibling = siblings.shift();
-    require(isHash(sibling));
-    root = at & 1 ? hash('01', sibling, root) : hash('01', root, sibling);
+    if (!isHash(sibling)) return null;
+    root = at & 1n ? hash('01', sibling, root) : hash('01', root, sibling);
   }
-  require(siblings.length === 0 && root === header.transactionRoot);
+  return index >= 0n && index < size && siblings.length === 0 ? root : null;
+}
+
+/** Verifies the audit path of an encoded SignedTransaction. */
+export function checkInclusion(header, signed, index, { transactions: size, path }) {
+  check([index, size].every((number) => number === (number | 0))
+    && rootOfPath(signed, BigInt(index), BigInt(size), path) === header.transactionRoot,
+  'not-included', `The proof of the transaction does not match block ${header.height}.`);
+}
+
+/** Verifies an AncestorProof that a header precedes the `known` block, a {height, hash}. */
+export function checkAncestor(header, known, { ancestor, descendant, path }) {
+  const root = rootOfPath(ancestor.hash, ancestor.height - 1n, descendant.height - 1n, path);
+  check(descendant.height === known.height && blockHash(descendant) === known.hash
+    && root === descendant.ancestorRoot, 'ancestor-proof-wrong',
+  `The proof does not lead from block ${ancestor.height} to the known block ${known.height}.`);
+  check(ancestor.height === header.height && ancestor.hash === blockHash(header), 'not-ancestor',
+    `Block ${header.height} does not lead to the known block ${known.height}.`);
 }
 
 /** Verifies a CertifiedBlock and the roots of its state trees. Otherwise like verifyHeader. */

@@ -16,7 +16,8 @@ const MAX_CHANGES = 8717;
 const [hash, key, signature] = [bytes(32), bytes(32), bytes(64)];
 const [uint32, uint64] = [between(0n, 2n ** 31n - 1n), between(0n, 2n ** 63n - 1n)];
 const [network, kind, generation] = [between(0n, 2n), between(ALPHA, DELTA), uint32];
-const anchor = optional(message({ height: uint64, hash }));
+const Anchor = message({ height: uint64, hash });
+const anchor = optional(Anchor);
 const trees = list(hash, 16);
 
 const Member = message({
@@ -60,8 +61,11 @@ export const Commit = message({
   height: uint64, round: uint32, value: hash,
   signatures: list(message({ validator: key, signature }), MAX_MEMBERS, (one) => one.validator),
 });
-export const CertifiedBlock = message({
-  block: message({ header: Header, transactions: list(bytes(), Infinity) }), commit: Commit,
+const Block = message({ header: Header, transactions: list(bytes(), Infinity) });
+export const CertifiedBlock = message({ block: Block, commit: Commit });
+export const CommittedBlock = message({ block: Block, commit: optional(Commit) });
+export const AncestorProof = message({
+  ancestor: Anchor, descendant: Header, path: list(hash, 63),
 });
 export const CommitteeChange = message({ header: Header, commit: Commit, next: Committee });
 export const SplitProof = message({ header: Header, commit: Commit, stayers: Committee, trees });

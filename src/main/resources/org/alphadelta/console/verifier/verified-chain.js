@@ -2,26 +2,23 @@
 // and receipts to what verify.js proves. Every method throws a Refusal instead of returning data
 // that is unproven, or that comes after the split of an upgrade and so does not count.
 import {
-  checkInclusion, checkTransactions, checkTrees, verifyAccount, verifyHeader,
+  checkAncestor, checkInclusion, checkTransactions, checkTrees, verifyAccount, verifyHeader,
 } from './chain.js';
 import { check } from './encoding.js';
 import {
-  Commit, Header, SignedTransaction, StateProof, blockHash, transactionId,
+  AncestorProof, Commit, CommittedBlock, Header, SignedTransaction, StateProof, blockHash,
+  transactionId,
 } from './messages.js';
 import { addressOf } from './pins.js';
 import {
   KINDS, UNDECIDED, chainRoute, fetchBlock, findChains, findGenesis, parseNode, request,
 } from './verify.js';
 
-const HEADERS_PER_PAGE = 1000n;
-
 export class VerifiedChain {
   #trust;
   #retries;
-  /** The height of the newest verified block. */
-  #height = 0n;
-  /** The hashes of blocks below a checkpoint, by height. */
-  #linked = new Map();
+  /** The newest verified {header, history}, or null. */
+  #latest = null;
 
   /**
    * Verifies the genesis that a node runs. `kind` is 'alpha' or 'delta'. Use one `trust` for all
@@ -71,7 +68,8 @@ export class VerifiedChain {
 
   /** Returns the {header, transactions} of a height. */
   async block(height) {
-    const { block, commit } = await fetchBlock(this.node, this.genesis.pair, this.kind, height);
+    const { node, genesis, kind } = this;
+    const { block, commit } = await fetchBlock(CommittedBlock, node, genesis.pair, kind, height);
     check(block.header.height === height, 'other-height',
       `The node sent block ${block.header.height} instead of block ${height}.`);
     checkTransactions(block);
@@ -89,7 +87,7 @@ export class VerifiedChain {
     const header = Header.decode(proof.header);
     const { transaction } = SignedTransaction.decode(json.canonical);
     checkInclusion(header, json.canonical, index, proof);
-    await this.#checkHeader(header, Commit.decode(proof.certificate));
+    await this.#checkHeader(header, proof.certificate && Commit.decode(proof.certificate));
     return { id: transactionId(transaction), transaction, header };
   }
 
@@ -100,7 +98,7 @@ export class VerifiedChain {
     const refusal = own.refusal
       ?? both.find((one) => one.refusal && !UNDECIDED.includes(one.refusal.code))?.refusal;
     if (refusal) throw refusal;
-    this.#height = own.header.height;
+    this.#latest = own;
     return own;
   }
 
@@ -109,38 +107,36 @@ export class VerifiedChain {
       + 'the split of an upgrade, and does not count. Use a node of the new chains.');
   }
 
+  /** `commit` is missing if the node has caught up without verifying it. */
   async #checkHeader(header, commit) {
     const { height } = header;
     // Any state proof brings the validator changes and the split.
-    if (height > this.#height) await this.#newest({ owner: this.#trust.pins.governors[0] });
+    if (height > (this.#latest?.header.height ?? 0n)) await this.head();
     this.#checkCounts(height);
+    // Keys that have left can sign any block below a checkpoint.
     const checkpoint = this.#trust.checkpoint(this.id, height);
     if (checkpoint) {
-      await this.#link(checkpoint, height);
-      this.#checkLinked(header, height);
-    } else {
+      await this.#checkUnder(checkpoint, header);
+    } else if (commit) {
       const { history } = verifyHeader(this.genesis.claims[this.kind], header, commit, null);
       this.#trust.show(history);
       this.#trust.check(history, header);
+    } else {
+      const { history, header: latest } = this.#latest;
+      // Another node may since have shown that its signers had left.
+      this.#trust.check(history, latest);
+      check(height <= latest.height, 'no-block', `The node has not proven block ${height}.`);
+      await this.#checkUnder({ height: latest.height, hash: blockHash(latest) }, header);
     }
   }
 
-  /** Keys that have left can sign any block below a checkpoint, so only hash links prove it. */
-  async #link(checkpoint, height) {
-    this.#linked.set(checkpoint.height, checkpoint.hash);
-    for (let at = checkpoint.height; !this.#linked.has(height);) {
-      const limit = at - height < HEADERS_PER_PAGE ? at - height : HEADERS_PER_PAGE;
-      const { headers } = await this.ask('headers', { before: at + 1n, limit });
-      check(headers.length > 0, 'no-proof', `The node lacks header ${at}. Ask another node.`);
-      for (const header of headers.map(Header.decode)) {
-        this.#checkLinked(header, at);
-        this.#linked.set(--at, header.previous);
-      }
+  async #checkUnder(known, header) {
+    if (header.height === known.height) {
+      check(blockHash(header) === known.hash, 'checkpoint-contradicted',
+        `Block ${header.height} is not the known block of that height.`);
+    } else {
+      const { canonical } = await this.ask(`block/${header.height}/proof`, { under: known.height });
+      checkAncestor(header, known, AncestorProof.decode(canonical));
     }
-  }
-
-  #checkLinked(header, height) {
-    check(blockHash(header) === this.#linked.get(height), 'checkpoint-contradicted',
-      `Block ${height} does not lead to a block that is pinned or changes the committee.`);
   }
 }

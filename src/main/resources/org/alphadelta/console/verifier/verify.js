@@ -142,10 +142,10 @@ export function chainRoute({ network, generation }, prefix, route, query) {
 export const requestBytes = (node, path) => request(node, path,
   { read: async (response) => toHex(new Uint8Array(await response.arrayBuffer())) });
 
-/** Returns a CertifiedBlock, unverified. */
-export async function fetchBlock(node, pair, kind, height) {
+/** Returns a block, unverified. `type` is CertifiedBlock, or CommittedBlock if it may be old. */
+export async function fetchBlock(type, node, pair, kind, height) {
   const path = chainRoute(pair, kind, `block/${height}`, { canonical: true });
-  return CertifiedBlock.decode(await requestBytes(node, path));
+  return type.decode(await requestBytes(node, path));
 }
 
 /** Extends a chain's claim by pages of validator changes, until `count` changes are verified. */
@@ -170,7 +170,7 @@ async function findChain(node, trust, genesis, kind, { owner, nonce }) {
     chainRoute(pair, `program/credits.${kind}`, `mapping/account/${key}`, { proof: true }));
   const height = BigInt(json.height);
   check(height > 0n, 'no-block', 'The node has no block of this chain yet. Try again later.');
-  const certified = await fetchBlock(node, pair, kind, height);
+  const certified = await fetchBlock(CertifiedBlock, node, pair, kind, height);
   const proof = StateProof.decode(json.canonical);
   const split = json.split ? SplitProof.decode(json.split) : null;
   const claim = await findChanges(node, trust, genesis, kind, json.changes ?? 0);

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.ChainApi.AncestorProofJson;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
@@ -46,6 +47,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
@@ -277,17 +281,63 @@ class ProofCommandTest {
   }
 
   @Test
-  void aBlockBelowACheckpointPassesOnlyIfHashesLinkIt() {
+  void aBlockBelowACheckpointPassesOnlyWithItsProof() {
     JsonNode entry = entry(LATEST, ACCOUNT);
-    JsonNode split = block(ACTIVATION);
     Head head = new Head(ALPHA.to(1, 2, 3), 99);
+    JsonNode forged = json(BlockJson.of(ALPHA.block(5)));
+    AncestorProof real = TestChains.prove(CHAINS.alphaBlocks, 5, ACTIVATION);
+    Anchor other = Anchor.of(ALPHA.block(5).block().header());
 
     assertThat(verdict(head, head.page(0), BlockJson.of(ALPHA.block(5))))
         .isEqualTo(Trust.BEFORE_CHECKPOINT);
-    assertThat(exitCode(entry, block(ACTIVATION - 1), block(LATEST), split)).isZero();
+    assertThat(exitCode(entry, block(LATEST), block(5), proof(real))).isZero();
+    assertThat(exitCode(entry, block(LATEST), block(5).without("certificate"), proof(real)))
+        .isZero();
     assertThat(
-            exitCode(entry, json(BlockJson.of(ALPHA.block(ACTIVATION - 1))), block(LATEST), split))
-        .isEqualTo(3);
+            List.of(
+                exitCode(entry, block(LATEST), forged, proof(real)),
+                exitCode(
+                    entry, block(LATEST), forged, proof(Records.with(real, "ancestor", other))),
+                exitCode(entry, block(LATEST), proof(real).put("block", other.hash().hex()))))
+        .containsOnly(3);
+  }
+
+  @Test
+  void theRemainingValidatorCannotVouchForABlockBeforeTheSplit() {
+    List<CertifiedBlock> rewritten = new ArrayList<>(CHAINS.alphaBlocks);
+    rewritten.set(4, ALPHA.block(5));
+    Block last = rewritten.getLast().block();
+    BlockTree tree = BlockTree.EMPTY;
+    for (CertifiedBlock one : rewritten.subList(0, ACTIVATION)) {
+      tree = tree.with(one.block().hash());
+    }
+    Block top =
+        new Block(Records.with(last.header(), "ancestorRoot", tree.root()), last.transactions());
+    rewritten.set(ACTIVATION, TestChains.certify(CHAINS.alpha, top));
+    JsonNode entry = entry(Records.with(CHAINS.alpha, "hash", top.hash()), ACCOUNT);
+    JsonNode signed = json(BlockJson.of(rewritten.getLast(), true));
+    AncestorProof proof = TestChains.prove(rewritten, 5, LATEST);
+
+    assertThat(proof.check(Anchor.of(top.header()))).isEmpty();
+    assertThat(exitCode(entry, signed)).isZero();
+    assertThat(exitCode(entry, signed, proof(proof))).isEqualTo(3);
+  }
+
+  @Test
+  void aBlockWithoutACertificateNeedsAProofUnderACertifiedOne() {
+    JsonNode entry = entry(9, ACCOUNT);
+    JsonNode bare = block(5).without("certificate");
+    JsonNode under7 = proof(TestChains.prove(CHAINS.alphaBlocks, 5, 7));
+
+    assertThat(exitCode(entry, block(9), bare, under7, block(7))).isZero();
+    assertThat(exitCode(entry, block(9), bare)).isEqualTo(4);
+    assertThat(exitCode(entry, block(9), bare, under7)).isEqualTo(4);
+    assertThat(exitCode(entry, block(9).without("certificate"))).isEqualTo(3);
+    assertThat(exitCode(entry, block(9), json(BlockJson.of(ALPHA.block(8))))).isEqualTo(3);
+  }
+
+  private static ObjectNode proof(AncestorProof proof) {
+    return json(AncestorProofJson.of(proof));
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
@@ -161,12 +162,36 @@ class PaymentTest extends WalletFixture {
 
   @Test
   void keysThatHaveLeftCannotRewriteABlockBelowTheSplit() {
+    String show = "block show 2 --generation 0 --pins %s";
+    TestChains old = node.chains();
     node.upgrade(true);
-    node.type("block show 2 --generation 0 --pins %s", node.pins).exitsWith(0);
-    node.forged.put(2L, holding(2, rival()));
+    long split = old.alpha.height();
+    old.alphaBlock();
+    node.type(show, node.pins).exitsWith(0);
 
-    node.type("block show 2 --generation 0 --pins %s", node.pins).isRefused(3, "broken-link");
-    node.type("block show 1 --generation 0 --pins %s", node.pins).isRefused(3, "broken-link");
+    node.forged.put(2L, holding(2, rival()));
+    node.type(show, node.pins).isRefused(3, AncestorProof.NOT_ANCESTOR);
+    node.forgesProofs = true;
+    node.type(show, node.pins).isRefused(3, AncestorProof.WRONG);
+
+    assertThat(node.provenUnder).containsExactly(split, split, split);
+  }
+
+  @Test
+  void aBlockWithoutACertificateIsProvenUnderTheNewestBlock() {
+    String id = node.chains().alphaBlock(rival()).block().transactions().getFirst().id().hex();
+    node.chains().alphaTo(9);
+    node.uncertified.addAll(List.of(2L, 5L));
+
+    node.type("tx show %s --pins %s", id, node.pins).exitsWith(0);
+    assertThat(node.type("block show 2 --pins %s", node.pins).exitsWith(0).out())
+        .contains("verified from the pin file");
+    node.forged.put(2L, holding(2, rival()));
+    node.type("block show 2 --pins %s", node.pins).isRefused(3, AncestorProof.NOT_ANCESTOR);
+    assertThat(node.provenUnder).containsExactly(9L, 9L, 9L);
+
+    node.uncertified.add(9L);
+    node.type("block show 9 --pins %s", node.pins).isRefused(3, "commit certificate");
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -40,6 +41,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -93,6 +95,16 @@ final class ScriptedNode implements AutoCloseable {
   final List<UpgradeCertificate> certificates = new CopyOnWriteArrayList<>();
   final Map<Long, CertifiedBlock> forged = new ConcurrentHashMap<>();
   final Map<Long, ChainState> forgedStates = new ConcurrentHashMap<>();
+
+  /** The height under which each ancestor proof was requested. */
+  final List<Long> provenUnder = new CopyOnWriteArrayList<>();
+
+  /** The heights whose certificates the node lacks. */
+  final Set<Long> uncertified = ConcurrentHashMap.newKeySet();
+
+  /** Whether ancestor proofs are made from the {@link #forged} blocks too. */
+  volatile boolean forgesProofs;
+
   volatile boolean isLosing;
   volatile long shownHeight = Long.MAX_VALUE;
   volatile long oldestState;
@@ -329,6 +341,12 @@ final class ScriptedNode implements AutoCloseable {
       return blocks.stream().map(one -> node.forged.getOrDefault(one.block().height(), one));
     }
 
+    private CommittedBlock served(CertifiedBlock one) {
+      return node.uncertified.contains(one.block().height())
+          ? CommittedBlock.linked(one.block())
+          : CommittedBlock.of(one);
+    }
+
     @Override
     public long height() {
       return blocks.size();
@@ -377,15 +395,21 @@ final class ScriptedNode implements AutoCloseable {
       return shown()
           .filter(one -> one.block().height() == height && height >= node.oldestBlock)
           .findFirst()
-          .map(CommittedBlock::of);
+          .map(this::served);
     }
 
     @Override
     public Optional<CommittedBlock> block(Hash hash) {
-      return shown()
-          .filter(one -> one.block().hash().equals(hash))
-          .findFirst()
-          .map(CommittedBlock::of);
+      return shown().filter(one -> one.block().hash().equals(hash)).findFirst().map(this::served);
+    }
+
+    @Override
+    public Optional<AncestorProof> prove(long height, long under) {
+      node.provenUnder.add(under);
+      return block(height)
+          .map(
+              kept ->
+                  TestChains.prove(node.forgesProofs ? shown().toList() : blocks, height, under));
     }
 
     @Override
