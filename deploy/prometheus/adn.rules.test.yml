@@ -25,6 +25,8 @@ tests:
       - {series: 'adn_condition{code="file-descriptors-low", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="clock-wrong", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="approval-needed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="snapshot-failed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="limit-near", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="share-exhausted", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="sentry-down", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="too-few-peers", severity="warning"}', values: 0x11 1x5 0x5}
@@ -74,6 +76,8 @@ tests:
           - {labels: '{alertname="AdnFileDescriptorsLow", code="file-descriptors-low"}', value: 1}
           - {labels: '{alertname="AdnClockWrong", code="clock-wrong"}', value: 1}
           - {labels: '{alertname="AdnApprovalNeeded", code="approval-needed"}', value: 1}
+          - {labels: '{alertname="AdnSnapshotFailed", code="snapshot-failed"}', value: 1}
+          - {labels: '{alertname="AdnLimitNear", code="limit-near"}', value: 1}
           - {labels: '{alertname="AdnShareExhausted", code="share-exhausted"}', value: 1}
           - {labels: '{alertname="AdnSentryDown", code="sentry-down"}', value: 1}
           - {labels: '{alertname="AdnTooFewPeers", code="too-few-peers"}', value: 1}

@@ -216,6 +216,22 @@ groups:
           next_step: "Synchronize this machine's clock; 'timedatectl' shows its state."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/time.md"
 
+      - alert: AdnSnapshotFailed
+        expr: adn_condition{code="snapshot-failed"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} could not write its last snapshot."
+          next_step: "Remove the reason that the condition gives. The node tries again at the next interval, and after a restart."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/limits.md"
+
+      - alert: AdnLimitNear
+        expr: adn_condition{code="limit-near"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} nears a limit that arrives with age."
+          next_step: "Look up the condition's subject in the runbook, and act before the limit is reached."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/limits.md"
+
       - alert: AdnShareExhausted
         expr: adn_condition{code="share-exhausted"} == 1
         for: 15s

@@ -72,6 +72,8 @@ class LabelsTest {
             "disk-low",
             "heap-low",
             "file-descriptors-low",
+            "limit-near",
+            "snapshot-failed",
             "clock-wrong",
             "share-exhausted",
             "sentry-down",

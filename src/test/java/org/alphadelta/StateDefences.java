@@ -141,6 +141,32 @@ final class StateDefences {
               "actor.genesis.StateDownloadTest#theAccountsOfAGenesisIgnoreAStoredOutlineWithSections",
               edit("actor.genesis.StateDownload", ".filter(admission::admits)", "")),
           row(
+              "SNAPSHOT_WAITS_FOR_ALL_OFFERS",
+              "actor.genesis.DishonestStatePeerTest#aQuickOldOfferLosesToASlowNewOne",
+              edit(
+                  "actor.genesis.SnapshotSearch",
+                  "unanswered.isEmpty() && ahead.isEmpty()",
+                  "best.isPresent()")),
+          row(
+              "SNAPSHOT_FAR_OLDER_LOSES",
+              "actor.genesis.DishonestStatePeerTest#aFarOlderOfferLosesEvenToAPeerThatHasStalledOnce",
+              edit(
+                  "actor.genesis.SnapshotSearch",
+                  "one.outdates(other) || other.outdates(one)",
+                  "false")),
+          row(
+              "ALL_HISTORY_TAKES_NO_SNAPSHOT",
+              "actor.genesis.SnapshotSearchTest#aNodeThatWantsAllHistoryTakesNoSnapshotNotEvenOneThatItHas",
+              edit("actor.genesis.AwaitedState", "files.forgetBegin(pair.id());", "")),
+          row(
+              "SNAPSHOT_NEEDS_ITS_BLOCKS",
+              "actor.chain.SnapshotWriterTest#aSnapshotWhoseBlocksWerePrunedMeanwhileIsNotOffered",
+              edit("actor.chain.SnapshotWriter", "!alpha.isPruned() && !delta.isPruned()", "true")),
+          row(
+              "HELD_STATE_STAYS",
+              "store.chain.RetentionTest#aHeldStateOutlastsTheKeptOnesUntilItIsReleased",
+              edit("store.chain.LevelState", "holds.dropBelow(", "Math.abs(")),
+          row(
               "ACCOUNTS_COUNT",
               "actor.genesis.DishonestStatePeerTest#accountsBeyondTheCountOfTheGenesisAreUnusable",
               edit("genesis.AccountsCheck", "return count == expected.count()", "return true")),

@@ -454,7 +454,8 @@ final class NodeProcess {
             config.mempoolMaxTransactions(),
             config.mempoolLifetime(),
             Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights())
-                .withAccountIndex(indexesAccounts()),
+                .withAccountIndex(indexesAccounts())
+                .withAllHistory(config.settings().get(ConfigKeys.ALL_HISTORY)),
             nodeKey.publicKey(),
             clock,
             MonotonicClock.system(),

@@ -195,7 +195,14 @@ public final class ConfigKeys {
           "Number of recent blocks that each chain keeps. 0 keeps all. The "
               + "blocks that prove an upgrade are never pruned. Peers cannot sync pruned "
               + "blocks from this node. A joining node that prunes starts from a peer's "
-              + "snapshot. So does one whose peers have pruned the first blocks.");
+              + "snapshot.");
+  public static final Setting<Boolean> ALL_HISTORY =
+      Setting.of(
+          "adn.ledger.all-history",
+          "false",
+          ValueFormat.bool(),
+          "Whether a joining node executes every block since the genesis. Otherwise it starts from a peer's snapshot "
+              + "if that skips at least 10,000 blocks, or if its peers have pruned the first blocks.");
   public static final Setting<Optional<Boolean>> ACCOUNT_INDEX =
       Setting.of(
           "adn.ledger.account-index",
@@ -313,6 +320,7 @@ public final class ConfigKeys {
           MEMPOOL_LIFETIME,
           KEPT_STATES,
           KEPT_BLOCKS,
+          ALL_HISTORY,
           ACCOUNT_INDEX,
           SNAPSHOT_HEIGHTS,
           DISK_WARN,

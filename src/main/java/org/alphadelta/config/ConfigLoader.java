@@ -121,6 +121,7 @@ public final class ConfigLoader {
     if (problems.isEmpty()) {
       portsDiffer(settings);
       sentryIsPublic(NodeConfig.of(home, settings));
+      historyIsKept(settings);
     }
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
@@ -270,6 +271,18 @@ public final class ConfigLoader {
               "nothing",
               "the public host of this sentry, because it has private peers",
               origin));
+    }
+  }
+
+  private void historyIsKept(Settings settings) {
+    int kept = settings.get(ConfigKeys.KEPT_BLOCKS);
+    if (kept > 0 && settings.get(ConfigKeys.ALL_HISTORY)) {
+      problems.add(
+          new ConfigProblem(
+              ConfigKeys.KEPT_BLOCKS.key(),
+              String.valueOf(kept),
+              "0, because " + ConfigKeys.ALL_HISTORY.key() + " is true",
+              settings.entry(ConfigKeys.KEPT_BLOCKS).origin()));
     }
   }
 

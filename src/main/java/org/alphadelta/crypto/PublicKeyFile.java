@@ -1,5 +1,7 @@
 package org.alphadelta.crypto;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +33,7 @@ public final class PublicKeyFile {
   }
 
   public static String text(List<PublicKey> keys) {
+    checkState(keys.size() <= MAX_KEYS, "a file can list at most %s keys", MAX_KEYS);
     return keys.stream()
         .map(key -> KeyFile.PUBLIC_KEY_LINE + key.hex() + "\n")
         .collect(Collectors.joining());

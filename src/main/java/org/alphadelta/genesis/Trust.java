@@ -259,15 +259,21 @@ public final class Trust {
         || upgrades.stream().anyMatch(upgrade -> upgrade.creates(chain));
   }
 
+  /** Returns the number of upgrades that count towards {@link Succession#MAX_UPGRADES}. */
+  public long followedUpgrades() {
+    return upgrades.stream().filter(one -> !pins.retires(one.source())).count();
+  }
+
   /** Keys from before the pinned generation can only repeat what the own history says. */
   private boolean wants(Upgrade upgrade) {
-    long followed = upgrades.stream().filter(one -> !pins.retires(one.source())).count();
+
     long sameGeneration =
         upgrades.stream()
             .filter(one -> one.history().chain().hasPlaceOf(upgrade.history().chain()))
             .count();
     boolean hasRoom =
-        sameGeneration == 1 || (sameGeneration == 0 && followed < Succession.MAX_UPGRADES);
+        sameGeneration == 1
+            || (sameGeneration == 0 && followedUpgrades() < Succession.MAX_UPGRADES);
     return upgrades.stream().noneMatch(upgrade::isSame)
         && (isOwn(upgrade.history())
             ? sameGeneration == 0

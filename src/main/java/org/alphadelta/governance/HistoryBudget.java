@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Limits the validator changes of a chain, so that the certificate of an upgrade can always carry
  * the proofs of all of them (ADR 125). An upgrade starts a new history. Mainnet has no upgrades,
- * and no limit.
+ * and only the far higher limit of every verifier.
  *
  * <p>Rotations and departures need no votes, so they may fill only half of the budget. One
  * validator can therefore not keep the governors from removing it.
@@ -26,7 +27,21 @@ public final class HistoryBudget {
   /** No chain that can be upgraded has more changes than this. */
   public static final int MAX_CHANGES = MAX_BYTES / (HEADER_BYTES + MEMBER_BYTES);
 
+  /** No chain has more changes than this: one an hour for more than ten years. */
+  public static final int MAX_MAINNET_CHANGES = 100_000;
+
   private HistoryBudget() {}
+
+  /** Returns about how many changes a chain allows before it refuses rotations and departures. */
+  public static long requests(NetworkId network, int members) {
+    return (Progression.isFinal(network) ? MAX_MAINNET_CHANGES : MAX_BYTES / proofBytes(members))
+        / 2;
+  }
+
+  /** Returns how many bytes of proofs a node with this heap verifies when it joins. */
+  public static long followedBytes(long heapBytes) {
+    return Math.max(MAX_BYTES, heapBytes / 16);
+  }
 
   /** Returns an upper bound, in bytes, for the proof of one change of a committee of this size. */
   public static long proofBytes(int members) {
@@ -36,12 +51,21 @@ public final class HistoryBudget {
   /** Checks that a change fits, together with all changes that may take effect before it. */
   static Optional<Rejection> check(
       GovernanceContext context, ValidatorChanges changes, ValidatorChange change) {
-    if (Progression.isFinal(context.chain().network())) {
-      return Optional.empty();
-    }
+
     int members = context.committee().size();
     // Besides the requests, there is this change, and one that is scheduled or wins its vote.
     long waiting = 2 + changes.open().stream().filter(one -> one.change().isRequest()).count();
+    if (Progression.isFinal(context.chain().network())) {
+      int made = changes.effective().size();
+      return made + waiting <= (change.isRequest() ? MAX_MAINNET_CHANGES / 2 : MAX_MAINNET_CHANGES)
+          ? Optional.empty()
+          : Optional.of(
+              Rejection.of(
+                  "history-full",
+                  "This chain has had "
+                      + made
+                      + " validator changes, and has no room for this kind of change."));
+    }
     long bytes = waiting * proofBytes(members + 1);
     for (ChangeProposal past : List.copyOf(changes.effective().values()).reversed()) {
       if (past.effectiveHeight().orElseThrow() <= context.height()) {

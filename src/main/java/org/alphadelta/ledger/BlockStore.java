@@ -154,6 +154,20 @@ public interface BlockStore {
     return Optional.empty();
   }
 
+  /** Keeps a state from being dropped, until it is released or the store is closed. */
+  interface Hold {
+    /** Any thread may call this, also twice. */
+    void release();
+  }
+
+  /**
+   * Keeps the state after a block readable, however many blocks follow. The later states stay too,
+   * so release it soon. Returns empty if it is too late. Any thread may call this.
+   */
+  default Optional<Hold> hold(long height) {
+    return Optional.of(() -> {});
+  }
+
   /**
    * Returns the proof that an upgrade changed this chain's committee. Returns empty if the
    * committee has not changed, or if the store keeps no such proof.

@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.governance.HistoryBudget;
 
 /**
  * The blocks in which the committee of one chain changed, without their proofs. Headers carry their
@@ -27,8 +28,8 @@ public record History(
     @Field(value = 2, max = MAX_CHANGES) List<Anchor> changes,
     @Field(3) Optional<Anchor> split)
     implements Canonical {
-  /** The most changes that a verifier follows: one an hour for more than ten years. */
-  public static final int MAX_CHANGES = 100_000;
+  /** The most changes that a verifier follows. */
+  public static final int MAX_CHANGES = HistoryBudget.MAX_MAINNET_CHANGES;
 
   /** The size limit of an encoded history, in bytes. */
   public static final int MAX_BYTES = 48 * MAX_CHANGES + Codec.SMALL_BYTES;

@@ -96,7 +96,8 @@ public enum LogCode {
   GENESIS_IMPORTED(INFO, ALL, "The node uses the genesis that the operator imported."),
   GENESIS_ACCEPTED(INFO, ALL, "Enough pinned governors have attested the genesis."),
   GENESIS_ATTESTED(INFO, ALL, "This governor has attested a genesis."),
-  GENESIS_BLOCKS_PRUNED(WARN, ALL, "A joining node needs a snapshot, because its peers prune."),
+  GENESIS_SNAPSHOT_FETCHED(
+      INFO, ALL, "A joining node starts from a snapshot, without earlier blocks."),
   GENESIS_FOLLOWED(INFO, ALL, "The node follows upgrade certificates to newer chains."),
   GENESIS_ATTESTED_TWICE(WARN, MANY, "A governor has attested two different genesis pairs."),
   GENESIS_CACHE_DAMAGED(WARN, FEW, "The cached genesis is damaged, and is fetched again."),

@@ -127,7 +127,7 @@ class AccountHistoryTest {
 
   @Test
   void continuesFromAnyLineWhoseStateIsPruned(@TempDir Path directory) {
-    replaceNode(directory, new Retention(1, 0, 0, true));
+    replaceNode(directory, new Retention(1, 0, 0).withAccountIndex(true));
     node.with(FIRST, HEIR, FRESH);
     for (String order : List.of("", "--newest-first ")) {
       Cli.Outcome whole = verified(order).exitsWith(0);

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class FeedTest {
-  private static final Retention PRUNING = new Retention(1, 5, 0, true);
+  private static final Retention PRUNING = new Retention(1, 5, 0).withAccountIndex(true);
   private static FeedNode whole;
 
   @TempDir private Path directory;
@@ -224,7 +224,7 @@ class FeedTest {
 
   @Test
   void anIndexThatWasOffCatchesUpWithTheRightFees() {
-    Retention on = new Retention(1, 0, 0, true);
+    Retention on = new Retention(1, 0, 0).withAccountIndex(true);
     new FeedNode(directory, on).upTo(FIRST, ALPHA, 1).close();
     try (FeedNode off =
         new FeedNode(directory, on.withAccountIndex(false))

@@ -64,7 +64,7 @@ public final class SocketJoiner implements AutoCloseable {
             new GenesisFetcher.Joiner(
                 environment,
                 new FollowRule(true, Optional.empty(), network -> true, other -> false, false),
-                snapshots,
+                snapshots ? GenesisFetcher.Start.SNAPSHOT : GenesisFetcher.Start.GENESIS,
                 1),
             ActorSystemRun.JOURNALING,
             new GenesisFetcher.Links(node.getRef(), connections, store)),

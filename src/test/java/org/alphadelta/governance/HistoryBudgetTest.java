@@ -45,9 +45,10 @@ class HistoryBudgetTest {
     "TESTNET, 2500, accepted, accepted",
     "TESTNET, 2600, history-full, accepted",
     "TESTNET, 5070, history-full, history-full",
-    "MAINNET, 5070, accepted, accepted"
+    "MAINNET, 5070, accepted, accepted",
+    "MAINNET, 50000, history-full, accepted"
   })
-  void requestsStopFirstAndMainnetHasNoLimit(
+  void requestsStopFirstAndMainnetHasFarMoreRoom(
       NetworkId network, int past, String request, String proposal) {
     assertThat(outcome(network, past, new ValidatorChange.Leave(v(1)))).isEqualTo(request);
     assertThat(outcome(network, past, ROLE)).isEqualTo(proposal);

@@ -102,7 +102,13 @@ final class NodeRun {
             victim
                 .journal()
                 .fetcher(
-                    new GenesisFetcher.Joiner(environment, rule, settings.snapshots(), configured),
+                    new GenesisFetcher.Joiner(
+                        environment,
+                        rule,
+                        settings.snapshots()
+                            ? GenesisFetcher.Start.SNAPSHOT
+                            : GenesisFetcher.Start.QUICKEST,
+                        configured),
                     new GenesisFetcher.Links(root.narrow(), root.narrow(), store)));
     actors.settle();
   }

@@ -63,6 +63,7 @@ public final class MemberHeights {
     private long lag;
     private BlockSync.Gap gap = BlockSync.Gap.NONE;
     private Optional<FullPool> passedOver = Optional.empty();
+    private Optional<String> snapshotFailure = Optional.empty();
     private Position voted = Position.NONE;
 
     private final Map<PublicKey, Announced> announced = new HashMap<>();
@@ -217,6 +218,15 @@ public final class MemberHeights {
 
   public synchronized Optional<FullPool> passedOver(ChainId id) {
     return Optional.ofNullable(chains.get(id)).flatMap(chain -> chain.passedOver);
+  }
+
+  /** Records why the last snapshot of an Alpha chain and its Delta has failed, if it has. */
+  synchronized void snapshotFailure(ChainId alpha, Optional<String> reason) {
+    Optional.ofNullable(chains.get(alpha)).ifPresent(chain -> chain.snapshotFailure = reason);
+  }
+
+  public synchronized Optional<String> snapshotFailure(ChainId id) {
+    return Optional.ofNullable(chains.get(id)).flatMap(chain -> chain.snapshotFailure);
   }
 
   /** Returns how many peers have pruned this node's next block. */

@@ -1,8 +1,14 @@
 package org.alphadelta.actor.chain;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.PreRestart;
+import akka.actor.typed.Signal;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -19,6 +25,7 @@ import org.alphadelta.actor.OpenStores;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
@@ -37,10 +44,10 @@ import org.alphadelta.store.disk.StoreDamage;
  * Periodically writes a snapshot of the Alpha and Delta states, from which new nodes can start.
  * This actor may block, and shares nothing with consensus except the stores.
  *
- * <p>A snapshot is due whenever Alpha's height is a multiple of the configured interval. It is
- * written as soon as a Delta block refers to that Alpha height or a later height. On a node that
- * prunes blocks, a snapshot is also due when Delta's height is a multiple of the interval, because
- * Delta may grow much faster than Alpha.
+ * <p>A snapshot is due when Alpha has passed a multiple of the configured interval since the last
+ * one. It is written as soon as a Delta block refers to that Alpha height or a later height. On a
+ * node that prunes blocks, Delta's multiples count too, because Delta may grow much faster than
+ * Alpha. A child actor writes, for as long as it takes, while both states are held in their stores.
  *
  * <p>The actor also writes the validator changes for joining nodes, and the accounts that cross an
  * upgrade ({@link InheritedTrees}). It cuts those into chunks only when a peer asks for them, and
@@ -53,6 +60,25 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   record Advanced(ChainKind kind, ChainLedger.View view) implements Command {}
 
   private record InheritanceDue(InheritedTrees.Tree tree, boolean isRequested) implements Command {}
+
+  /** The child that writes a snapshot has stopped. */
+  private record Written() implements Command {}
+
+  /** A head whose state the store keeps until it is released. */
+  private record Held(ChainLedger.View view, BlockStore.Hold hold) {
+    static Optional<Held> of(ChainLedger.View view) {
+      return view.store().hold(view.height()).map(hold -> new Held(view, hold));
+    }
+
+    long height() {
+      return view.height();
+    }
+
+    /** A joiner needs the snapshot's block, its proof and all later blocks. */
+    boolean isPruned() {
+      return view.store().pruned() >= height();
+    }
+  }
 
   /** The pause before inherited accounts are written again after a failure. */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
@@ -77,11 +103,16 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    */
   private static final Object ONE_AT_A_TIME = new Object();
 
+  private static final String PRUNED =
+      "its blocks were pruned before it was written; raise adn.ledger.keep-blocks";
+
   private final GenesisPairId pair;
   private final long every;
   private final boolean prunes;
   private final SnapshotFiles files;
   private final FreeSpaceCheck room;
+  private final MemberHeights reports;
+  private final CoordinatedShutdown shutdown;
   private final TimerScheduler<Command> timers;
   private final InheritedTrees inherited = new InheritedTrees();
   private final InheritanceFiles inheritances;
@@ -96,7 +127,12 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    * The Alpha state for the next snapshot, held until Delta has caught up with it. Empty if no
    * snapshot is due.
    */
-  private Optional<ChainLedger.View> due = Optional.empty();
+  private Optional<Held> due = Optional.empty();
+
+  /** For each chain, the height of the last snapshot that was offered or attempted. */
+  private final Map<ChainKind, Long> lastHeights = new EnumMap<>(ChainKind.class);
+
+  private boolean isWriting;
 
   /**
    * Creates the actor. It restarts after a failure, because a failed snapshot must not stop the
@@ -125,6 +161,24 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     this.prunes = environment.settings().retention().blocks() > 0;
     this.files = new SnapshotFiles(environment.node().disk(), environment.node().home());
     this.room = new FreeSpaceCheck(environment.node().home().state(), SPARE_MIB);
+    this.reports = environment.settings().heights();
+    this.shutdown = CoordinatedShutdown.get(context.getSystem());
+    files
+        .newest(pair)
+        .ifPresent(
+            offered -> {
+              for (ChainKind kind : ChainKind.values()) {
+                lastHeights.put(kind, offered.of(kind).header().height());
+              }
+            });
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PreRestart || signal instanceof PostStop) {
+      replaceDue(Optional.empty());
+    }
+    return this;
   }
 
   @Override
@@ -132,6 +186,10 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     return switch (command) {
       case Advanced now -> advanced(now);
       case InheritanceDue inheritance -> offer(inheritance);
+      case Written done -> {
+        isWriting = false;
+        yield this;
+      }
     };
   }
 
@@ -140,27 +198,59 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     ChainHead head = now.view().head();
     offerChanges(now.view());
     boolean possible = every > 0 && head.height() > 0 && !head.concluded();
+    boolean passed =
+        possible
+            && !isWriting
+            && head.height() / every > lastHeights.getOrDefault(head.kind(), 0L) / every;
     switch (now.kind()) {
       case ALPHA -> {
         newestAlpha = Optional.of(now.view()).filter(view -> possible);
-        if (possible && head.height() % every == 0 && !isAwaited(head)) {
-          due = Optional.of(now.view());
+        if (passed && !isAwaited(head)) {
+          replaceDue(Held.of(now.view()));
         }
       }
       case DELTA -> {
-        if (possible && prunes && head.height() % every == 0) {
-          due = due.or(() -> newestAlpha);
+        if (passed && prunes && due.isEmpty()) {
+          replaceDue(newestAlpha.flatMap(Held::of));
         }
         long anchor = head.anchor().map(Anchor::height).orElse(0L);
-        if (possible && due.filter(alpha -> alpha.height() <= anchor).isPresent()) {
-          synchronized (ONE_AT_A_TIME) {
-            write(due.get(), now.view());
-          }
-          due = Optional.empty();
+        if (!possible) {
+          replaceDue(Optional.empty());
+        } else if (due.filter(alpha -> alpha.height() <= anchor).isPresent()) {
+          Held.of(now.view()).ifPresent(this::startWriting);
         }
       }
     }
     return this;
+  }
+
+  private void replaceDue(Optional<Held> next) {
+    due.ifPresent(old -> old.hold().release());
+    next.ifPresent(alpha -> lastHeights.put(ChainKind.ALPHA, alpha.height()));
+    due = next;
+  }
+
+  private void startWriting(Held delta) {
+    Held alpha = due.orElseThrow();
+    due = Optional.empty();
+    lastHeights.put(ChainKind.DELTA, delta.height());
+    isWriting = true;
+    Behavior<Void> writing =
+        Behaviors.setup(
+            child -> {
+              try {
+                synchronized (ONE_AT_A_TIME) {
+                  write(alpha, delta);
+                }
+              } finally {
+                alpha.hold().release();
+                delta.hold().release();
+              }
+              return Behaviors.stopped();
+            });
+    getContext()
+        .watchWith(
+            getContext().spawnAnonymous(writing, DispatcherSelector.blocking()), new Written());
   }
 
   /**
@@ -227,25 +317,30 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     return due.filter(earlier -> alpha.height() - earlier.height() < ANCHOR_LAG).isPresent();
   }
 
-  private void write(ChainLedger.View alpha, ChainLedger.View delta) {
+  /** Runs in the child, so it touches none of this actor's variables. */
+  private void write(Held alpha, Held delta) {
     try {
-      PairSnapshot snapshot = new PairSnapshot(snapshot(alpha), snapshot(delta));
+      PairSnapshot snapshot = new PairSnapshot(snapshot(alpha.view()), snapshot(delta.view()));
       files.prepare(pair, snapshot);
       StateFiles.writing(
           () -> {
-            write(alpha.state());
-            write(delta.state());
+            write(alpha.view().state());
+            write(delta.view().state());
+            checkArgument(!alpha.isPruned() && !delta.isPruned(), PRUNED);
             files.offer(pair, snapshot);
           });
+      reports.snapshotFailure(pair.chain(ChainKind.ALPHA), Optional.empty());
       LogCode.STORAGE_SNAPSHOT_WRITTEN.log(
           "snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
-    } catch (IllegalArgumentException | StoreDamage unfinished) {
+    } catch (IllegalArgumentException | IllegalStateException | DiskFailure unfinished) {
+      reports.snapshotFailure(
+          pair.chain(ChainKind.ALPHA), Optional.of(String.valueOf(unfinished.getMessage())));
       LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
           "skipped the snapshot at alpha height {}: {}", alpha.height(), unfinished.getMessage());
       files.giveUp(
           pair,
           Stream.of(alpha, delta)
-              .flatMap(view -> view.state().trees().stream())
+              .flatMap(held -> held.view().state().trees().stream())
               .map(tree -> tree.root().hash())
               .toList());
     }
@@ -253,8 +348,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
 
   private static StateSnapshot snapshot(ChainLedger.View view) {
     CertifiedBlock block =
-        view.certified(view.height())
-            .orElseThrow(() -> new IllegalArgumentException("the block has already been pruned"));
+        view.certified(view.height()).orElseThrow(() -> new IllegalArgumentException(PRUNED));
     Optional<SplitProof> split =
         view.head().split().isEmpty() ? Optional.empty() : view.store().split();
     if (split.isPresent() != view.head().split().isPresent()) {
@@ -272,7 +366,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    * delay a restart, because the block stores cannot be reopened until this actor has stopped.
    */
   private void requireRunningAndFreeSpace() {
-    if (CoordinatedShutdown.get(getContext().getSystem()).getShutdownReason().isPresent()) {
+    if (shutdown.getShutdownReason().isPresent()) {
       throw new IllegalArgumentException("the node is stopping");
     }
     Optional<String> full = room.warning();

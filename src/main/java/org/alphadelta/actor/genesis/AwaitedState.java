@@ -3,20 +3,21 @@ package org.alphadelta.actor.genesis;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.Hash;
+import org.alphadelta.actor.genesis.GenesisFetcher.Start;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.SnapshotFiles;
 
 /**
- * Delays the start from an accepted genesis until the initial chain state has been downloaded. If
- * this node or its peers prune blocks and a peer offers a snapshot, that is the initial state.
- * Otherwise it is the set of accounts that the genesis references by root hash.
+ * Delays the start from an accepted genesis until the initial chain state has been downloaded. That
+ * is a peer's snapshot, or else the accounts that the genesis references by root hash.
  */
 final class AwaitedState {
   private final NodeEnvironment environment;
@@ -24,9 +25,6 @@ final class AwaitedState {
   private final ActorRef<StateFetcher.Fetched> replyTo;
   private final GenesisFetcher.Joiner joiner;
   private Optional<GenesisPairId> polled = Optional.empty();
-
-  /** The Alpha genesis hash of the pair whose first blocks the peers have pruned. */
-  private Optional<Hash> pruned = Optional.empty();
 
   private Optional<GenesisPairId> searched = Optional.empty();
   private Optional<GenesisFetcher.Verified> genesis = Optional.empty();
@@ -47,20 +45,13 @@ final class AwaitedState {
     genesis = Optional.empty();
     searched = Optional.empty();
     polled = Optional.empty();
-    pruned = Optional.empty();
-  }
-
-  /** Notes the result of a poll or download. */
-  void fetched(StateFetcher.Fetched result) {
-    if (result.pruned()) {
-      pruned = Optional.of(result.root());
-    }
   }
 
   /** Returns the poll that must precede the acceptance of a genesis from peers. */
   StateFetcher.Command poll(GenesisPair pair) {
     polled = Optional.of(pair.id());
-    return new StateFetcher.Search(joiner.poll(pair), false, replyTo);
+    return new StateFetcher.Search(
+        joiner.poll(pair, joiner.start() == Start.SNAPSHOT), OptionalLong.empty(), replyTo);
   }
 
   /**
@@ -80,18 +71,12 @@ final class AwaitedState {
     if (begun) {
       return List.of();
     }
-    if (needsPoll(pair, source)) {
-      return List.of(poll(pair));
-    }
-    boolean fallsBack = !joiner.snapshots() && pruned.equals(Optional.of(pair.id().alpha()));
-    if ((joiner.snapshots() || fallsBack) && searched.filter(pair.id()::equals).isEmpty()) {
-      if (fallsBack) {
-        LogCode.GENESIS_BLOCKS_PRUNED.log(
-            "the peers have pruned the first blocks of {}, so this node looks for a snapshot. To get every block, join with a peer that keeps all blocks in adn.p2p.peers.",
-            pair.id());
-      }
+    if (searched.filter(pair.id()::equals).isEmpty() && asksPeers(pair, source)) {
       searched = Optional.of(pair.id());
-      return List.of(new StateFetcher.Search(joiner.poll(pair), true, replyTo));
+      return List.of(search(pair, source));
+    }
+    if (joiner.start() == Start.GENESIS) {
+      files.forgetBegin(pair.id());
     }
     if (files.begin(pair.id()).isPresent()) {
       return List.of();
@@ -104,18 +89,49 @@ final class AwaitedState {
         .toList();
   }
 
+  private StateFetcher.Command search(GenesisPair pair, GenesisSource source) {
+    if (joiner.start() == Start.SNAPSHOT) {
+      return new StateFetcher.Search(joiner.poll(pair, true), OptionalLong.of(0), replyTo);
+    }
+    // A node with earlier chains leaves no gap by choice, because an account feed may cross it.
+    boolean isNew =
+        ChainDirectory.all(environment.disk(), environment.home()).stream()
+            .map(GenesisPair::id)
+            .allMatch(pair.id()::equals);
+    // A join that a restart has interrupted must not miss the snapshot because peers connect late.
+    return new StateFetcher.Search(
+        joiner.poll(pair, isNew && source == GenesisSource.CACHE),
+        OptionalLong.of(isNew ? SnapshotSearch.WORTHWHILE_BLOCKS : SnapshotSearch.NEVER),
+        replyTo);
+  }
+
+  /** Returns whether to ask the peers for a snapshot. */
+  private boolean asksPeers(GenesisPair pair, GenesisSource source) {
+    return switch (joiner.start()) {
+      case SNAPSHOT -> true;
+      case GENESIS -> false;
+      case QUICKEST ->
+          polled.equals(Optional.of(pair.id()))
+              || (joiner.configured() > 0
+                  && (isPinnedLate(pair) || !startsWithChain(pair, source)));
+    };
+  }
+
   /**
-   * Returns whether the peers must still be asked for their blocks, because the genesis came from a
-   * file. A founder does not wait for that, and neither does a validator that has imported its
-   * genesis. Both usually start with the chain, which may need their votes.
+   * A founder and a validator that has imported its genesis usually start with the chain, which may
+   * need their votes.
    */
-  private boolean needsPoll(GenesisPair pair, GenesisSource source) {
-    boolean startsWithChain =
-        joiner.rule().isIn(pair.committee())
-            || (source == GenesisSource.IMPORT && joiner.rule().validator().isPresent());
-    return !joiner.snapshots()
-        && joiner.configured() > 0
-        && polled.filter(pair.id()::equals).isEmpty()
-        && !startsWithChain;
+  private boolean startsWithChain(GenesisPair pair, GenesisSource source) {
+    return joiner.rule().isIn(pair.committee())
+        || (source == GenesisSource.IMPORT && joiner.rule().validator().isPresent());
+  }
+
+  /** Returns whether the pin file shows that the chains are old enough for a snapshot. */
+  private boolean isPinnedLate(GenesisPair pair) {
+    return Stream.of(ChainKind.values())
+            .flatMap(kind -> environment.pins().block(pair.id().chain(kind)).stream())
+            .mapToLong(BlockPin::height)
+            .sum()
+        >= SnapshotSearch.WORTHWHILE_BLOCKS;
   }
 }

@@ -39,7 +39,7 @@ final class ChangeSearch {
    * the pin, in bytes.
    */
   private static final long MAX_BYTES =
-      Math.max(HistoryBudget.MAX_BYTES, Runtime.getRuntime().maxMemory() / 16);
+      HistoryBudget.followedBytes(Runtime.getRuntime().maxMemory());
 
   /** Verified changes, oldest first, and their encoded size in bytes. */
   record Proofs(ChainTrust trust, PVector<CommitteeChange> changes, long bytes) {}

@@ -419,7 +419,7 @@ final class GenesisBootstrap {
   }
 
   Step fetched(GenesisState journal, StateFetcher.Fetched fetched) {
-    state.fetched(fetched);
+
     Optional<GenesisCandidate> candidate =
         polled.filter(one -> one.pair().id().alpha().equals(fetched.root()));
     if (candidate.isEmpty()) {

@@ -29,6 +29,7 @@ import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.store.chain.Retention;
 
 /**
  * Obtains and verifies the node's genesis. It uses the local cache if that is valid. Otherwise it
@@ -177,24 +178,39 @@ public final class GenesisFetcher
     return Journaled.start(Streams.GENESIS, GenesisState.EMPTY, GenesisState::after);
   }
 
+  /** Where a node prefers to start chains of which it has no block. */
+  public enum Start {
+    /** At any snapshot, because the node prunes. */
+    SNAPSHOT,
+    /** At a snapshot that saves time, or at any if the peers have pruned the first blocks. */
+    QUICKEST,
+    /** Never at a snapshot, because the operator wants all history. */
+    GENESIS;
+
+    public static Start of(Retention retention) {
+      if (retention.allHistory()) {
+        return GENESIS;
+      }
+      return retention.blocks() > 0 ? SNAPSHOT : QUICKEST;
+    }
+  }
+
   /**
    * The settings of a node that needs a genesis.
    *
    * @param rule decides which of the network's successive genesis pairs to join (each upgrade
    *     creates a new one)
-   * @param snapshots whether to start from a peer's state snapshot even if peers have all blocks
    * @param configured the number of peers that the operator has configured
    */
-  public record Joiner(
-      NodeEnvironment environment, FollowRule rule, boolean snapshots, int configured) {
+  public record Joiner(NodeEnvironment environment, FollowRule rule, Start start, int configured) {
     /**
-     * Returns the poll for a pair's history. Before a snapshot, it waits until a peer has
+     * Returns the poll for a pair's history. If {@code patient}, it waits until a peer has
      * connected, unless none is configured or this validator is the only founder.
      */
-    HistorySearch.Poll poll(GenesisPair pair) {
+    HistorySearch.Poll poll(GenesisPair pair, boolean patient) {
       boolean alone =
           configured == 0 || (pair.committee().size() == 1 && rule.isIn(pair.committee()));
-      return new HistorySearch.Poll(pair, configured, snapshots && !alone);
+      return new HistorySearch.Poll(pair, configured, patient && !alone);
     }
   }
 

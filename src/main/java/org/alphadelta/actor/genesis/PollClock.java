@@ -49,7 +49,7 @@ final class PollClock {
 
   /** Returns whether to wait for more than this number of configured peers before a snapshot. */
   boolean awaitsArchive(int answered) {
-    // Only the poll of a node that prunes needs a peer, and that node takes a snapshot anyway.
+    // A poll needs a peer only if the node prefers a snapshot anyway.
     return !poll.needsPeer() && answered < poll.configured() && ticks < ARCHIVE_TICKS;
   }
 

@@ -26,6 +26,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.StateMessage;
@@ -42,12 +43,22 @@ import org.alphadelta.wire.StateMessage;
  */
 final class SnapshotSearch {
   /**
-   * The number of timer ticks to wait for a better snapshot offer after a peer has made the first
-   * offer.
+   * A snapshot saves time if it skips this many blocks of both chains together. Executing them
+   * takes seconds, and a state grows only by transactions, which cost more to execute than to
+   * download.
    */
-  private static final int CHOICE_TICKS = 10;
+  static final long WORTHWHILE_BLOCKS = 10_000;
 
+  /** As the number of blocks to skip, this allows a snapshot only if the peers have pruned. */
+  static final long NEVER = Long.MAX_VALUE;
+
+  /** An offer that is older than another by more blocks than this loses, whoever makes it. */
+  private static final long OUTDATED_BLOCKS = 10 * WORTHWHILE_BLOCKS;
+
+  /** How long the search waits for the answers of all peers. */
   private static final int OFFER_TIMEOUT_TICKS = 50;
+
+  private static final int ASK_AGAIN_TICKS = 5;
 
   /** A download that makes little progress for this many ticks is abandoned. */
   private static final int STALLED_TICKS = 2 * StateDownload.PERIOD_TICKS;
@@ -66,9 +77,16 @@ final class SnapshotSearch {
    */
   static final int MAX_EMPTY_OFFERS = 3;
 
+  /** So many abandoned offers that brought some data count as one that brought none. */
+  private static final int PARTIAL_PER_EMPTY = 4;
+
+  /** Each further outline of a tree lets a liar deliver the same entries again, as progress. */
+  private static final int MAX_REPLACED_OUTLINES = 8;
+
   private final NodeEnvironment environment;
   private final SnapshotFiles files;
   private final GenesisPair pair;
+  private final long minBlocks;
   private final HistorySearch history;
   private final OfferCheck check;
   private final BiConsumer<PeerConnection, Rejection> drop;
@@ -78,8 +96,8 @@ final class SnapshotSearch {
   /** For each connection, the number of snapshots that were abandoned before it opened. */
   private final Map<PeerConnection, Integer> openedAfter = new HashMap<>();
 
-  /** The number of abandoned offers that brought no data, by the peer's address. */
-  private final Multiset<String> emptyOffers = HashMultiset.create();
+  /** The abandoned offers by the peer's address, weighted by {@link #PARTIAL_PER_EMPTY}. */
+  private final Multiset<String> failures = HashMultiset.create();
 
   /**
    * The peers to ask again, once they have shown the validator changes that their snapshot needs.
@@ -111,25 +129,34 @@ final class SnapshotSearch {
 
   private int ticks;
   private long arrived;
+  private int replacedBefore;
 
   private record Offer(PairSnapshot snapshot, PeerConnection from, int distrust) {
     long height() {
       return snapshot.alpha().header().height();
+    }
+
+    boolean outdates(Offer other) {
+      return snapshot.blocks() - other.snapshot.blocks() > OUTDATED_BLOCKS;
     }
   }
 
   /**
    * Creates a search. {@code drop} disconnects a peer whose snapshot proves false some time after
    * its offer.
+   *
+   * @param minBlocks how many blocks a snapshot must skip, unless the peers have pruned them
    */
   SnapshotSearch(
       NodeEnvironment environment,
       GenesisPair pair,
+      long minBlocks,
       HistorySearch history,
       BiConsumer<PeerConnection, Rejection> drop) {
     this.environment = environment;
     this.files = new SnapshotFiles(environment.disk(), environment.home());
     this.pair = pair;
+    this.minBlocks = minBlocks;
     this.history = history;
     this.drop = drop;
     this.check = new OfferCheck(environment.trust(), pair.id(), history);
@@ -149,7 +176,8 @@ final class SnapshotSearch {
     boolean known =
         openedAfter.containsKey(peer)
             || (!peer.inbound() && peer.peerClass() != PeerClass.UNTRUSTED);
-    return (known ? emptyOffers.count(peer.address()) : emptyOffers.size()) < MAX_EMPTY_OFFERS;
+    return (known ? failures.count(peer.address()) : failures.size())
+        < MAX_EMPTY_OFFERS * PARTIAL_PER_EMPTY;
   }
 
   /**
@@ -167,13 +195,16 @@ final class SnapshotSearch {
   }
 
   private Optional<Rejection> offered(PeerConnection from, PairSnapshot snapshot) {
+    if (snapshot.blocks() < minBlocks && !isNeeded()) {
+      return Optional.empty();
+    }
     if (check.isAhead(snapshot)) {
       history.ask(from);
       ahead.add(from);
       return Optional.empty();
     }
     Optional<Rejection> wrong = check.verify(snapshot);
-    if (wrong.isEmpty() && hasLeft(snapshot.delta()) && !history.anySupply(BlockSupply::isPruned)) {
+    if (wrong.isEmpty() && hasLeft(snapshot.delta()) && !isNeeded()) {
       return Optional.empty();
     }
     Offer offer =
@@ -183,9 +214,13 @@ final class SnapshotSearch {
             openedAfter.getOrDefault(from, 0) + givenUp.getOrDefault(from.nodeKey(), 0));
     if (wrong.isEmpty() && best.filter(other -> !isBetter(offer, other)).isEmpty()) {
       best = Optional.of(offer);
-      ticks = Math.clamp(ticks, OFFER_TIMEOUT_TICKS - CHOICE_TICKS, OFFER_TIMEOUT_TICKS);
+      ticks = Math.min(ticks, OFFER_TIMEOUT_TICKS);
     }
     return wrong;
+  }
+
+  private boolean isNeeded() {
+    return history.anySupply(BlockSupply::isPruned);
   }
 
   /**
@@ -223,6 +258,9 @@ final class SnapshotSearch {
   }
 
   private static boolean isBetter(Offer one, Offer other) {
+    if (one.outdates(other) || other.outdates(one)) {
+      return one.outdates(other);
+    }
     return Comparator.comparingInt((Offer offer) -> -offer.distrust())
             .thenComparingLong(Offer::height)
             .compare(one, other)
@@ -234,6 +272,9 @@ final class SnapshotSearch {
    */
   boolean tick(Collection<PeerConnection> peers) {
     if (!begun) {
+      if (minBlocks == NEVER && !isNeeded()) {
+        return true;
+      }
       begun = true;
       ask(peers);
     }
@@ -265,18 +306,24 @@ final class SnapshotSearch {
 
   /** Returns whether the time for offers has ended without one. */
   private boolean choose(Collection<PeerConnection> peers) {
-    if (ticks % (CHOICE_TICKS / 2) == 0) {
+    if (ticks % ASK_AGAIN_TICKS == 0) {
       List<PeerConnection> ready = ahead.stream().filter(peer -> !history.awaits(peer)).toList();
       ready.forEach(ahead::remove);
       ask(ready);
     }
+    // The quickest offer may be a liar's old one, so every peer gets its time to answer.
+    boolean answered = unanswered.isEmpty() && ahead.isEmpty();
+    boolean hopes = best.isEmpty() && (minBlocks == 0 || isNeeded() || abandoned > 0);
     boolean late = best.isEmpty() && fruitful && !unanswered.isEmpty();
-    return ticks >= (late ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS) && !isFound();
+    return ((answered && !hopes) || ticks >= (late ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS))
+        && !isFound();
   }
 
   private void abandonIfStalled(Collection<PeerConnection> peers) {
     long now = arrived();
-    if (now - arrived >= StateDownload.LITTLE_BYTES) {
+    if (replaced() - replacedBefore > MAX_REPLACED_OUTLINES) {
+      abandon(peers);
+    } else if (now - arrived >= StateDownload.LITTLE_BYTES) {
       arrived = now;
       ticks = 0;
       fruitful = true;
@@ -292,7 +339,7 @@ final class SnapshotSearch {
     abandoned++;
     PeerConnection from = best.orElseThrow().from();
     givenUp.merge(from.nodeKey(), 1, Integer::sum);
-    emptyOffers.add(from.address(), fruitful ? 0 : 1);
+    failures.add(from.address(), fruitful ? 1 : PARTIAL_PER_EMPTY);
     best = Optional.empty();
     downloads = List.of();
     chosen = false;
@@ -324,9 +371,14 @@ final class SnapshotSearch {
                     .toList());
     ticks = 0;
     arrived = arrived();
+    replacedBefore = replaced();
     fruitful = false;
     chosen = best.isPresent();
     return chosen;
+  }
+
+  private int replaced() {
+    return downloads.stream().mapToInt(StateDownload::replacedOutlines).sum();
   }
 
   private long arrived() {
@@ -359,6 +411,11 @@ final class SnapshotSearch {
         files.changes().write(one.header().chain(), check.changesUpTo(one), one.split());
       }
       files.beginWith(pair.id(), snapshot);
+      LogCode.GENESIS_SNAPSHOT_FETCHED.log(
+          "starting {} from a snapshot of alpha {} and delta {}, without the earlier blocks and transfers. To get them, join with adn.ledger.all-history = true.",
+          pair.id(),
+          snapshot.alpha().header().height(),
+          snapshot.delta().header().height());
     }
     return complete;
   }

@@ -119,6 +119,7 @@ final class StateDownload {
   private long arrivedBefore;
   private int ticks;
   private int turn;
+  private int replacedOutlines;
 
   StateDownload(StateFiles files, Hash tree) {
     this(files, tree, Admission.ALL);
@@ -228,6 +229,10 @@ final class StateDownload {
   /** Returns the bytes of the chunks that this download has stored, or found intact on disk. */
   long arrived() {
     return arrived;
+  }
+
+  int replacedOutlines() {
+    return replacedOutlines;
   }
 
   void closed(PeerConnection connection) {
@@ -376,6 +381,7 @@ final class StateDownload {
       return Optional.empty();
     }
     files.write(all);
+    replacedOutlines += outline.isPresent() ? 1 : 0;
     askedForAnother.clear();
     outline = Optional.of(all);
     slow.addAll(agreeing);

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -43,11 +44,14 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Fetch(AccountsRoot accounts, ActorRef<Fetched> replyTo) implements Command {}
 
   /**
-   * Polls peers for the history of a chain pair, and then fetches a snapshot if {@code snapshot} is
-   * true. It replaces any earlier search. The reply is {@link Fetched}, even if no snapshot was
-   * found, unless no peer has the first blocks.
+   * Polls peers for the history of a chain pair, and then looks for a snapshot. It replaces any
+   * earlier search. The reply is {@link Fetched}, even if no snapshot was found, unless no peer has
+   * the first blocks.
+   *
+   * @param minBlocks how many blocks of both chains a snapshot must skip, unless the peers have
+   *     pruned them; empty for a poll alone
    */
-  record Search(HistorySearch.Poll poll, boolean snapshot, ActorRef<Fetched> replyTo)
+  record Search(HistorySearch.Poll poll, OptionalLong minBlocks, ActorRef<Fetched> replyTo)
       implements Command {}
 
   /** Polls peers for the history of open chains, and then lets their block sync begin. */
@@ -106,13 +110,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
    * @param root the accounts' root hash or, for a snapshot, the Alpha genesis hash
    * @param unusable the reason if the accounts match their root hash but are not valid for a
    *     genesis
-   * @param pruned whether a {@link Search} has found that the peers lack the first blocks
    */
-  record Fetched(Hash root, Optional<Rejection> unusable, boolean pruned) implements LocalMessage {
-    Fetched(Hash root, Optional<Rejection> unusable) {
-      this(root, unusable, false);
-    }
-  }
+  record Fetched(Hash root, Optional<Rejection> unusable) implements LocalMessage {}
 
   private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
 
@@ -264,9 +263,14 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     joining = Optional.of(wanted);
     history.begin(wanted.poll(), connections);
     snapshot =
-        wanted.snapshot()
+        wanted.minBlocks().isPresent()
             ? Optional.of(
-                new SnapshotSearch(environment, wanted.poll().pair(), history, this::disconnect))
+                new SnapshotSearch(
+                    environment,
+                    wanted.poll().pair(),
+                    wanted.minBlocks().getAsLong(),
+                    history,
+                    this::disconnect))
             : Optional.empty();
   }
 
@@ -274,7 +278,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     accounts.tick();
     if (history.tick(connections)
         && joining.isPresent()
-        && snapshot.map(one -> one.tick(connections)).orElse(!history.awaitsArchive())) {
+        && snapshot.map(one -> !history.awaitsArchive() && one.tick(connections)).orElse(true)) {
       searched(joining.get());
     }
     if (!timers.isTimerActive(new RetryDue())) {
@@ -285,16 +289,13 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   /** Ends a search, or repeats it if the node has neither a snapshot nor a source of blocks. */
   private void searched(Search search) {
     GenesisPairId pair = search.poll().pair().id();
-    if (search.snapshot()
+    if (snapshot.isPresent()
         && history.anySupply(BlockSupply::isGone)
         && snapshots.begin(pair).isEmpty()) {
       search(search);
       return;
     }
-    search
-        .replyTo()
-        .tell(
-            new Fetched(pair.alpha(), Optional.empty(), history.anySupply(BlockSupply::isPruned)));
+    search.replyTo().tell(new Fetched(pair.alpha(), Optional.empty()));
     joining = Optional.empty();
     snapshot = Optional.empty();
   }

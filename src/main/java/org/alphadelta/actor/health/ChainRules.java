@@ -36,7 +36,8 @@ final class ChainRules {
                         stalled(facts, c),
                         behind(facts, c),
                         notSigning(facts, c),
-                        mempoolStuck(facts, c)))
+                        mempoolStuck(facts, c),
+                        snapshotFailed(facts, c)))
             .flatMap(Optional::stream),
         Stream.concat(marginLost(facts).stream(), evidence(facts).stream()));
   }
@@ -73,6 +74,18 @@ final class ChainRules {
             .with("needed", Quorum.agreementNeeded(size))
             .with("committee", size)
             .naming(absent));
+  }
+
+  private static Optional<Condition> snapshotFailed(Facts facts, Chain chain) {
+    return chain
+        .snapshotFailure()
+        .map(
+            why ->
+                Condition.of(
+                    ConditionCode.SNAPSHOT_FAILED,
+                    Condition.NODE,
+                    facts.nowMillis(),
+                    "the last snapshot was not written: " + why));
   }
 
   private static Optional<Condition> stalled(Facts facts, Chain chain) {

@@ -38,6 +38,7 @@ public final class ConditionRules {
                 PeerRules.evaluate(facts),
                 UpgradeRules.evaluate(facts),
                 CommitteeRules.evaluate(facts),
+                LimitRules.evaluate(facts),
                 MachineRules.evaluate(facts, active))
             .flatMap(Function.identity())
             .sorted(ORDER)

@@ -79,6 +79,7 @@ public record Facts(
    * @param clockAheadMillis this machine's clock minus the clocks that the members announce
    * @param gap the peers that have pruned the next block
    * @param passedOver present if the mempool is full, and the last block was nearly empty
+   * @param snapshotFailure on Alpha, why the last snapshot of both chains was not written
    */
   public record Chain(
       String name,
@@ -91,7 +92,8 @@ public record Facts(
       long clockAheadMillis,
       CatchUp catchUp,
       BlockSync.Gap gap,
-      Optional<FullPool> passedOver) {}
+      Optional<FullPool> passedOver,
+      Optional<String> snapshotFailure) {}
 
   /**
    * How far this node is behind on a chain, and how fast it advances.
@@ -192,13 +194,15 @@ public record Facts(
    * @param committee the committee of the next height
    * @param held the keys that this process can sign with
    * @param missing the members from which this node receives no messages
+   * @param upgradesSincePin the upgrades that this node has followed since the pinned generation
    */
   public record Changes(
       long height,
       GovernanceState state,
       Committee committee,
       List<PublicKey> held,
-      List<PublicKey> missing) {}
+      List<PublicKey> missing,
+      long upgradesSincePin) {}
 
   /**
    * An open proposal.

@@ -101,7 +101,7 @@ record NodeChildren(
             new GenesisFetcher.Joiner(
                 setup.environment(),
                 setup.follow(),
-                setup.chains().retention().blocks() > 0,
+                GenesisFetcher.Start.of(setup.chains().retention()),
                 setup.peers().peers().size()),
             setup.journaling(),
             links),

@@ -130,7 +130,8 @@ final class NodeFacts {
         chain.clockAheadMillis(),
         catchUp(chain.view().head()),
         setup.chains().heights().gap(chain.view().head().chain()),
-        setup.chains().heights().passedOver(chain.view().head().chain()));
+        setup.chains().heights().passedOver(chain.view().head().chain()),
+        setup.chains().heights().snapshotFailure(chain.view().head().chain()));
   }
 
   private long heightAtSigner(ChainPair.Advanced chain) {
@@ -207,7 +208,8 @@ final class NodeFacts {
             .flatMap(keys -> keys.all().stream())
             .map(Signer::publicKey)
             .toList(),
-        alpha.liveness().missing().stream().map(Liveness.Missing::validator).toList());
+        alpha.liveness().missing().stream().map(Liveness.Missing::validator).toList(),
+        setup.environment().trust().get().followedUpgrades());
   }
 
   List<Facts.Proposal> open(ChainHead alpha) {

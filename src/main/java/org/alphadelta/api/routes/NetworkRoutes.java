@@ -1,5 +1,6 @@
 package org.alphadelta.api.routes;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -26,12 +27,17 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
  * The routes that serve the network's genesis blocks, and the signatures with which the governors
  * vouch for those blocks.
  */
 public record NetworkRoutes(NodeClient client) {
+  /** In hexadecimal, this is three quarters of the largest response that a command reads. */
+  private static final int MAX_CERTIFICATES_BYTES = 24 << 20;
+
   private static final String CHAIN = "alpha or delta. Limits the response to that chain.";
   private static final String IGNORED = "Ignored: the response is the same for both chains.";
 
@@ -99,7 +105,22 @@ public record NetworkRoutes(NodeClient client) {
         new GenesisCertificateJson(
             PairJson.of(served.pair().id()),
             Json.list(served.attestations(), AttestationJson::of),
-            Json.list(served.certificates(), UpgradeCertificateJson::of)));
+            newest(served.certificates())));
+  }
+
+  /** Leaves out the oldest certificates rather than send a response that no client reads. */
+  private static List<UpgradeCertificateJson> newest(List<UpgradeCertificate> certificates) {
+    List<UpgradeCertificateJson> fitting = new ArrayList<>();
+    long bytes = 0;
+    for (UpgradeCertificate certificate : Succession.oldestFirst(certificates).reversed()) {
+      UpgradeCertificateJson json = UpgradeCertificateJson.of(certificate);
+      bytes += json.canonical().length();
+      if (bytes > MAX_CERTIFICATES_BYTES) {
+        break;
+      }
+      fitting.addFirst(json);
+    }
+    return fitting;
   }
 
   private static Answer governors(ServedGenesis served) {

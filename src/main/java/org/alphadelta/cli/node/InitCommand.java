@@ -84,6 +84,12 @@ public final class InitCommand extends ContextCommand {
   private boolean observer;
 
   @Option(
+      names = "--all-history",
+      description =
+          "Fetch and execute every block, and never start from a snapshot (adn.ledger.all-history).")
+  private boolean allHistory;
+
+  @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
       description =
@@ -257,6 +263,9 @@ public final class InitCommand extends ContextCommand {
     chosen.put(ConfigKeys.NETWORK.key(), network.id().label());
     if (observer) {
       chosen.put(ConfigKeys.ROLE.key(), "observer");
+    }
+    if (allHistory) {
+      chosen.put(ConfigKeys.ALL_HISTORY.key(), "true");
     }
     passphraseFile.ifPresent(
         f ->

@@ -137,6 +137,20 @@ public enum ConditionCode implements Labeled {
       "resources",
       "More than 90 % of the process's file descriptors are in use. The condition ends at 80 %.",
       "Raise the limit (LimitNOFILE in the unit, or 'ulimit -n'), and restart the node."),
+  LIMIT_NEAR(
+      WARNING,
+      0,
+      0,
+      "limits",
+      "The network or this node has used 75 % of a limit that arrives with age.",
+      "Look up the condition's subject in the runbook, and act before the limit is reached."),
+  SNAPSHOT_FAILED(
+      WARNING,
+      10,
+      0,
+      "limits",
+      "The last snapshot could not be written, so joining nodes get an old one or none.",
+      "Remove the reason that the condition gives. The node tries again at the next interval, and after a restart."),
   CLOCK_WRONG(
       WARNING,
       5,

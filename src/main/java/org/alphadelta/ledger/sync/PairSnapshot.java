@@ -2,6 +2,7 @@ package org.alphadelta.ledger.sync;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.math.LongMath;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
@@ -34,6 +35,11 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
       case ALPHA -> alpha;
       case DELTA -> delta;
     };
+  }
+
+  /** Returns the number of blocks of both chains that a node skips by starting here. */
+  public long blocks() {
+    return LongMath.saturatedAdd(alpha.header().height(), delta.header().height());
   }
 
   /** Returns the distinct roots of the non-empty state trees of both chains. */

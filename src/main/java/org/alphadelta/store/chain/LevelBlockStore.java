@@ -459,6 +459,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         : Optional.empty();
   }
 
+  @Override
+  public Optional<Hold> hold(long at) {
+    return state.hold(at);
+  }
+
   private ChainState stateAfter(long at) {
     ChainId chain = header(at).orElseThrow().chain();
     return ChainState.of(chain.network(), chain.kind(), state.trees(at));

@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.tree.StateNode;
@@ -63,6 +64,7 @@ final class LevelState {
   private final AccountPages pages;
   private final long kept;
   private final PageCache cache = new PageCache();
+  private final StateHolds holds = new StateHolds();
 
   /** The records that the newest block made obsolete, for each tree. Only the writer uses this. */
   private List<List<Long>> obsolete = List.of();
@@ -164,6 +166,10 @@ final class LevelState {
     // No page of these trees can be missing, so the height is one that is never dropped.
     return Optional.of(
         new PageCollector(pages, page -> read(ACCOUNTS, page, Long.MAX_VALUE), roots, last));
+  }
+
+  Optional<BlockStore.Hold> hold(long height) {
+    return height < dropped() ? Optional.empty() : holds.add(height);
   }
 
   /** Returns the lowest height whose state is complete. */
@@ -394,7 +400,7 @@ final class LevelState {
   private void drop(WriteBatch batch, long least) {
     long dropped = dropped();
     long[] due =
-        LongStream.rangeClosed(dropped + 1, least)
+        LongStream.rangeClosed(dropped + 1, holds.dropBelow(least))
             .filter(this::keeps)
             .limit(DROPPED_AT_ONCE)
             .toArray();

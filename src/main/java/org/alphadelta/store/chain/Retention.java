@@ -11,8 +11,10 @@ import com.google.common.math.LongMath;
  * @param blocks the number of recent blocks to keep, or 0 for all
  * @param snapshots the number of Alpha heights between snapshots, or 0 for no snapshots
  * @param accountIndex whether the kept blocks are indexed by account
+ * @param allHistory whether the node must never start from a snapshot
  */
-public record Retention(long states, long blocks, long snapshots, boolean accountIndex) {
+public record Retention(
+    long states, long blocks, long snapshots, boolean accountIndex, boolean allHistory) {
   public static final Retention STANDARD = new Retention(1_000, 0, 0);
 
   /** A node that comes no later than this after the start of a chain is never late. */
@@ -29,11 +31,15 @@ public record Retention(long states, long blocks, long snapshots, boolean accoun
 
   /** Creates settings without an index by account. */
   public Retention(long states, long blocks, long snapshots) {
-    this(states, blocks, snapshots, false);
+    this(states, blocks, snapshots, false, false);
   }
 
   public Retention withAccountIndex(boolean isOn) {
-    return new Retention(states, blocks, snapshots, isOn);
+    return new Retention(states, blocks, snapshots, isOn, allHistory);
+  }
+
+  public Retention withAllHistory(boolean isOn) {
+    return new Retention(states, blocks, snapshots, accountIndex, isOn);
   }
 
   /**

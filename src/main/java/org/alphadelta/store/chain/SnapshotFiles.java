@@ -24,8 +24,8 @@ import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Stores the state snapshots of a chain pair. There are at most two. One is the newest snapshot
- * that this node has made, which it serves to peers. The other is the snapshot that this node
- * downloaded when it joined. {@link StateFiles} stores the state trees that the snapshots refer to.
+ * that this node has made. The other is the snapshot that this node downloaded when it joined.
+ * {@link StateFiles} stores the state trees that the snapshots refer to.
  */
 public final class SnapshotFiles {
   private static final String OFFERED = ".snapshot";
@@ -69,9 +69,12 @@ public final class SnapshotFiles {
     return changes;
   }
 
-  /** Returns the canonical bytes of the snapshot that is served to peers. */
+  /**
+   * Returns the canonical bytes of the snapshot that is served to peers. That is the downloaded
+   * one, until this node has made its own.
+   */
   public Optional<Bytes> offered(GenesisPairId pair) {
-    return content(pair, OFFERED);
+    return content(pair, BEGIN).or(() -> content(pair, OFFERED));
   }
 
   /**
@@ -172,7 +175,7 @@ public final class SnapshotFiles {
           .copy(pair.id().chain(kind), new InheritanceFiles(to.disk, to.home));
       changes().copy(pair.id().chain(kind), to.changes());
     }
-    snapshot(pair.id(), OFFERED)
+    newest(pair.id())
         .ifPresent(
             offered -> {
               offered.trees().forEach(tree -> trees.copy(tree, to.trees));
@@ -194,6 +197,24 @@ public final class SnapshotFiles {
    */
   public void beginWith(GenesisPairId pair, PairSnapshot snapshot) {
     file(pair, BEGIN).replace(snapshot.canonical());
+  }
+
+  /**
+   * Discards the downloaded snapshot, if there is one, so that the chains start from their genesis.
+   */
+  public void forgetBegin(GenesisPairId pair) {
+    begin(pair)
+        .ifPresent(
+            old -> {
+              disk.delete(file(pair, BEGIN).path());
+              disk.syncDirectory(home.state());
+              giveUp(pair, old.trees().toList());
+            });
+  }
+
+  /** Returns the snapshot that is served to peers. */
+  public Optional<PairSnapshot> newest(GenesisPairId pair) {
+    return begin(pair).or(() -> snapshot(pair, OFFERED));
   }
 
   private Optional<PairSnapshot> snapshot(GenesisPairId pair, String suffix) {

@@ -114,15 +114,17 @@ public record CheckedFile(Disk disk, Path path, int limit) {
    * (inclusive) to {@code to} (exclusive).
    */
   public void replace(Bytes head, DiskFile other, long from, long to) {
-    requireWithinLimit(head.length() + to - from);
-    replace(() -> Stream.concat(Stream.of(head), stream(other, from, to)).iterator());
+    replace(
+        head.length() + to - from,
+        () -> Stream.concat(Stream.of(head), stream(other, from, to)).iterator());
   }
 
   /**
    * Replaces the file's content without holding it all in memory. {@code parts} is called twice:
    * once to compute the checksum, and once to write the bytes.
    */
-  void replace(Supplier<Iterator<Bytes>> parts) {
+  void replace(long length, Supplier<Iterator<Bytes>> parts) {
+    requireWithinLimit(length);
     int checksum = Checksum.of(parts.get());
     new AtomicFile(disk, path)
         .replaceBy(

@@ -23,6 +23,7 @@ public record ListFile(Disk disk, Path path) {
   public void replace(List<Bytes> values) {
     checked()
         .replace(
+            values.stream().mapToLong(value -> Integer.BYTES + (long) value.length()).sum(),
             () ->
                 IntStream.iterate(0, at -> at < values.size(), at -> at + BATCH)
                     .mapToObj(at -> framed(values.subList(at, Math.min(at + BATCH, values.size()))))

@@ -7,8 +7,8 @@ import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
@@ -18,7 +18,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.sync.PairSnapshot;
@@ -39,6 +38,7 @@ class SnapshotWriterTest extends ActorSystemTest {
   private final SimStore alpha = new SimStore();
   private final SimStore delta = new SimStore();
   private SnapshotFiles files;
+  private MemberHeights reports;
   private ActorRef<SnapshotWriter.Command> writer;
 
   @BeforeEach
@@ -53,6 +53,8 @@ class SnapshotWriterTest extends ActorSystemTest {
   private void startWriter(int interval) {
     Retention retention = new Retention(1_000, 20, interval);
     ChainSettings settings = Records.with(Pairs.settings(Actors.v(1)), "retention", retention);
+    reports = settings.heights();
+    reports.stored(chains.alpha.chain(), PAIR.committee(), 0);
     ChainEnvironment environment = new ChainEnvironment(Pairs.observer(home, PAIR), settings);
     writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), environment));
   }
@@ -112,11 +114,70 @@ class SnapshotWriterTest extends ActorSystemTest {
     chains.alphaTo(10);
     alphaAdvanced(new SimStore());
     deltaAdvances(1);
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> failure().isPresent());
+
     chains.alphaTo(20);
     chains.storeAlpha(alpha);
-    alphaAdvanced();
     deltaAdvances(1);
-    await().atMost(ActorSystemRun.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
+    repeatUntil(() -> failure().isEmpty());
+    assertThat(files.offered(PAIR.id())).isPresent();
+  }
+
+  private Optional<String> failure() {
+    return reports.snapshotFailure(chains.alpha.chain());
+  }
+
+  /** Reports both heads again and again, because they are ignored during a snapshot. */
+  private void repeatUntil(Callable<Boolean> done) {
+    await()
+        .atMost(ActorSystemRun.PATIENCE)
+        .until(
+            () -> {
+              alphaAdvanced();
+              writer.tell(
+                  new SnapshotWriter.Advanced(
+                      ChainKind.DELTA, new ChainLedger.View(PAIR.delta(), chains.delta, delta, 0)));
+              return done.call();
+            });
+  }
+
+  /** A node that catches up or restarts does not see every height. */
+  @Test
+  void theStateAfterASkippedMultipleIsHeldUntilItsSnapshotIsOffered() {
+    CompletableFuture<Boolean> offeredAtRelease = new CompletableFuture<>();
+    SimStore holding =
+        new SimStore() {
+          @Override
+          public Optional<Hold> hold(long height) {
+            return Optional.of(
+                () -> offeredAtRelease.complete(files.offered(PAIR.id()).isPresent()));
+          }
+        };
+    chains.alphaTo(13);
+    chains.storeAlpha(holding);
+    alphaAdvanced(holding);
+    deltaAdvances(1);
+    assertThat(offeredAtRelease).succeedsWithin(ActorSystemRun.PATIENCE).isEqualTo(true);
+  }
+
+  /** A joiner would download it, and then find no peer with the next block. */
+  @Test
+  void aSnapshotWhoseBlocksWerePrunedMeanwhileIsNotOffered() {
+    SimStore pruning =
+        new SimStore() {
+          @Override
+          public long pruned() {
+            return 11;
+          }
+        };
+    chains.alphaTo(10);
+    chains.storeAlpha(pruning);
+    alphaAdvanced(pruning);
+    deltaAdvances(1);
+    await()
+        .atMost(ActorSystemRun.PATIENCE)
+        .until(() -> failure().isPresent() || files.offered(PAIR.id()).isPresent());
+    assertThat(files.offered(PAIR.id())).isEmpty();
   }
 
   /** Otherwise the shutdown would wait for the whole state to be written. */
@@ -126,23 +187,12 @@ class SnapshotWriterTest extends ActorSystemTest {
     CoordinatedShutdown phases = CoordinatedShutdown.get(life.kit.system());
     phases.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "the test", () -> ended);
     phases.runAll(CoordinatedShutdown.unknownReason());
-    AtomicInteger begun = new AtomicInteger();
-    SimStore counting =
-        new SimStore() {
-          @Override
-          public Optional<CommittedBlock> block(long height) {
-            begun.incrementAndGet();
-            return super.block(height);
-          }
-        };
     chains.alphaTo(10);
-    chains.storeAlpha(counting);
-    for (int i = 0; i < 2; i++) {
-      alphaAdvanced(counting);
-      deltaAdvances(1);
-    }
-    await().atMost(ActorSystemRun.PATIENCE).until(() -> begun.get() == 2);
-    assertThat(files.offered(PAIR.id())).as("after the first").isEmpty();
+    chains.storeAlpha(alpha);
+    alphaAdvanced();
+    deltaAdvances(1);
+    await().atMost(ActorSystemRun.PATIENCE).until(() -> failure().isPresent());
+    assertThat(files.offered(PAIR.id())).isEmpty();
     ended.complete(Done.getInstance());
   }
 

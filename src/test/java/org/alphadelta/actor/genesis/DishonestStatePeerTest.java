@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -320,7 +321,13 @@ class DishonestStatePeerTest {
   }
 
   private void search() {
-    tell(new StateFetcher.Search(new HistorySearch.Poll(PAIR, 0, true), true, results.getRef()));
+    search(0);
+  }
+
+  private void search(long minBlocks) {
+    tell(
+        new StateFetcher.Search(
+            new HistorySearch.Poll(PAIR, 0, true), OptionalLong.of(minBlocks), results.getRef()));
   }
 
   private void assertBeginsWith(PairSnapshot snapshot) {
@@ -339,6 +346,66 @@ class DishonestStatePeerTest {
     PairSnapshot late = nextSnapshot();
     pruned.offering(late);
     assertBeginsWith(late);
+  }
+
+  /** Returns a snapshot at this height of both chains. */
+  private PairSnapshot snapshotAt(long height) {
+    PairSnapshot model = nextSnapshot();
+    return signed(model, founded(model), height);
+  }
+
+  @Test
+  void aSnapshotThatSavesLittleIsPassedOverAtOnce() {
+    Server peer = new Server("peer").offering(snapshotAt(4_999));
+    search(SnapshotSearch.WORTHWHILE_BLOCKS);
+    AtomicInteger ticks = new AtomicInteger();
+    runUntil(() -> ticks.incrementAndGet() > PollClock.MIN_TICKS + 3);
+    assertThat(peer.wasAsked(SnapshotRequest.class)).isTrue();
+    assertThat(results.hasMessages()).isTrue();
+    assertThat(files().begin(PAIR.id())).isEmpty();
+  }
+
+  @Test
+  void aSnapshotThatSavesTimeIsTakenAndOfferedAtOnce() {
+    PairSnapshot snapshot = snapshotAt(5_000);
+    new Server("archive", PeerClass.PINNED).offering(snapshot).blocksFrom = 1;
+    search(SnapshotSearch.WORTHWHILE_BLOCKS);
+    assertBeginsWith(snapshot);
+    assertThat(files().offered(PAIR.id())).hasValue(snapshot.canonical());
+  }
+
+  @Test
+  void anySnapshotIsTakenIfThePeersHavePruned() {
+    PairSnapshot snapshot = nextSnapshot();
+    new Server("pruned", PeerClass.PINNED).offering(snapshot).blocksFrom = 2;
+    search(SnapshotSearch.NEVER);
+    assertBeginsWith(snapshot);
+  }
+
+  @Test
+  void aQuickOldOfferLosesToASlowNewOne() {
+    Server liar = new Server("liar").offering(snapshotAt(5_000));
+    PairSnapshot newest = snapshotAt(6_000);
+    Server honest = new Server("honest").offering(newest);
+    search(SnapshotSearch.WORTHWHILE_BLOCKS);
+    runUntil(() -> !awaited.orElse("").contains("validator changes"));
+    servers.remove(honest);
+    AtomicInteger ticks = new AtomicInteger();
+    runUntil(() -> ticks.incrementAndGet() > 40);
+    assertThat(liar.wasAsked(SnapshotRequest.class)).isTrue();
+    servers.add(honest);
+    assertBeginsWith(newest);
+  }
+
+  @Test
+  void aFarOlderOfferLosesEvenToAPeerThatHasStalledOnce() {
+    new Server("liar").offering(snapshotAt(5_000));
+    Server honest = withholding("honest", snapshotAt(100_000));
+    search(SnapshotSearch.WORTHWHILE_BLOCKS);
+    runUntil(() -> honest.wasAsked(OutlineRequest.class));
+    PairSnapshot next = snapshotAt(110_000);
+    honest.offering(next);
+    assertBeginsWith(next);
   }
 
   @Test
@@ -508,7 +575,9 @@ class DishonestStatePeerTest {
   @Test
   void silentPeersThatKeepConnectingDoNotProlongThePoll() {
     new Server("honest");
-    tell(new StateFetcher.Search(new HistorySearch.Poll(PAIR, 0, true), false, results.getRef()));
+    tell(
+        new StateFetcher.Search(
+            new HistorySearch.Poll(PAIR, 0, true), OptionalLong.empty(), results.getRef()));
     AtomicInteger ticks = new AtomicInteger();
 
     runUntil(

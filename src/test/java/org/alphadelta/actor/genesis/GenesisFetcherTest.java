@@ -81,7 +81,7 @@ class GenesisFetcherTest extends RestartedActorTest {
                 new GenesisFetcher.Joiner(
                     environment,
                     new FollowRule(true, Optional.empty(), network -> true, other -> false, false),
-                    false,
+                    GenesisFetcher.Start.GENESIS,
                     0),
                 ActorSystemRun.JOURNALING,
                 new GenesisFetcher.Links(

@@ -8,12 +8,21 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.genesis.GenesisFetcher.Start;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +34,10 @@ class SnapshotSearchTest {
   @TempDir private Path home;
 
   private GenesisFetcher.Joiner joiner(GenesisPair pair, boolean dials) {
+    return joiner(pair, Start.SNAPSHOT, dials);
+  }
+
+  private GenesisFetcher.Joiner joiner(GenesisPair pair, Start start, boolean dials) {
     return new GenesisFetcher.Joiner(
         Pairs.observer(home, pair),
         new FollowRule(
@@ -33,14 +46,14 @@ class SnapshotSearchTest {
             network -> true,
             other -> false,
             false),
-        true,
+        start,
         dials ? 1 : 0);
   }
 
   private boolean endsWithoutPeers(GenesisPair pair, boolean dials) {
     GenesisFetcher.Joiner joiner = joiner(pair, dials);
     HistorySearch search = new HistorySearch(joiner.environment());
-    search.begin(joiner.poll(pair), List.of());
+    search.begin(joiner.poll(pair, true), List.of());
     return IntStream.range(0, 1_000).anyMatch(tick -> search.tick(List.of()));
   }
 
@@ -62,5 +75,48 @@ class SnapshotSearchTest {
       assertThat(state.missing(accepted)).singleElement().isInstanceOf(StateFetcher.Search.class);
       assertThat(state.missing(accepted)).isEmpty();
     }
+  }
+
+  /**
+   * Returns the blocks that a snapshot must skip for a genesis from peers, if one is looked for.
+   */
+  private OptionalLong minBlocks(Start start, GenesisPair pair) {
+    AwaitedState state =
+        new AwaitedState(
+            joiner(FIRST, start, true), TestInbox.<StateFetcher.Fetched>create().getRef());
+    assertThat(state.poll(pair)).isInstanceOf(StateFetcher.Search.class);
+    return state.missing(new GenesisFetcher.Verified(pair, List.of(), GenesisSource.PEERS)).stream()
+        .flatMapToLong(search -> ((StateFetcher.Search) search).minBlocks().stream())
+        .findFirst();
+  }
+
+  @Test
+  void onlyANewHomeTakesASnapshotByChoice() {
+    assertThat(minBlocks(Start.QUICKEST, SECOND)).hasValue(SnapshotSearch.WORTHWHILE_BLOCKS);
+    new ChainDirectory(new FileDisk(), new HomeLayout(home), FIRST.id()).ensure(FIRST);
+    assertThat(minBlocks(Start.QUICKEST, SECOND)).hasValue(SnapshotSearch.NEVER);
+  }
+
+  @Test
+  void aNodeThatWantsAllHistoryTakesNoSnapshotNotEvenOneThatItHas() {
+    TestChains chains = Pairs.chains(FIRST);
+    chains.alphaTo(10);
+    chains.deltaBlock();
+    SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(home));
+    files.beginWith(
+        FIRST.id(),
+        new PairSnapshot(
+            StateSnapshot.of(
+                chains.alphaBlocks.getLast(),
+                chains.alpha.state(),
+                Optional.empty(),
+                chains.alpha.ancestors()),
+            StateSnapshot.of(
+                chains.deltaBlocks.getLast(),
+                chains.delta.state(),
+                Optional.empty(),
+                chains.delta.ancestors())));
+    assertThat(minBlocks(Start.GENESIS, FIRST)).isEmpty();
+    assertThat(files.begin(FIRST.id())).isEmpty();
   }
 }

@@ -73,7 +73,7 @@ class SuccessionJoinTest extends RestartedActorTest {
                     environment,
                     new FollowRule(
                         follows, Optional.empty(), network -> true, other -> false, false),
-                    false,
+                    GenesisFetcher.Start.GENESIS,
                     0),
                 ActorSystemRun.JOURNALING,
                 new GenesisFetcher.Links(node.getRef(), peers, UnopposedPolls.before(life, store))),

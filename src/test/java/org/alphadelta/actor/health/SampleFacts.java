@@ -50,6 +50,7 @@ public final class SampleFacts {
           0,
           new Facts.CatchUp(0, Optional.empty(), Optional.empty()),
           BlockSync.Gap.NONE,
+          Optional.empty(),
           Optional.empty());
 
   public static final Facts HEALTHY =
@@ -124,7 +125,7 @@ public final class SampleFacts {
         "changes",
         Optional.of(
             new Facts.Changes(
-                99, GovernanceState.EMPTY.with(proposal), committee, List.of(v(1)), missing)));
+                99, GovernanceState.EMPTY.with(proposal), committee, List.of(v(1)), missing, 0)));
   }
 
   private static Facts signer(Facts.Signer signer) {
@@ -194,6 +195,19 @@ public final class SampleFacts {
       case HEAP_LOW -> machine("heap", new Usage(91, 100));
       case FILE_DESCRIPTORS_LOW -> machine("descriptors", new Usage(91, 100));
       case CLOCK_WRONG -> chain("clockAheadMillis", -10_001L);
+      case SNAPSHOT_FAILED -> chain("snapshotFailure", Optional.of("the disk is full"));
+      case LIMIT_NEAR ->
+          with(
+              HEALTHY,
+              "changes",
+              Optional.of(
+                  new Facts.Changes(
+                      99,
+                      GovernanceState.EMPTY,
+                      Actors.committee(4, 0),
+                      List.of(v(1)),
+                      List.of(),
+                      48)));
       case SHARE_EXHAUSTED ->
           with(HEALTHY, "peers", with(HEALTHY.peers(), "exhausted", List.of(v(4))));
       case SENTRY_DOWN ->

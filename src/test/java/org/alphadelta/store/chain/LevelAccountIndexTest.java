@@ -86,13 +86,13 @@ class LevelAccountIndexTest {
 
   @Test
   void holdsExactlyTheKeptBlocksHoweverItIsSwitchedAndPruned() {
-    run(new Retention(1, 0, 0, true), 11);
-    run(new Retention(1, 6, 0, false), 14);
+    run(new Retention(1, 0, 0).withAccountIndex(true), 11);
+    run(new Retention(1, 6, 0).withAccountIndex(false), 14);
     assertComplete(14);
-    run(new Retention(1, 4, 0, false), 24);
-    run(new Retention(1, 4, 0, true), 26);
+    run(new Retention(1, 4, 0).withAccountIndex(false), 24);
+    run(new Retention(1, 4, 0).withAccountIndex(true), 26);
     assertComplete(26);
-    run(new Retention(1, 4, 0, true), 30);
+    run(new Retention(1, 4, 0).withAccountIndex(true), 30);
     assertThat(assertComplete(30)).isEqualTo(26);
     assertThat(RecordAudit.check(directory.resolve("blocks")).damages()).isEmpty();
   }
@@ -108,9 +108,9 @@ class LevelAccountIndexTest {
             Optional.empty(),
             CHAINS.alphaHeads.get(7).ancestors());
     snapshots().beginWith(PAIR.id(), new PairSnapshot(snapshot, snapshot));
-    run(new Retention(1, 4, 0, true), 10);
+    run(new Retention(1, 4, 0).withAccountIndex(true), 10);
     assertThat(assertComplete(10)).isEqualTo(7);
-    run(new Retention(1, 4, 0, true), 12);
+    run(new Retention(1, 4, 0).withAccountIndex(true), 12);
     assertComplete(12);
   }
 

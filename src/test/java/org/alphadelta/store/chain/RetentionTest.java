@@ -23,9 +23,12 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.TransactionLocation;
@@ -74,6 +77,41 @@ class RetentionTest {
               .orElseThrow();
       assertThat(UpgradeCertificates.verify(certificate, Pairs.pins(SOURCE), TestChains.VERIFIER))
           .isInstanceOf(UpgradeVerdict.Verified.class);
+    }
+  }
+
+  @Test
+  void aHeldStateOutlastsTheKeptOnesUntilItIsReleased() {
+
+    try (LevelBlockStore store =
+        LevelBlockStore.open(directory.resolve("blocks"), new Retention(3, 0, 0))) {
+      TestChains paying =
+          new TestChains(List.of(store.initialize(chains.alpha.origin()), chains.delta.origin()));
+      pay(paying, store, 2);
+      BlockStore.Hold hold = store.hold(2).orElseThrow();
+      pay(paying, store, 10);
+      assertThat(store.state(2).orElseThrow().account(Actors.v(2)).balance()).isEqualTo(1_002);
+
+      hold.release();
+      pay(paying, store, 1);
+      assertThat(store.state(2)).isEmpty();
+      assertThat(store.hold(2)).isEmpty();
+    }
+  }
+
+  private static void pay(TestChains paying, LevelBlockStore store, int blocks) {
+    for (int i = 0; i < blocks; i++) {
+      Block block =
+          paying.build(
+              paying.alpha,
+              TestChains.sign(paying.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
+      LedgerStep step =
+          Ledger.apply(
+              paying.alpha,
+              TestChains.certify(paying.alpha, block),
+              paying.view,
+              TestChains.VERIFIER);
+      paying.alpha = ((LedgerStep.Applied) step).storeIn(store);
     }
   }
 

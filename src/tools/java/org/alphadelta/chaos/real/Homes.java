@@ -329,7 +329,8 @@ final class Homes {
 
   /**
    * Returns whether a node that keeps all blocks may still begin with a snapshot. A validator with
-   * a new home does so if the peers that it trusts have pruned the first blocks.
+   * a new home does so if the peers that it trusts have pruned the first blocks. No life has the
+   * 10,000 blocks after which it would do so by choice.
    */
   boolean mayBeginWithSnapshot(String name) {
     return part(name) == Roster.Part.JOINER
