@@ -62,7 +62,6 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
@@ -71,7 +70,6 @@ import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.leveldb.NativeLibrary;
@@ -252,7 +250,6 @@ final class NodeProcess {
     } catch (CompletionException e) {
       return unopened(system, unopened(e));
     }
-    Thread.ofPlatform().daemon().name("table-check").start(this::checkTables);
     try (HeapWatchdog watch =
         HeapWatchdog.start(line -> ProcessLog.halting(HeapWatchdog.EXIT_CODE, line))) {
       Node.Stop why = fullOr(shutdown.await());
@@ -475,13 +472,5 @@ final class NodeProcess {
         names,
         running -> network = running,
         shutdown::begin);
-  }
-
-  private void checkTables() {
-    try {
-      StartCheck.runInBackground(disk, home);
-    } catch (StoreDamage damage) {
-      shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(damage.getMessage()));
-    }
   }
 }

@@ -57,7 +57,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
   }
 
   /** Returns the block stores of the chains that the node has left, whether or not they exist. */
-  List<Path> leftStores() {
+  private List<Path> leftStores() {
     return all().stream()
         .filter(pair -> standing(pair) == Standing.LEFT)
         .flatMap(

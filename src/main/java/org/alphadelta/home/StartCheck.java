@@ -117,18 +117,4 @@ public final class StartCheck {
       throw StoreDamage.of(failure);
     }
   }
-
-  /**
-   * Verifies the data in the LevelDB tables, which {@link #run} skips because it can be large.
-   * Chains that the node has left are verified only when they are read. Call this on a background
-   * thread while the node runs.
-   *
-   * @throws StoreDamage for the first damage found
-   */
-  public static void runInBackground(Disk disk, HomeLayout home) {
-    List<Path> left = new LeftChains(disk, home).leftStores();
-    blockStores(disk, home).stream()
-        .filter(store -> left.stream().noneMatch(store::startsWith))
-        .forEach(store -> LevelFiles.checkTables(store).requireUndamaged());
-  }
 }

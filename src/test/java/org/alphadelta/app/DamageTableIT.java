@@ -1,7 +1,6 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -192,20 +191,18 @@ class DamageTableIT {
   }
 
   /**
-   * Damage inside a LevelDB table is found while the node runs, because the startup checks skip
-   * these large files.
+   * The start-up check skips the data of LevelDB's tables. The node finds damage when it reads
+   * them.
    */
   @Test
   void damageInTheDataOfATableEndsTheRunningNode() throws IOException {
     try (SoleValidator sole = SoleValidator.used(directory)) {
       Path table = Kind.BLOCKS_TABLE.in(sole.home()).orElseThrow();
-      Damage.ONE_BIT.to(table, 100, table);
+      for (int at = 100; at < Files.size(table) / 2; at += 1_000) {
+        Damage.ONE_BIT.to(table, at, table);
+      }
       assertThat(LevelFiles.checkBeforeOpening(table.getParent()).damages()).isEmpty();
-      assertThatThrownBy(
-              () -> StartCheck.runInBackground(new FileDisk(), new HomeLayout(sole.home())))
-          .hasMessageStartingWith(table + " at byte 100: ");
 
-      // Either the background check or a read of the chain finds the damage first.
       Adn.Outcome outcome = Adn.process("start", "--home", sole.home().toString());
       assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
       assertThat(outcome.err()).contains("safety stop: ", table.getParent().toString());

@@ -119,7 +119,6 @@ class LeftChainsTest {
         }
       }
       assertThatThrownBy(() -> StartCheck.run(DISK, copy)).hasMessageContaining("adn block drop");
-      StartCheck.runInBackground(DISK, copy);
 
       new LeftChains(DISK, copy).drop(new Stored(SOURCE.id(), copy));
 

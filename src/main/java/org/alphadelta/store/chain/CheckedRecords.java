@@ -16,8 +16,7 @@ import org.iq80.leveldb.WriteBatch;
 
 /**
  * The records of a chain's LevelDB, verified on every read. LevelDB's own checksums are not enough:
- * the Java engine ignores them, and both engines give damaged data a correct checksum when they
- * compact it.
+ * the Java engine ignores them, and gives damaged data a correct checksum when it compacts.
  *
  * <ul>
  *   <li>Each value ends with the CRC-32C of its key and content (4 bytes, big endian). This reveals

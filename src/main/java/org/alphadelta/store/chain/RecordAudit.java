@@ -8,16 +8,12 @@ import java.util.Optional;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelFiles;
-import org.alphadelta.store.leveldb.LevelLog;
 
 /**
  * Verifies all {@link CheckedRecords} of a closed block store, without changing a file. Memory use
  * does not depend on the size of the store.
  */
 public final class RecordAudit {
-  private static final LevelEntries.Range ALL =
-      new LevelEntries.Range(new byte[0], new byte[] {(byte) 0xff, (byte) 0xff});
-
   private byte[] previous = new byte[0];
   private Optional<LevelFiles.Damage> damage = Optional.empty();
 
@@ -28,14 +24,14 @@ public final class RecordAudit {
 
   /** Verifies LevelDB's files and, if they are intact, the records in them. */
   public static LevelFiles.Report check(Path directory) {
-    LevelFiles.Report files = LevelFiles.checkBlocks(directory);
+    RecordAudit audit = new RecordAudit();
+    LevelFiles.Report files = LevelFiles.checkBlocks(directory, audit::take);
     return files.damages().isEmpty()
-        ? new LevelFiles.Report(new RecordAudit().damages(directory), files.torn())
+        ? new LevelFiles.Report(audit.damages(directory), files.torn())
         : files;
   }
 
   private List<LevelFiles.Damage> damages(Path directory) {
-    LevelEntries.walk(directory, LevelLog.Content.OF_PEERS, ALL, this::take);
     if (damage.isEmpty() && unwitnessed != 0) {
       String what = "a record is missing or out of date; see docs/monitoring/damage.md";
       return List.of(new LevelFiles.Damage(directory, 0, what));
@@ -43,17 +39,16 @@ public final class RecordAudit {
     return damage.stream().toList();
   }
 
-  private boolean take(LevelEntries.Entry entry) {
+  private void take(LevelEntries.Entry entry) {
     boolean newest = !Arrays.equals(entry.key(), previous);
     previous = entry.key();
-    if (newest && entry.value().isPresent()) {
+    if (newest && damage.isEmpty() && entry.value().isPresent()) {
       try {
         count(entry.file(), entry.key(), entry.value().get());
       } catch (StoreDamage found) {
         damage = Optional.of(new LevelFiles.Damage(entry.file(), entry.offset(), found.what()));
       }
     }
-    return damage.isEmpty();
   }
 
   private void count(Path file, byte[] key, byte[] stored) {

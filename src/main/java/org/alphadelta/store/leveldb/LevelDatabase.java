@@ -144,12 +144,17 @@ public final class LevelDatabase implements AutoCloseable {
   private IllegalStateException unreadable(RuntimeException failure) {
     Throwable cause = Throwables.getRootCause(failure);
     String reason = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
-    return cause instanceof IOException && !reason.startsWith("Corruption")
+    return cause instanceof IOException && !isCorruption(cause)
         ? new IllegalStateException("LevelDB in " + directory + ": " + reason, failure)
         : new StoreDamage(
             directory,
             0,
             "LevelDB cannot read its files (" + reason + "); see docs/monitoring/damage.md");
+  }
+
+  /** Returns whether the native engine has failed because of the content of its files. */
+  static boolean isCorruption(Throwable failure) {
+    return String.valueOf(failure.getMessage()).startsWith("Corruption");
   }
 
   private static <T> T holding(Lock lock, Supplier<T> use) {
@@ -166,6 +171,7 @@ public final class LevelDatabase implements AutoCloseable {
    * content on disk is unknown.
    *
    * @param filling fills the batch; its result is returned
+   * @throws StoreDamage if a compaction has met a damaged table
    */
   public <T> T commit(Function<WriteBatch, T> filling) {
     return whileOpen(db -> holding(committing, () -> write(db, filling)));
@@ -261,7 +267,9 @@ public final class LevelDatabase implements AutoCloseable {
       DB db = open;
       return use.apply(db != null ? db : holding(committing, this::reopened));
     } catch (DBException e) {
-      throw new IllegalStateException("LevelDB in " + directory + ": " + e.getMessage(), e);
+      throw isCorruption(e)
+          ? unreadable(e)
+          : new IllegalStateException("LevelDB in " + directory + ": " + e.getMessage(), e);
     } finally {
       closing.readLock().unlock();
     }

@@ -78,21 +78,34 @@ public enum LevelEngine {
    */
   public DB open(Path directory) {
     prepare(directory);
-    // Paranoid checks stay off, because they treat the torn last batch of a killed process as
-    // corruption. LevelFiles distinguishes the two.
+    try {
+      try {
+        return open(directory, true);
+      } catch (IOException possiblyTorn) {
+        if (!LevelDatabase.isCorruption(possiblyTorn)) {
+          throw possiblyTorn;
+        }
+        // Paranoid checks take a torn last batch for corruption. LevelFiles tells the two apart.
+        open(directory, false).close();
+        return open(directory, true);
+      }
+    } catch (IOException e) {
+      throw new DiskFailure("open LevelDB", directory, e);
+    }
+  }
+
+  /** Only with paranoid checks does the native engine refuse to compact a damaged table. */
+  private DB open(Path directory, boolean paranoid) throws IOException {
     Options options =
         new Options()
             .createIfMissing(true)
             .verifyChecksums(true)
+            .paranoidChecks(paranoid)
             .compressionType(CompressionType.NONE)
             .cacheSize(CACHE_BYTES)
             .blockSize(BLOCK_BYTES)
             .maxOpenFiles(OPEN_FILES)
             .writeBufferSize(this == NATIVE ? WRITE_BUFFER_BYTES : WRITE_BUFFER_BYTES / 2);
-    try {
-      return factory().open(new File(directory.toString()), options);
-    } catch (IOException e) {
-      throw new DiskFailure("open LevelDB", directory, e);
-    }
+    return factory().open(new File(directory.toString()), options);
   }
 }

@@ -1,7 +1,5 @@
 package org.alphadelta.store.leveldb;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -28,11 +26,10 @@ import org.alphadelta.core.Bytes;
 public final class LevelEntries {
   private final Path directory;
   private final Range range;
+  private final LevelFindings faults;
   private final Deque<LevelManifest.Table> waiting;
   private final PriorityQueue<Run> open =
-      new PriorityQueue<>(
-          Comparator.comparing((Run run) -> run.next, LevelEntries::compare)
-              .thenComparing(run -> run.next.change(), Comparator.reverseOrder()));
+      new PriorityQueue<>((one, other) -> compare(one.next, other.next));
 
   /**
    * One version of a key in LevelDB. {@code change} is LevelDB's sequence number, so the version
@@ -46,14 +43,19 @@ public final class LevelEntries {
     boolean take(Entry entry);
   }
 
-  /** The keys from {@code from} (inclusive) to {@code to} (exclusive). */
+  /**
+   * The keys from {@code from} (inclusive) to {@code to} (exclusive). An empty {@code to} is no
+   * limit.
+   */
   public record Range(byte[] from, byte[] to) {
+    static final Range ALL = new Range(new byte[0], new byte[0]);
+
     boolean holds(byte[] key) {
       return Arrays.compareUnsigned(key, from) >= 0 && isBefore(key);
     }
 
     private boolean isBefore(byte[] key) {
-      return Arrays.compareUnsigned(key, to) < 0;
+      return to.length == 0 || Arrays.compareUnsigned(key, to) < 0;
     }
 
     private boolean overlaps(LevelManifest.Table table) {
@@ -62,8 +64,9 @@ public final class LevelEntries {
     }
   }
 
-  private LevelEntries(Path directory, Range range, LevelManifest live) {
+  private LevelEntries(Path directory, Range range, LevelManifest live, LevelFindings faults) {
     this.directory = directory;
+    this.faults = faults;
     this.range = range;
     this.waiting =
         new ArrayDeque<>(
@@ -84,13 +87,22 @@ public final class LevelEntries {
 
   public static void walk(Path directory, LevelLog.Content origin, Range range, Visitor visitor) {
     LevelDirectory.live(directory)
-        .ifPresent(
-            live -> {
-              LevelEntries entries = new LevelEntries(directory, range, live);
-              entries.begin(
-                  new Run(entries.ofLogs(LevelDirectory.logs(directory, live), origin).iterator()));
-              entries.run(visitor);
-            });
+        .ifPresent(live -> walk(directory, live, origin, range, new LevelFindings(), visitor));
+  }
+
+  /**
+   * Walks over a range, and adds the damage in the table blocks that it reads to {@code faults}.
+   */
+  static void walk(
+      Path directory,
+      LevelManifest live,
+      LevelLog.Content origin,
+      Range range,
+      LevelFindings faults,
+      Visitor visitor) {
+    LevelEntries entries = new LevelEntries(directory, range, live, faults);
+    entries.begin(new Run(entries.ofLogs(LevelDirectory.logs(directory, live), origin).iterator()));
+    entries.run(visitor);
   }
 
   /**
@@ -111,11 +123,11 @@ public final class LevelEntries {
         .ifPresent(
             live -> {
               List<Entry> logs =
-                  new LevelEntries(directory, all, live)
+                  new LevelEntries(directory, all, live, new LevelFindings())
                       .ofLogs(LevelDirectory.logs(directory, live), origin);
               for (byte[] key : keys) {
                 Range one = new Range(key, behind(key));
-                LevelEntries entries = new LevelEntries(directory, one, live);
+                LevelEntries entries = new LevelEntries(directory, one, live, new LevelFindings());
                 entries.begin(new Run(logs.stream().filter(e -> one.holds(e.key())).iterator()));
                 entries.run(
                     newest -> {
@@ -133,7 +145,8 @@ public final class LevelEntries {
   }
 
   private static int compare(Entry one, Entry other) {
-    return Arrays.compareUnsigned(one.key(), other.key());
+    int order = Arrays.compareUnsigned(one.key(), other.key());
+    return order != 0 ? order : Long.compare(other.change(), one.change());
   }
 
   private void run(Visitor visitor) {
@@ -164,7 +177,7 @@ public final class LevelEntries {
                 <= 0)) {
       Path path = waiting.remove().in(directory);
       if (Files.isRegularFile(path)) {
-        begin(new Run(path, range));
+        begin(new Run(path, range, faults));
       }
     }
   }
@@ -182,7 +195,7 @@ public final class LevelEntries {
         LevelLog.read(file, origin, LevelFiles.BATCH_BYTES, new Batches(log, found));
       }
     }
-    found.sort(Comparator.<Entry>comparingLong(Entry::change).reversed());
+
     found.sort(LevelEntries::compare);
     return found;
   }
@@ -233,10 +246,10 @@ public final class LevelEntries {
       this.file = Optional.empty();
     }
 
-    private Run(Path table, Range range) {
+    private Run(Path table, Range range, LevelFindings faults) {
       LevelInputFile input = LevelInputFile.open(table);
       this.file = Optional.of(input);
-      this.entries = new OfTable(table, LevelTable.blocks(input, range.from()), range);
+      this.entries = new OfTable(new LevelTable(table, input, range.from(), faults), range);
     }
 
     /** Moves to the next entry, or closes the file and returns false at the end. */
@@ -257,48 +270,36 @@ public final class LevelEntries {
 
   /** Iterates over a table with one block in memory at a time. */
   private static final class OfTable implements Iterator<Entry> {
-    private final Path table;
-    private final Iterator<List<LevelTable.Entry>> blocks;
+    private final LevelTable table;
     private final Range range;
     private final Deque<Entry> block = new ArrayDeque<>();
+    private boolean ended;
 
-    private OfTable(Path table, Iterator<List<LevelTable.Entry>> blocks, Range range) {
+    private OfTable(LevelTable table, Range range) {
       this.table = table;
-      this.blocks = blocks;
       this.range = range;
     }
 
     @Override
     public boolean hasNext() {
-      boolean past = false;
-      while (block.isEmpty() && !past && blocks.hasNext()) {
-        for (LevelTable.Entry entry : blocks.next()) {
-          if (entry.key().length >= LevelManifest.KEY_TRAILER) {
-            Entry read = read(entry);
-            past = !range.isBefore(read.key());
-            if (range.holds(read.key())) {
-              block.add(read);
-            }
-          }
+      while (block.isEmpty() && !ended) {
+        if (!table.next(this::take)) {
+          ended = true;
         }
       }
       return !block.isEmpty();
     }
 
+    private void take(Entry entry) {
+      ended = !range.isBefore(entry.key());
+      if (range.holds(entry.key())) {
+        block.add(entry);
+      }
+    }
+
     @Override
     public Entry next() {
       return block.remove();
-    }
-
-    private Entry read(LevelTable.Entry entry) {
-      int end = entry.key().length - LevelManifest.KEY_TRAILER;
-      long trailer = ByteBuffer.wrap(entry.key()).order(ByteOrder.LITTLE_ENDIAN).getLong(end);
-      return new Entry(
-          table,
-          entry.block(),
-          trailer >>> Byte.SIZE,
-          Arrays.copyOf(entry.key(), end),
-          (trailer & 0xff) == 0 ? Optional.empty() : Optional.of(entry.value()));
     }
   }
 }

@@ -1,16 +1,13 @@
 package org.alphadelta.store.leveldb;
 
-import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 
@@ -28,6 +25,13 @@ public final class LevelFiles {
    * several of the journal's largest events.
    */
   static final int BATCH_BYTES = 64 * 1024 * 1024;
+
+  /**
+   * The number of tables whose index is verified before a database is opened. LevelDB does not
+   * verify an index, and a damaged one can hide a table's entries. Only the newest tables hold
+   * whole batches, whose loss no other record would reveal.
+   */
+  static final int NEWEST_TABLES = 32;
 
   /**
    * The result of checking a LevelDB's files. {@code damages} lists corruption, and {@code torn}
@@ -88,16 +92,18 @@ public final class LevelFiles {
    * bytes from peers that could imitate LevelDB records.
    */
   public static Report look(Path directory, Entries entries) {
-    return new LevelFiles(directory, LevelLog.Content.OWN, Optional.of(entries)).look();
+    LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OWN, Optional.of(entries));
+    return checked.look(live -> live.tables().values().forEach(checked::table));
   }
 
   /**
-   * Verifies every byte of a block store. A peer may have put bytes into a block that look like
-   * LevelDB records. Unlike {@link #look(Path)}, this method does not mistake such bytes for real
-   * records.
+   * Verifies every byte of a block store, and passes on its entries in the order of {@link
+   * LevelEntries}. A peer may have put bytes into a block that look like LevelDB records. Unlike
+   * {@link #look(Path)}, this method does not mistake such bytes for real records.
    */
-  public static Report checkBlocks(Path directory) {
-    return new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE)).look();
+  public static Report checkBlocks(Path directory, Consumer<LevelEntries.Entry> sorted) {
+    LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE));
+    return checked.look(live -> checked.walk(live, sorted));
   }
 
   /** Like {@link #look(Path, Entries)}, without visiting the entries. */
@@ -106,11 +112,13 @@ public final class LevelFiles {
   }
 
   /**
-   * Verifies the parts that LevelDB needs to open a block store: the manifest, the logs, and the
-   * footers and indexes of tables. {@link #checkTables} verifies the rest.
+   * Verifies the parts that LevelDB needs to open a block store: the manifest, the logs, the size
+   * of every table, and the indexes of the newest tables. It reads a few megabytes, however large
+   * the store is. {@link #checkTables} verifies the rest.
    */
   public static Report checkBeforeOpening(Path directory) {
-    return new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.empty()).look();
+    LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.empty());
+    return checked.look(checked::newestTables);
   }
 
   /**
@@ -137,16 +145,46 @@ public final class LevelFiles {
         .orElse(new Torn(directory, 0));
   }
 
-  private Report look() {
-    LevelDirectory.live(directory, found).ifPresent(this::alive);
+  private Report look(Consumer<LevelManifest> tables) {
+    LevelDirectory.live(directory, found).ifPresent(tables.andThen(this::logs));
     return found.report();
   }
 
-  private void alive(LevelManifest live) {
-    live.tables().values().forEach(this::table);
-    if (entries.isEmpty()) {
-      last = live.lastSequence();
+  private void newestTables(LevelManifest live) {
+    int older = live.tables().size() - NEWEST_TABLES;
+    for (LevelManifest.Table table : live.tables().values()) {
+      if (older-- <= 0 || !table.isCompleteIn(directory)) {
+        table(table);
+      }
     }
+    last = live.lastSequence();
+  }
+
+  private void walk(LevelManifest live, Consumer<LevelEntries.Entry> sorted) {
+    live.tables().values().stream()
+        .filter(table -> !Files.isRegularFile(table.in(directory)))
+        .forEach(this::table);
+    List<Path> logs = LevelDirectory.logs(directory, live);
+    try {
+      LevelEntries.walk(
+          directory,
+          live,
+          origin,
+          LevelEntries.Range.ALL,
+          found,
+          entry -> {
+            if (entry.change() > last && !logs.contains(entry.file())) {
+              last = entry.change();
+            }
+            sorted.accept(entry);
+            return true;
+          });
+    } catch (DiskFailure failure) {
+      found.unreadable(failure);
+    }
+  }
+
+  private void logs(LevelManifest live) {
     Path first = directory.resolve(String.format(Locale.ROOT, "%06d.log", live.log()));
     if (live.log() > 0 && !Files.exists(first)) {
       found.damaged(first, 0, "the file is missing, although the LevelDB manifest lists it");
@@ -171,24 +209,20 @@ public final class LevelFiles {
       return;
     }
     try (LevelInputFile file = LevelInputFile.open(path)) {
-      Optional<LevelTable.Fault> fault =
-          entries.isPresent()
-              ? LevelTable.check(file, table.size(), (at, key, value) -> take(path, at, key, value))
-              : LevelTable.checkIndex(file, table.size());
-      fault.ifPresent(f -> found.damaged(path, f.offset(), f.what()));
+      LevelTable blocks = new LevelTable(path, file, new byte[0], found);
+      boolean more = entries.isPresent();
+      while (more) {
+        more = blocks.next(this::take);
+      }
     } catch (DiskFailure failure) {
       found.unreadable(failure);
     }
   }
 
-  private void take(Path path, long block, byte[] key, byte[] value) {
-    int end = key.length - LevelManifest.KEY_TRAILER;
-    checkArgument(end >= 0, "a LevelDB key is too short: %s bytes", key.length);
-    long trailer = ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong(end);
-    long sequence = trailer >>> Byte.SIZE;
-    last = Math.max(last, sequence);
-    Optional<byte[]> stored = (trailer & 0xff) == 0 ? Optional.empty() : Optional.of(value);
-    entries.ifPresent(e -> e.take(path, block, sequence, Arrays.copyOf(key, end), stored));
+  private void take(LevelEntries.Entry entry) {
+    last = Math.max(last, entry.change());
+    entries.ifPresent(
+        e -> e.take(entry.file(), entry.offset(), entry.change(), entry.key(), entry.value()));
   }
 
   /**

@@ -35,6 +35,15 @@ final class LevelManifest {
       Path newer = directory.resolve(name + ".ldb");
       return Files.exists(newer) ? newer : directory.resolve(name + ".sst");
     }
+
+    /**
+     * Returns whether the file has its full size. A compaction of the Java engine records 4 bytes
+     * too many.
+     */
+    boolean isCompleteIn(Path directory) {
+      long missing = size - in(directory).toFile().length();
+      return missing == 0 || missing == Integer.BYTES;
+    }
   }
 
   /**

@@ -1,20 +1,25 @@
 package org.alphadelta.store.leveldb;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
+import java.util.Deque;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.Checksum;
 import org.iq80.snappy.Snappy;
 
 /**
- * Verifies one LevelDB table, block by block. It checks every checksum, and that the blocks and the
- * footer cover the whole file. Source: LevelDB's doc/table_format.md.
+ * Reads one LevelDB table, block by block, and verifies what it reads. If it reads all blocks, it
+ * has checked every checksum, and that the blocks and the footer cover the whole file. Source:
+ * LevelDB's doc/table_format.md.
  */
 final class LevelTable {
   private static final int FOOTER = 48;
@@ -22,24 +27,31 @@ final class LevelTable {
   private static final long MAGIC = 0xdb4775248b80fb57L;
   private static final byte SNAPPY = 1;
 
+  private final Path path;
   private final LevelInputFile file;
   private final long footer;
+  private final LevelFindings found;
+  private final Deque<Handle> waiting = new ArrayDeque<>();
+  private Optional<Handle> metaindex = Optional.empty();
   private long covered;
-
-  private LevelTable(LevelInputFile file) {
-    this.file = file;
-    this.footer = file.size() - FOOTER;
-  }
-
-  /** A position at which the table differs from what was written. */
-  record Fault(long offset, String what) {}
+  private boolean faulty;
 
   /**
-   * Receives one entry of a LevelDB table file, with the file offset of the data block that holds
-   * it. {@code key} still ends with the sequence number and type that LevelDB appends to each key.
+   * Reads the footer and the index.
+   *
+   * @param from blocks that hold only smaller keys are skipped
+   * @param found receives the table's first fault
    */
-  interface Entries {
-    void take(long block, byte[] key, byte[] value);
+  LevelTable(Path path, LevelInputFile file, byte[] from, LevelFindings found) {
+    this.path = path;
+    this.file = file;
+    this.footer = file.size() - FOOTER;
+    this.found = found;
+    try {
+      readIndex(from);
+    } catch (IllegalArgumentException e) {
+      fault(footer, String.valueOf(e.getMessage()));
+    }
   }
 
   private record Handle(long offset, long size) {
@@ -52,232 +64,160 @@ final class LevelTable {
     }
   }
 
-  /**
-   * Verifies only the footer and the index block of a LevelDB table, and returns the first fault.
-   *
-   * @param expectedSize the file size according to the manifest; used only in the error message
-   */
-  static Optional<Fault> checkIndex(LevelInputFile file, long expectedSize) {
-    return guarded(file, expectedSize, table -> table.index().fault());
-  }
-
-  /** Verifies every byte, and visits the entries of each block with a valid checksum. */
-  static Optional<Fault> check(LevelInputFile file, long expectedSize, Entries entries) {
-    return guarded(file, expectedSize, table -> table.whole(entries));
-  }
-
-  /**
-   * One entry of a LevelDB table file, from the data block at file offset {@code block}. {@code
-   * key} still ends with the sequence number and type that LevelDB appends to each key.
-   */
-  record Entry(long block, byte[] key, byte[] value) {}
-
-  /**
-   * Returns the entries block by block in key order, starting with the first block that can hold
-   * {@code from}. Unreadable blocks are skipped; {@link #check} reports them.
-   */
-  static Iterator<List<Entry>> blocks(LevelInputFile file, byte[] from) {
-    List<Handle> wanted = new ArrayList<>();
-    LevelTable table = new LevelTable(file);
-    if (file.size() >= FOOTER && endsWithMagic(file)) {
-      try {
-        Index found = table.index();
-        if (found.fault().isEmpty()) {
-          visit(
-              table.content(found.index()),
-              (last, handle) -> {
-                int end = last.length - LevelManifest.KEY_TRAILER;
-                if (end < 0 || Arrays.compareUnsigned(last, 0, end, from, 0, from.length) >= 0) {
-                  wanted.add(Handle.of(new LevelInput(handle, 0)));
-                }
-              });
-        }
-      } catch (IllegalArgumentException unreadable) {
-        wanted.clear();
-      }
+  private void readIndex(byte[] from) {
+    if (footer < 0
+        || littleEndian(file.bytes(footer, FOOTER)).getLong(FOOTER - Long.BYTES) != MAGIC) {
+      fault(
+          Math.max(0, file.size() - Long.BYTES),
+          "the table's footer is missing or corrupt; the file has " + file.size() + " bytes");
+      return;
     }
-    return wanted.stream().map(table::entries).iterator();
-  }
-
-  private List<Entry> entries(Handle data) {
-    List<Entry> entries = new ArrayList<>();
-    try {
-      if (block(data, false).isEmpty()) {
-        visit(content(data), (key, value) -> entries.add(new Entry(data.offset(), key, value)));
-      }
-    } catch (IllegalArgumentException unreadable) {
-      // Return the entries before the invalid one.
-    }
-    return entries;
-  }
-
-  private interface Check {
-    Optional<Fault> of(LevelTable table);
-  }
-
-  private static Optional<Fault> guarded(LevelInputFile file, long expectedSize, Check check) {
-    if (file.size() < FOOTER || !endsWithMagic(file)) {
-      return Optional.of(
-          new Fault(
-              Math.max(0, file.size() - Long.BYTES),
-              "the table's footer is missing or corrupt; the file has "
-                  + file.size()
-                  + " bytes, and about "
-                  + expectedSize
-                  + " were written"));
-    }
-    try {
-      return check.of(new LevelTable(file));
-    } catch (IllegalArgumentException e) {
-      return Optional.of(new Fault(file.size() - FOOTER, String.valueOf(e.getMessage())));
-    }
-  }
-
-  private static boolean endsWithMagic(LevelInputFile file) {
-    return ByteBuffer.wrap(file.bytes(file.size() - Long.BYTES, Long.BYTES))
-            .order(ByteOrder.LITTLE_ENDIAN)
-            .getLong()
-        == MAGIC;
-  }
-
-  /**
-   * The locations of a LevelDB table's metaindex and index blocks, as read from its footer. {@code
-   * fault} is present if the footer or the index block is corrupt.
-   */
-  private record Index(Handle meta, Handle index, Optional<Fault> fault) {}
-
-  private Index index() {
     byte[] end = file.bytes(footer, FOOTER);
     LevelInput in = new LevelInput(end, 0);
     Handle meta = Handle.of(in);
     Handle index = Handle.of(in);
-    boolean asWritten =
+    checkArgument(
         meta.end() == index.offset()
             && index.end() == footer
             && end[in.position() - 1] != 0 // otherwise the last varint ran into the padding
-            && file.isZero(footer + in.position(), file.size() - Long.BYTES);
-    return new Index(
-        meta,
-        index,
-        asWritten
-            ? block(index, false)
-            : Optional.of(new Fault(footer, "the table's footer is corrupt")));
-  }
-
-  private Optional<Fault> whole(Entries entries) {
-    Index found = index();
-    if (found.fault().isPresent()) {
-      return found.fault();
-    }
-    Faults first = new Faults();
+            && file.isZero(footer + in.position(), file.size() - Long.BYTES),
+        "the table's footer is corrupt");
     visit(
-        content(found.index()),
-        (key, handle) -> {
-          Handle data = Handle.of(new LevelInput(handle, 0));
-          if (first.add(block(data, true))) {
-            visit(content(data), (name, value) -> entries.take(data.offset(), name, value));
+        index,
+        (last, value) -> {
+          Handle data = Handle.of(new LevelInput(value, 0));
+          int length = last.length - LevelManifest.KEY_TRAILER;
+          if (length < 0 || Arrays.compareUnsigned(last, 0, length, from, 0, from.length) >= 0) {
+            waiting.add(data);
+          } else {
+            covered = data.end();
           }
         });
-    if (first.fault.isEmpty() && first.add(block(found.meta(), false))) {
-      // The metaindex lists the blocks between the data and itself, such as a Bloom filter.
-      visit(
-          content(found.meta()),
-          (name, handle) -> first.add(block(Handle.of(new LevelInput(handle, 0)), true)));
-      first.add(block(found.meta(), true));
-      first.add(block(found.index(), true));
-    }
-    return first.fault.or(
-        () ->
-            covered == footer
-                ? Optional.empty()
-                : Optional.of(new Fault(covered, "the table has bytes that belong to no block")));
+    metaindex = Optional.of(meta);
   }
 
   /**
-   * Remembers the first fault found in a table, so that the check can continue with the remaining
-   * blocks.
+   * Passes on the entries of the next data block, in key order. A damaged block has none.
+   *
+   * @return false if no block was left
    */
-  private static final class Faults {
-    private Optional<Fault> fault = Optional.empty();
-
-    boolean add(Optional<Fault> found) {
-      fault = fault.or(() -> found);
-      return found.isEmpty();
+  boolean next(Consumer<LevelEntries.Entry> entries) {
+    Handle data = waiting.poll();
+    try {
+      if (data == null) {
+        metaindex.ifPresent(this::checkRest);
+      } else {
+        cover(data);
+        visit(data, (key, value) -> entries.accept(entry(data, key, value)));
+      }
+    } catch (IllegalArgumentException e) {
+      fault(footer, String.valueOf(e.getMessage()));
     }
+    return data != null;
   }
 
-  private interface Visitor {
-    void take(byte[] key, byte[] value);
+  /** LevelDB appends a sequence number of 7 bytes and a type to each key. Type 0 is a deletion. */
+  private LevelEntries.Entry entry(Handle block, byte[] key, byte[] value) {
+    int end = key.length - LevelManifest.KEY_TRAILER;
+    checkArgument(end >= 0, "a LevelDB key is too short: %s bytes", key.length);
+    long trailer = littleEndian(key).getLong(end);
+    return new LevelEntries.Entry(
+        path,
+        block.offset(),
+        trailer >>> Byte.SIZE,
+        Arrays.copyOf(key, end),
+        (trailer & 0xff) == 0 ? Optional.empty() : Optional.of(value));
   }
 
-  private byte[] content(Handle handle) {
-    byte[] content = file.bytes(handle.offset(), Math.toIntExact(handle.size()));
-    return file.unsigned(handle.offset() + handle.size()) == SNAPPY
-        ? Snappy.uncompress(content, 0, content.length)
-        : content;
+  /** The metaindex lists the blocks between the data and itself, such as a Bloom filter. */
+  private void checkRest(Handle meta) {
+    visit(
+        meta,
+        (name, value) -> {
+          Handle other = Handle.of(new LevelInput(value, 0));
+          cover(other);
+          content(other);
+        });
+    cover(meta);
+  }
+
+  /** Each block must start where the previous one ended, so that no byte goes unchecked. */
+  private void cover(Handle block) {
+    if (block.offset() != covered) {
+      fault(covered, "the table has bytes that belong to no block");
+    }
+    covered = block.end();
   }
 
   /** Visits the entries of a block and expands their prefix-compressed keys. */
-  private static void visit(byte[] content, Visitor visitor) {
-    int restarts =
-        ByteBuffer.wrap(content)
-            .order(ByteOrder.LITTLE_ENDIAN)
-            .getInt(content.length - Integer.BYTES);
-    long entriesEnd = content.length - Integer.BYTES * (1L + restarts);
-    if (restarts < 0 || entriesEnd < 0) {
-      throw new IllegalArgumentException(
-          "a table block has an invalid number of restart points: " + restarts);
+  private void visit(Handle block, BiConsumer<byte[], byte[]> visitor) {
+    byte[] content = content(block);
+    if (content.length == 0) {
+      return;
     }
+    checkArgument(content.length >= Integer.BYTES, "a table block is too short");
+    int restarts = littleEndian(content).getInt(content.length - Integer.BYTES);
+    long entriesEnd = content.length - Integer.BYTES * (1L + restarts);
+    checkArgument(
+        restarts >= 0 && entriesEnd >= 0,
+        "a table block has an invalid number of restart points: %s",
+        restarts);
     LevelInput in = new LevelInput(content, 0);
     byte[] key = new byte[0];
     while (in.position() < entriesEnd) {
-      int shared = Math.toIntExact(in.varint());
+      long shared = in.varint();
       long unshared = in.varint();
       long valueLength = in.varint();
       byte[] rest = in.take(unshared);
-      if (shared < 0 || shared > key.length) {
-        throw new IllegalArgumentException(
-            "a key claims to share " + shared + " bytes with the previous key, which is shorter");
-      }
-      byte[] next = Arrays.copyOf(key, shared + rest.length);
-      System.arraycopy(rest, 0, next, shared, rest.length);
-      key = next;
-      visitor.take(key, in.take(valueLength));
+      checkArgument(
+          shared >= 0 && shared <= key.length,
+          "a key claims to share %s bytes with the previous key, which is shorter",
+          shared);
+      key = Arrays.copyOf(key, (int) shared + rest.length);
+      System.arraycopy(rest, 0, key, (int) shared, rest.length);
+      visitor.accept(key, in.take(valueLength));
     }
   }
 
-  /**
-   * Verifies the checksum of one block of a LevelDB table file. If {@code next} is true, the block
-   * must also start exactly where the previous one ended, so that no byte of the file goes
-   * unchecked.
-   */
-  private Optional<Fault> block(Handle handle, boolean next) {
-    if (handle.offset() < 0 || handle.size() < 0 || handle.end() > footer || handle.end() < 0) {
-      return Optional.of(new Fault(covered, "the table's index points outside the file"));
+  /** Returns the uncompressed content of a block, or no bytes if its checksum is wrong. */
+  private byte[] content(Handle block) {
+    if (block.offset() < 0 || block.size() < 0 || block.end() > footer || block.end() < 0) {
+      fault(covered, "the table's index points outside the file");
+      return new byte[0];
     }
-    if (next && handle.offset() != covered) {
-      return Optional.of(new Fault(covered, "the table has bytes that belong to no block"));
+    int size = Math.toIntExact(block.size());
+    byte[] content = file.bytes(block.offset(), size);
+    byte[] trailer = file.bytes(block.offset() + size, TRAILER);
+    CRC32C crc = new CRC32C();
+    crc.update(content);
+    crc.update(trailer, 0, 1);
+    int masked = littleEndian(trailer).getInt(1);
+    if ((int) crc.getValue() != LevelLog.unmask(masked)) {
+      locate(block, masked, (int) crc.getValue());
+      return new byte[0];
     }
-    covered = next ? handle.end() : covered;
-    long from = handle.offset();
-    int masked = file.number(handle.end() - Integer.BYTES);
-    int found = file.checksum(from, handle.size() + 1);
-    return found == LevelLog.unmask(masked)
-        ? Optional.empty()
-        : Optional.of(changed(handle, masked, found));
+    return trailer[0] == SNAPPY ? Snappy.uncompress(content, 0, size) : content;
   }
 
-  private Fault changed(Handle handle, int masked, int found) {
-    OptionalLong inChecksum = LevelLog.changedByte(masked, found);
-    if (inChecksum.isPresent()) {
-      return new Fault(handle.end() - Integer.BYTES + inChecksum.getAsLong(), "one bit is flipped");
+  private void locate(Handle block, int masked, int computed) {
+    Bytes content = Bytes.of(file.bytes(block.offset(), Math.toIntExact(block.size() + 1)));
+    LevelLog.changedByte(masked, computed)
+        .ifPresent(at -> fault(block.end() - Integer.BYTES + at, "one bit is flipped"));
+    if (!faulty) {
+      Checksum.flippedBit(content, LevelLog.unmask(masked))
+          .ifPresent(bit -> fault(block.offset() + bit / Byte.SIZE, "one bit is flipped"));
     }
-    Bytes content = Bytes.of(file.bytes(handle.offset(), Math.toIntExact(handle.size() + 1)));
-    OptionalLong bit = Checksum.flippedBit(content, LevelLog.unmask(masked));
-    return bit.isPresent()
-        ? new Fault(handle.offset() + bit.getAsLong() / Byte.SIZE, "one bit is flipped")
-        : new Fault(
-            handle.offset(),
-            "a table block of " + content.length() + " bytes has a wrong checksum");
+    fault(block.offset(), "a table block of " + content.length() + " bytes has a wrong checksum");
+  }
+
+  private void fault(long offset, String what) {
+    if (!faulty) {
+      found.damaged(path, offset, what);
+    }
+    faulty = true;
+  }
+
+  private static ByteBuffer littleEndian(byte[] bytes) {
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 }

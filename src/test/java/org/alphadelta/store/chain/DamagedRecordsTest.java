@@ -36,9 +36,13 @@ import org.alphadelta.store.leveldb.LevelCopy;
 import org.alphadelta.store.leveldb.LevelDatabase;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.DB;
+import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.DBIterator;
+import org.iq80.leveldb.Options;
 import org.iq80.leveldb.impl.DbImpl;
+import org.iq80.leveldb.impl.Iq80DBFactory;
 import org.iq80.leveldb.util.Slices;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -73,17 +77,16 @@ class DamagedRecordsTest {
     Path store = grow(HEIGHT);
     SortedMap<Bytes, byte[]> records = records(store);
     flipTheStateRoot(store);
-    edit(
-        store,
-        db -> {
-          // A new table that spans all keys makes the compaction rewrite the damaged table.
-          for (Bytes key : List.of(records.firstKey(), records.lastKey())) {
-            db.put(key.toArray(), records.get(key));
-          }
-          compact(db);
-        });
-
-    assertThat(LevelFiles.checkBlocks(store).damages()).as("LevelDB's checksums").isEmpty();
+    // Like another program, this does not ask for paranoid checks.
+    DBFactory factory = engine == LevelEngine.JAVA ? Iq80DBFactory.factory : JniDBFactory.factory;
+    try (DB db = factory.open(store.toFile(), new Options())) {
+      // A new table that spans all keys makes the compaction rewrite the damaged table.
+      for (Bytes key : List.of(records.firstKey(), records.lastKey())) {
+        db.put(key.toArray(), records.get(key));
+      }
+      compact(db);
+    }
+    assertThat(LevelFiles.checkTables(store).damages()).as("LevelDB's checksums").isEmpty();
     try (LevelBlockStore opened = open(store)) {
       assertThatThrownBy(() -> opened.block(3)).isInstanceOf(StoreDamage.class);
       assertThatThrownBy(() -> opened.answer(3, 1)).isInstanceOf(StoreDamage.class);

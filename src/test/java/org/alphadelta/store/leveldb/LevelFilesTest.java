@@ -2,6 +2,7 @@ package org.alphadelta.store.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.TestJvm;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.DB;
@@ -42,6 +44,7 @@ class LevelFilesTest {
     assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
     write(engine, directory, 400, 800);
     assertThat(names(".sst")).isNotEmpty();
+    assertThat(LevelFiles.checkBlocks(directory, entry -> {})).isEqualTo(SOUND);
     assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
   }
 
@@ -61,6 +64,9 @@ class LevelFilesTest {
           Files.write(file, changed);
           LevelFiles.Report report = LevelFiles.look(directory);
           assertThat(report.damages()).as(file + " bit " + bit).isNotEmpty();
+          assertThat(LevelFiles.checkBlocks(directory, entry -> {}).damages())
+              .as("in key order")
+              .isNotEmpty();
           assertThat(report.torn()).as(file + " bit " + bit).isEmpty();
           assertThat(report.damages().get(0).file()).as("bit " + bit).isEqualTo(file);
           flips++;
@@ -345,6 +351,43 @@ class LevelFilesTest {
           last == whole.length || IntStream.range(last, torn.length).allMatch(at -> torn[at] == 0);
       assertThat(report.torn()).hasSize(lost == 0 || nothingCame ? 0 : 1);
     }
+  }
+
+  @Test
+  void aCompactionOfADamagedTableStopsAllWrites() throws IOException {
+    assumeTrue(LevelEngine.current() == LevelEngine.NATIVE, "the Java engine verifies no checksum");
+    writeTableAndLog(LevelEngine.NATIVE);
+    Path table = names(".sst").getFirst();
+    TestFiles.flipBit(table, 100);
+    try (LevelDatabase database = LevelDatabase.open(directory)) {
+      database.compact(key("a"), key("z"));
+      assertThatThrownBy(() -> database.commit(batch -> batch.put(key("next"), key("value"))))
+          .isInstanceOf(StoreDamage.class);
+    }
+    assertThat(LevelFiles.checkTables(directory).damages())
+        .extracting(LevelFiles.Damage::file)
+        .containsExactly(table);
+  }
+
+  @Test
+  void openingReadsOnlyTheSizeOfAnOldTable() throws IOException {
+    try (LevelDatabase database = LevelDatabase.open(directory)) {
+      for (int i = 0; i <= LevelFiles.NEWEST_TABLES; i++) {
+        byte[] key = {(byte) i};
+        database.commit(batch -> batch.put(key, key));
+        database.compact(key, key);
+      }
+    }
+    Path oldest = names(".sst").getFirst();
+    Path newest = names(".sst").getLast();
+    for (Path table : List.of(oldest, newest)) {
+      TestFiles.flipBit(table, (int) Files.size(table) - 60); // in the index
+    }
+    assertThat(LevelFiles.checkBeforeOpening(directory).damages())
+        .extracting(LevelFiles.Damage::file)
+        .containsExactly(newest);
+    Files.write(oldest, new byte[] {0}, StandardOpenOption.APPEND);
+    assertThat(LevelFiles.checkBeforeOpening(directory).damages()).hasSize(2);
   }
 
   private static byte[] without(byte[] bytes, int from, int length) {
