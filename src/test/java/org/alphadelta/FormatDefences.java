@@ -20,7 +20,7 @@ final class FormatDefences {
           row(
               "FORMAT_OF_BACKUP",
               "app.BackupTest#aBackupOfAnotherVersionIsNotCalledDamaged",
-              edit("backup.BackupArchive", "format > 0", "false")));
+              edit("backup.StoredBackup", "format > 0", "false")));
 
   private FormatDefences() {}
 }

@@ -186,15 +186,34 @@ final class OperationDefences {
               edit("backup.Restore", "hold.ticket().clear();", "")),
           row(
               "BACKUP_PATHS_STAY_IN_THE_HOME",
-              "app.BackupTest#aResealedArchiveWithOtherPathsOrContentIsRefused",
-              edit("backup.BackupArchive", "!Contents.allows(entry.path()) ||", "")),
+              "app.BackupTest#aBackupThatListsOtherPathsIsRefused",
+              edit("backup.Checksums", "Contents.allows(path) &&", "")),
+          row(
+              "BACKUP_COMPARES_WHAT_IT_REUSES",
+              "app.BackupTest#aBackupInheritsNoDamageAndNoFileOfTheHome",
+              edit(
+                  "backup.FileReuse",
+                  "!Arrays.equals(Files.readAllBytes(candidate), content)",
+                  "false")),
+          row(
+              "BACKUP_SHARES_NO_FILE_WITH_THE_HOME",
+              "app.BackupTest#aBackupInheritsNoDamageAndNoFileOfTheHome",
+              edit("backup.FileReuse", "Files.isSameFile(candidate, original)", "false")),
+          row(
+              "BACKUP_LISTS_ALL_ITS_FILES",
+              "app.BackupTest#aDamagedOrIncompleteBackupIsRefused",
+              edit("backup.Checksums", "found == count", "true")),
+          row(
+              "COMPACTION_VERIFIES_TABLES",
+              "store.leveldb.LevelFilesTest#aCompactionOfADamagedTableStopsAllWrites",
+              edit("store.leveldb.LevelEngine", ".paranoidChecks(paranoid)", "")),
           row(
               "MOVE_RETIRES_BEFORE_THE_SEAL",
-              "app.MoveTest#aMoveKilledAtAnyFileOperationLeavesNoValidArchiveBesideAHomeThatSigns",
+              "app.MoveTest#aMoveKilledAtAnyFileOperationLeavesNoValidBackupBesideAHomeThatSigns",
               edit(
                   "backup.Backup",
                   "origin.moveTo().ifPresent(this::retire);",
-                  "ArchiveWriter.seal(disk, packed); origin.moveTo().ifPresent(this::retire);")),
+                  "new AtomicFile(disk, unfinished.resolve(BackupManifest.NAME)).replace(json); origin.moveTo().ifPresent(this::retire);")),
           row(
               "MOVE_HOLDS_THE_NEW_HOME",
               "app.MoveTest#aHomeThatAwaitsAMoveNeitherSignsNorMovesOn",

@@ -4,32 +4,53 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
- * Creates a backup: it copies the home to a scratch directory, checks the copy, and packs it. An
- * ordinary backup neither locks nor changes the home.
+ * Creates a backup: it copies the home to a scratch directory, checks the whole copy, and gives it
+ * its final name. An ordinary backup neither locks nor changes the home.
  *
- * <p>The backup for a move retires the home. The archive gets its seal only after that, so no crash
- * leaves both a home that can sign and an archive that lets another home sign.
+ * <p>The backup for a move retires the home. It gets its manifest only after that, so no crash
+ * leaves both a home that can sign and a backup that lets another home sign.
  *
  * @param disk makes the writes whose order matters for safety
  */
 public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, HomeCheck check) {
   private static final int ATTEMPTS = 8;
+  private static final FileAttribute<?> PRIVATE =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   /** Gives the node time to journal what the last copy has missed. */
   private static final Duration PAUSE = Duration.ofMillis(250);
@@ -59,38 +80,89 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   }
 
   /**
-   * Writes the backup to a new file.
+   * A finished backup.
    *
-   * @param scratch an empty directory on the file's volume
+   * @param earlier the backup beside it with which it shares {@code reusedBytes}
+   * @param suspects the files of that backup that differ from the home's, which may mean damage
+   */
+  public record Made(
+      BackupManifest manifest, Optional<Path> earlier, long reusedBytes, List<Path> suspects) {}
+
+  /**
+   * Writes the backup to a new directory. It shares unchanged files with the newest backup beside
+   * it.
+   *
+   * @param scratch an empty directory on the same volume
    * @throws OperatorError with exit code 3 if the home is damaged, or 12 if the volume is too full
    */
-  public BackupManifest writeTo(Path file, Path scratch) throws IOException {
-    HomeLayout copy = new HomeLayout(scratch.resolve("home"));
-    Path packed = scratch.resolve("unfinished.zip");
-    Room room = new Room().add(packed, 0);
+  public Made writeTo(Path directory, Path scratch) throws IOException {
+    Path unfinished = Files.createDirectory(scratch.resolve("unfinished"), PRIVATE);
+    HomeLayout copy = new HomeLayout(unfinished.resolve(StoredBackup.HOME));
+    Optional<Path> earlier =
+        FileReuse.earlierBackup(directory.resolveSibling("").normalize(), unfinished, origin);
+    FileReuse reuse = new FileReuse(copy, earlier);
+    Room room = new Room().add(directory, newBytes(reuse));
+    room.require();
     try {
-      cut(copy);
-      BackupManifest manifest = ArchiveWriter.write(packed, copy, origin);
+      cut(new HomeCut(home, copy, origin, reuse));
+      List<String> files = Contents.of(copy.home());
+      var manifest =
+          new BackupManifest(
+              FormatFile.CURRENT, origin, chains(copy), files.size(), bytes(copy, files.stream()));
+      long reused =
+          bytes(copy, files.stream().filter(path -> reuse.isReused(copy.home().resolve(path))));
+      Bytes json = Json.write(manifest);
+      try (Writer out = Files.newBufferedWriter(unfinished.resolve(Checksums.NAME))) {
+        Checksums.Sink<Checksums.Entry> lines = Checksums.write(out, Sha256.plain(json));
+        for (String path : files) {
+          lines.accept(new Checksums.Entry(path, reuse.sha256(copy.home().resolve(path))));
+        }
+      }
+      // No node starts in the backup, or in a copy of it that is made by hand.
+      SigningHold.of(copy).restoring().set(List.of());
+      sync(unfinished);
       origin.moveTo().ifPresent(this::retire);
-      ArchiveWriter.seal(disk, packed);
-      Files.move(packed, file);
-      disk.syncDirectory(file.toAbsolutePath().resolveSibling(".").normalize());
-      return manifest;
+      new AtomicFile(disk, unfinished.resolve(BackupManifest.NAME)).replace(json);
+      Files.move(unfinished, directory);
+      disk.syncDirectory(directory.toAbsolutePath().resolveSibling(".").normalize());
+      return new Made(manifest, earlier, reused, List.copyOf(reuse.suspects()));
     } catch (IOException | DiskFailure failure) {
       room.explain(failure);
       throw failure;
     }
   }
 
-  /** Fails with exit code 12 unless the volume of {@code file} can hold a copy and an archive. */
-  public void requireRoom(Path file) {
-    new Room().add(file, 2 * bytes()).require();
+  private long newBytes(FileReuse reuse) {
+    return bytes(
+        home,
+        Contents.of(home.home()).stream()
+            .filter(path -> !reuse.expects(path, home.home().resolve(path).toFile().length())));
   }
 
-  private long bytes() {
-    return Contents.of(home.home()).stream()
-        .mapToLong(path -> home.home().resolve(path).toFile().length())
-        .sum();
+  private static long bytes(HomeLayout home, Stream<String> files) {
+    return files.mapToLong(path -> home.home().resolve(path).toFile().length()).sum();
+  }
+
+  private static List<BackupManifest.Chain> chains(HomeLayout copy) {
+    List<BackupManifest.Chain> chains = new ArrayList<>();
+    for (GenesisSummary pair : GenesisFiles.read(new FileDisk(), copy).pairs()) {
+      for (ChainKind kind : ChainKind.values()) {
+        ChainId chain = pair.pair().chain(kind);
+        long height = StoredBlocks.height(copy.blocks(pair.pair(), kind));
+        chains.add(new BackupManifest.Chain(chain.toString(), chain.genesis(), height));
+      }
+    }
+    return chains;
+  }
+
+  /** Makes a file, or a directory with everything in it, durable. */
+  private static void sync(Path path) throws IOException {
+    for (String name : new FileDisk().list(path)) {
+      sync(path.resolve(name));
+    }
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
   }
 
   private SigningOrigin signingOrigin() {
@@ -102,12 +174,11 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   }
 
   /** Copies until the check passes, or repeats its findings, which rules out a race. */
-  private void cut(HomeLayout copy) throws IOException {
+  private void cut(HomeCut cut) throws IOException {
+    HomeLayout copy = cut.to();
     if (origin.moveTo().isPresent()) {
-      signingOrigin()
-          .copyTo(copy); // suspended, so that a copy that is unpacked by hand does not start
+      signingOrigin().copyTo(copy); // suspended, until a restore finds the ticket
     }
-    HomeCut cut = new HomeCut(home, copy, origin);
     List<Finding> findings = attempt(cut);
     List<Finding> before = List.of();
     for (int made = 1; made < ATTEMPTS && !isSettled(findings, before); made++) {
@@ -123,6 +194,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
               "No backup was made, because %s fails its check (%s). Run 'adn journal verify'.",
               home.home(), HomeCheck.sentence(first, inCopy ? copy : home)));
     }
+    new FileTree(new FileDisk(), copy.quarantine()).delete();
   }
 
   /** A problem may last while the node is between two steps, so only a doubt settles early. */

@@ -10,18 +10,18 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * The entry {@code manifest.json} of a backup, which describes it and lists its other entries.
+ * The file {@code manifest.json}, which describes a backup. It is written last.
  *
- * @param format the format of the home, which also covers the archive's layout
+ * @param format the format of the home, which also covers the backup's layout
+ * @param files the number of the home's files, which {@link Checksums} lists
+ * @param bytes their total length
  */
-public record BackupManifest(int format, Origin origin, List<Chain> chains, List<Entry> files) {
+public record BackupManifest(int format, Origin origin, List<Chain> chains, int files, long bytes) {
   static final String NAME = "manifest.json";
-  private static final long MAX_FILE_BYTES = 1L << 40;
 
   public BackupManifest {
     checkArgument(format > 0, "impossible format: %s", format);
     chains = List.copyOf(chains);
-    files = List.copyOf(files);
   }
 
   /**
@@ -53,21 +53,4 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, List
 
   /** One chain in the backup, with the height of its newest block. */
   public record Chain(String name, Hash genesis, long height) {}
-
-  /**
-   * One file in the backup.
-   *
-   * @param path the path relative to the home, with slashes
-   * @param size the length in bytes
-   */
-  public record Entry(String path, long size, Hash sha256) {
-    public Entry {
-      checkArgument(size >= 0 && size <= MAX_FILE_BYTES, "impossible size of a file: %s", size);
-    }
-  }
-
-  /** Returns the total length of the files in bytes, uncompressed. */
-  public long bytes() {
-    return files.stream().mapToLong(Entry::size).sum();
-  }
 }

@@ -3,7 +3,6 @@ package org.alphadelta.backup;
 import com.google.common.base.Splitter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,7 +44,16 @@ final class Contents {
               + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/(pages/)?[^/]+)"
               + "|genesis\\.cache|upgrade-info\\.json|format)");
 
+  /** LevelDB's tables, and the files whose name is the hash of their content. */
+  private static final Pattern IMMUTABLE =
+      Pattern.compile(".*\\.(sst|ldb)|(archive/)?(params|state)/[^.]*");
+
   private Contents() {}
+
+  /** Returns whether a file with this path is only ever created and deleted. */
+  static boolean isImmutable(String path) {
+    return IMMUTABLE.matcher(path).matches();
+  }
 
   /** Returns whether a backup may hold a file with this path, relative to the home. */
   static boolean allows(String path) {
@@ -74,15 +82,12 @@ final class Contents {
             .toList();
   }
 
-  /**
-   * Returns all allowed files of a home. The main configuration comes last, because it is
-   * unreadable without the files that it includes.
-   */
+  /** Returns all allowed files of a home, sorted. */
   static List<String> of(Path home) {
     return Stream.of(List.of("format", "signing", "follower"), DATA, List.of("config"))
         .flatMap(List::stream)
         .flatMap(top -> below(home, top).stream())
-        .sorted(Comparator.comparing(CONFIGURATION::equals))
+        .sorted()
         .toList();
   }
 }

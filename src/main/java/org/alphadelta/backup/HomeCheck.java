@@ -16,6 +16,8 @@ import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.HomeFindings;
 import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.store.chain.RecordAudit;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -34,11 +36,21 @@ public record HomeCheck(JournalVerifier verifier) {
     try {
       start(new FileDisk(), copy, origin);
       found.addAll(origin.clustered() ? ofMachine(copy.follower()) : ofWhole(copy));
+      checkArchive(copy.archive());
     } catch (StoreDamage damage) {
       found.add(Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), damage.what()));
     }
     found.sort(Comparator.comparing(HomeCheck::isDoubt));
     return found;
+  }
+
+  /** A mainnet node never writes to its archive, so nothing else would notice damage there. */
+  private static void checkArchive(HomeLayout archive) {
+    for (String pair : archive.pairNamesWithBlocks(new FileDisk())) {
+      for (ChainKind kind : ChainKind.values()) {
+        new StoreFiles(archive.blocks(pair, kind)).check(RecordAudit::check).requireUndamaged();
+      }
+    }
   }
 
   /** Returns whether a finding says only that something could not be checked. */

@@ -34,7 +34,7 @@ import org.alphadelta.store.signing.FileSignState;
  * Alpha's blocks last. Every reference then finds its target. The few rules that lead the other way
  * can still be broken, so the caller must check the copy and call {@link #update} again.
  */
-record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
+record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, FileReuse reuse) {
   /** Large folders whose files rarely change. */
   private static final List<String> UNCHANGING = List.of("params", "state", "archive");
 
@@ -72,12 +72,12 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
     }
   }
 
-  private static void copyJournal(HomeLayout source, HomeLayout target) throws IOException {
+  private void copyJournal(HomeLayout source, HomeLayout target) throws IOException {
     copy(source.journalAnchor(), target.journalAnchor());
     copyDatabase(StoppedJournal.directory(source), target.journal());
   }
 
-  static void copyBlocks(HomeLayout source, HomeLayout target) throws IOException {
+  void copyBlocks(HomeLayout source, HomeLayout target) throws IOException {
     for (String pair : target.pairNames(new FileDisk())) {
       if (!Files.exists(source.chains().resolve(pair))) {
         new FileTree(new FileDisk(), target.chains().resolve(pair)).delete(); // archived meanwhile
@@ -90,16 +90,16 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
           // Without its marker, the copy would pass for a complete store.
           new FileTree(new FileDisk(), target.blocks(pair, kind)).delete();
         } else {
-          store.copyTo(target.blocks(pair, kind), HomeCut::copyDatabase);
+          store.copyTo(target.blocks(pair, kind), this::copyDatabase);
         }
       }
     }
   }
 
   /** A database that has lost its file {@code CURRENT} must not pass for one that never existed. */
-  private static void copyDatabase(Path source, Path target) throws IOException {
+  private void copyDatabase(Path source, Path target) throws IOException {
     if (LevelCopy.isDatabase(source)) {
-      new LevelCopy(source, target).update();
+      new LevelCopy(source, target).update(reuse::copy);
     } else {
       LevelFiles.checkBeforeOpening(source).requireUndamaged();
       new FileTree(new FileDisk(), target).delete();
@@ -113,9 +113,8 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
     for (String file : files) {
       Path source = from.home().resolve(file);
       Path target = to.home().resolve(file);
-      // A name without a suffix is the hash of the content.
       boolean copied =
-          file.matches("(archive/)?(params|state)/[^.]*")
+          Contents.isImmutable(file)
               && Files.exists(source)
               && Files.exists(target)
               && source.toFile().length() == target.toFile().length();
@@ -143,10 +142,14 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
         && !ConfigLoader.included(new Home(from.home())).contains(path);
   }
 
-  private static void copy(Path source, Path target) throws IOException {
+  private void copy(Path source, Path target) throws IOException {
     try (InputStream in = Files.newInputStream(source)) {
       Files.createDirectories(target.resolveSibling(".").normalize());
-      Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
+      if (Contents.isImmutable(to.home().relativize(target).toString())) {
+        reuse.copy(source, target);
+      } else {
+        Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
+      }
     } catch (NoSuchFileException absent) {
       Files.deleteIfExists(target);
     }

@@ -1,10 +1,12 @@
 package org.alphadelta.backup;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileTree;
@@ -20,6 +23,7 @@ import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
@@ -46,16 +50,17 @@ public final class Restore {
   }
 
   private final Disk disk;
-  private final BackupArchive archive;
+  private final StoredBackup backup;
   private final HomeLayout home;
   private final SigningHold hold;
   private final List<SignRecord> states = new ArrayList<>();
   private final Room room = new Room();
+  private final Map<Hash, Path> pageTables = new HashMap<>();
   private Optional<String> notAMove = Optional.empty();
 
-  private Restore(Disk disk, BackupArchive archive, HomeLayout home) {
+  private Restore(Disk disk, StoredBackup backup, HomeLayout home) {
     this.disk = disk;
-    this.archive = archive;
+    this.backup = backup;
     this.home = home;
     this.hold = new SigningHold(disk, home);
   }
@@ -68,19 +73,22 @@ public final class Restore {
    *     destination is retired, or 12 if it is too full
    */
   public static Restore plan(
-      Disk disk, BackupArchive archive, RestoreTarget to, Path scratch, Instant now)
+      Disk disk, StoredBackup backup, RestoreTarget to, Path scratch, Instant now)
       throws IOException {
-    Restore restore = new Restore(disk, archive, to.home());
+    Restore restore = new Restore(disk, backup, to.home());
     HomeLayout saved = new HomeLayout(scratch);
-    archive.extract(path -> isSignState(path) || path.equals("config/pins.json"), saved);
+    backup.extract(path -> isSignState(path) || path.startsWith("config/"), saved);
+    if (!Files.exists(saved.config())) {
+      throw backup.invalid("it has no configuration");
+    }
     new FormatFile(to.home()).requireCurrent();
     try {
       SignStates.of(saved);
       HomeCheck.pins(saved);
     } catch (StoreDamage damage) {
-      throw archive.invalid(damage.what());
+      throw backup.invalid(damage.what());
     }
-    to.requireFits(archive.manifest(), saved);
+    to.requireFits(backup.manifest(), saved);
     restore.planSigning(SignStates.of(saved), now);
     if (restore.outcome() != Outcome.MOVED) {
       restore.hold.requireNotRetired();
@@ -97,7 +105,7 @@ public final class Restore {
     Map<Path, SignRecord> merged = new TreeMap<>(SignStates.of(home));
     saved.forEach((path, record) -> merged.merge(path, record, SignStates::merge));
     states.addAll(merged.values());
-    BackupManifest.Origin origin = archive.manifest().origin();
+    BackupManifest.Origin origin = backup.manifest().origin();
     if (origin.moveTo().isEmpty()) {
       return;
     }
@@ -111,14 +119,16 @@ public final class Restore {
     }
   }
 
-  private void planRoom() {
+  private void planRoom() throws IOException {
     boolean repeated = isWriting();
-    for (BackupManifest.Entry entry : archive.manifest().files()) {
-      Path path = home.home().resolve(entry.path());
-      if (!isKept(entry.path())) {
-        room.add(path, Math.max(0, entry.size() - (repeated ? path.toFile().length() : 0)));
-      }
-    }
+    backup.forEach(
+        entry -> {
+          Path path = home.home().resolve(entry.path());
+          long size = Files.size(backup.file(entry));
+          if (!isKept(entry.path()) && twin(entry).isEmpty()) {
+            room.add(path, Math.max(0, size - (repeated ? path.toFile().length() : 0)));
+          }
+        });
     Path quarantined = home.quarantine().resolve("data");
     for (Path old : replaced()) {
       room.add(quarantined, new FileTree(disk, old).bytesNeededAt(quarantined));
@@ -126,8 +136,18 @@ public final class Restore {
     room.require();
   }
 
+  /** Returns an earlier file with the same content, if this is a table that generations share. */
+  private Optional<Path> twin(Checksums.Entry entry) {
+    if (!entry.path().contains("/pages/") || !Contents.isImmutable(entry.path())) {
+      return Optional.empty();
+    }
+    Path path = home.home().resolve(entry.path());
+    return Optional.of(pageTables.computeIfAbsent(entry.sha256(), hash -> path))
+        .filter(first -> !first.equals(path) && Volumes.shareMount(first, path));
+  }
+
   public Outcome outcome() {
-    BackupManifest.Origin origin = archive.manifest().origin();
+    BackupManifest.Origin origin = backup.manifest().origin();
     if (!origin.signsAlone()) {
       return Outcome.READY;
     }
@@ -179,10 +199,10 @@ public final class Restore {
     try {
       makeWay();
       writeFiles();
-      HomeCheck.start(disk, home, archive.manifest().origin());
+      HomeCheck.start(disk, home, backup.manifest().origin());
       if (outcome() == Outcome.MOVED) {
         hold.retired().clear();
-        new SigningOrigin(disk, home, archive.manifest().origin().validator().orElseThrow())
+        new SigningOrigin(disk, home, backup.manifest().origin().validator().orElseThrow())
             .resume();
       }
       if (outcome() != Outcome.HELD) {
@@ -200,7 +220,7 @@ public final class Restore {
     if (!repeated) {
       hold.restoring().set(List.of());
     }
-    if (archive.manifest().origin().clustered()) {
+    if (backup.manifest().origin().clustered()) {
       disk.mkdirs(home.follower().records());
     }
     new FileTree(disk, home.signingOrigin()).delete();
@@ -218,25 +238,40 @@ public final class Restore {
     new FormatFile(home).write(disk);
     states.forEach(state -> FileSignState.overwrite(disk, home, state));
     Set<Path> folders = new TreeSet<>();
-    for (BackupManifest.Entry entry : archive.manifest().files()) {
-      if (!isKept(entry.path())) {
-        Path path = home.home().resolve(entry.path());
-        write(entry, path);
-        folders.add(path.resolveSibling(".").normalize());
-      }
+    // The main configuration comes last, because it is unreadable without the files that it
+    // includes.
+    for (boolean last : List.of(false, true)) {
+      backup.forEach(
+          entry -> {
+            if (entry.path().equals(Contents.CONFIGURATION) == last && !isKept(entry.path())) {
+              Path path = home.home().resolve(entry.path());
+              write(entry, path);
+              folders.add(path.resolveSibling(".").normalize());
+            }
+          });
     }
     folders.forEach(disk::syncDirectory);
   }
 
   /** A repeated restore keeps a permanent file, so such a file must appear whole or not at all. */
-  private void write(BackupManifest.Entry entry, Path path) throws IOException {
+  private void write(Checksums.Entry entry, Path path) throws IOException {
     if (isPermanent(entry.path())) {
       Path beside = path.resolveSibling(path.getFileName() + ".new");
       disk.delete(beside);
-      archive.extract(entry, disk, beside);
+      backup.extract(entry, disk, beside);
       disk.rename(beside, path);
-    } else {
-      archive.extract(entry, disk, path);
+    } else if (twin(entry).filter(first -> links(path, first)).isEmpty()) {
+      backup.extract(entry, disk, path);
+    }
+  }
+
+  private boolean links(Path link, Path file) {
+    disk.mkdirs(link.resolveSibling(".").normalize());
+    try {
+      Files.createLink(link, file);
+      return true;
+    } catch (IOException | UnsupportedOperationException noHardLinks) {
+      return false;
     }
   }
 }

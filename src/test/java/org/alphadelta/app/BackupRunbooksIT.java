@@ -102,7 +102,7 @@ class BackupRunbooksIT {
     type("restore", "cp -pR node1/keys", 0);
     type("restore", "adn backup create", 0);
     Path twin = directory.resolve("twin");
-    adn(0, "backup restore %s --home %s", words.get("node1.zip"), twin);
+    adn(0, "backup restore %s --home %s", words.get("backups/monday"), twin);
     Directories.copy(own.home().resolve("keys"), twin.resolve("keys"));
     String raise = "signer recover --home %s --node %s --yes";
     adn(ExitCode.SAFETY_STOP, raise, twin, words.get("http://10.0.0.2:4180"));
@@ -113,7 +113,7 @@ class BackupRunbooksIT {
         () -> own.newestHeight() >= upgrade.activation() - 3 || own.hasUpgraded());
     int backups = 0;
     do {
-      adn(0, "backup create %s --home %s", directory.resolve(backups++ + ".zip"), own.home());
+      adn(0, "backup create %s --home %s", directory.resolve("backup" + backups++), own.home());
     } while (!own.hasUpgraded() && backups < 100);
     await("the upgrade", () -> network.members().stream().allMatch(LiveMember::hasUpgraded));
     record(upgrade.target());
@@ -135,7 +135,7 @@ class BackupRunbooksIT {
   void theOnlyValidatorContinuesFromItsBackupIfTheOperatorAcceptsThat() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       words.put("node1", sole.home().toString());
-      words.put("node1.zip", directory.resolve("node1.zip").toString());
+      words.put("backups/monday", directory.resolve("monday").toString());
       sole.start();
       sole.awaitAlphaBlocks(5);
       type("restore", "adn backup create", 0);
@@ -157,8 +157,8 @@ class BackupRunbooksIT {
     other = network.members().getLast();
     words.put("node1", own.home().toString());
     words.put("http://10.0.0.2:4180", "http://127.0.0.1:" + other.restPort());
-    for (String name : List.of("node2", "node1.zip", "move.zip", "saved-keys")) {
-      words.put(name, directory.resolve(name).toString());
+    for (String name : List.of("node2", "backups/monday", "backups/move", "saved-keys")) {
+      words.put(name, directory.resolve(name.replace("backups/", "")).toString());
     }
     record(network.pair());
     network.members().forEach(network::start);

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import org.alphadelta.backup.BackupArchive;
 import org.alphadelta.backup.Restore;
 import org.alphadelta.backup.RestoreTarget;
 import org.alphadelta.backup.SignStates;
+import org.alphadelta.backup.StoredBackup;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
@@ -37,7 +37,7 @@ abstract class BackupScene {
   SoleValidator sole;
   Path old;
   Path fresh;
-  Path zip;
+  Path backup;
 
   /** Stands for the end of the process. No code catches an error. */
   static final class Killed extends Error {
@@ -49,7 +49,7 @@ abstract class BackupScene {
     sole = SoleValidator.found(directory);
     old = sole.home();
     fresh = directory.resolve("fresh");
-    zip = directory.resolve("backup.zip");
+    backup = directory.resolve("backup");
     change(old, state -> state.covering(10));
   }
 
@@ -78,7 +78,7 @@ abstract class BackupScene {
   }
 
   void backUp() {
-    cli.type("backup create %s --home %s", zip, old).exitsWith(0);
+    cli.type("backup create %s --home %s", backup, old).exitsWith(0);
   }
 
   Cli.Outcome restore(Path file, Path home) {
@@ -116,8 +116,10 @@ abstract class BackupScene {
   /** Returns false if the restore was killed. */
   boolean restores(Disk disk, Path file, Path home, Instant now) throws IOException {
     var to = new RestoreTarget(new HomeLayout(home), Optional.empty(), false);
-    try (BackupArchive archive = BackupArchive.open(file)) {
-      Restore.plan(disk, archive, to, Files.createTempDirectory(directory, "plan"), now).run();
+    try {
+      Restore.plan(
+              disk, StoredBackup.open(file), to, Files.createTempDirectory(directory, "plan"), now)
+          .run();
       return true;
     } catch (Killed killed) {
       return false;

@@ -3,25 +3,22 @@ package org.alphadelta.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestFiles;
-import org.alphadelta.backup.BackupArchive;
+import org.alphadelta.backup.StoredBackup;
+import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
@@ -33,6 +30,9 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 @NotInMainnetBuild
 class BackupTest extends BackupScene {
   @Test
-  void aBackupHoldsNoSecretAndSignsNothingEvenIfUnpackedByHand() throws IOException {
+  void aBackupHoldsNoSecretAndSignsNothingEvenIfCopiedByHand() throws IOException {
     Files.writeString(old.resolve("config/tls.key"), "secret");
     Files.writeString(old.resolve("config/key-store.conf"), "password = secret");
     Files.writeString(old.resolve("config/local.conf"), "adn.rest.port = 0");
@@ -56,15 +56,18 @@ class BackupTest extends BackupScene {
     HomeTree before = HomeTree.of(old);
     backUp();
     assertThat(HomeTree.of(old)).isEqualTo(before);
-    assertThat(entries(zip).keySet())
-        .contains("config/pins.json", "genesis.cache")
+    assertThat(HomeTree.of(backup.resolve("home")).files().keySet())
+        .contains("config/pins.json", "config/local.conf", "genesis.cache")
         .doesNotContain("signing/origin")
-        .containsSubsequence("config/local.conf", "config/adn.conf")
         .noneMatch(name -> name.contains("key") || name.contains("passphrase"));
-    assertThat(cli.type("backup verify %s", zip).exitsWith(0).out())
+    assertThat(cli.type("backup verify %s", backup).exitsWith(0).out())
         .containsPattern("validator +ax[a-z]*1")
         .contains(" KiB");
-    cli.type("backup create %s --home %s", zip, old).isRefused(ExitCode.USAGE, "");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))
+        .isEqualTo("rwx------");
+    assertThat(SigningHold.of(new HomeLayout(backup.resolve("home"))).restoring().isSet()).isTrue();
+    isRefused(backup, backup.resolve("home"), ExitCode.USAGE);
+    cli.type("backup create %s --home %s", backup, old).isRefused(ExitCode.USAGE, "");
   }
 
   @Test
@@ -73,10 +76,10 @@ class BackupTest extends BackupScene {
     Files.createDirectories(fresh);
     Files.createSymbolicLink(
         fresh.resolve("signing"), Files.createDirectory(directory.resolve("volume")));
-    restore(zip, fresh).exitsWith(0);
+    restore(backup, fresh).exitsWith(0);
     Directories.copy(old.resolve("keys"), fresh.resolve("keys"));
     refusesToSign(fresh);
-    move(directory.resolve("on.zip"), fresh, ticket(directory.resolve("third")))
+    move(directory.resolve("on"), fresh, ticket(directory.resolve("third")))
         .isRefused(ExitCode.SAFETY_STOP, "");
     recover(fresh).exitsWith(0);
     assertThat(isHeld(fresh)).isFalse();
@@ -100,9 +103,9 @@ class BackupTest extends BackupScene {
         "\nadn.signer.link-key = \"" + Actors.v(1).hex() + "\"\n",
         StandardOpenOption.APPEND);
     change(old, SignRecord::atSigner);
-    move(zip, old, ticket(fresh)).isRefused(ExitCode.USAGE, "--move-to");
+    move(backup, old, ticket(fresh)).isRefused(ExitCode.USAGE, "--move-to");
     backUp();
-    assertThat(restore(zip, fresh).exitsWith(0).out()).contains("adn start");
+    assertThat(restore(backup, fresh).exitsWith(0).out()).contains("adn start");
     assertThat(SigningHold.of(new HomeLayout(fresh)).reason()).isEmpty();
     assertThat(cli.type("signer status --home %s -o json", fresh).json().path("owner").asText())
         .isEqualTo("signer");
@@ -115,7 +118,7 @@ class BackupTest extends BackupScene {
     Files.delete(old.resolve("keys/validator.key"));
     Directories.delete(old.resolve("signing"));
     backUp();
-    restore(zip, fresh).exitsWith(0);
+    restore(backup, fresh).exitsWith(0);
     assertThat(isHeld(fresh)).isFalse();
   }
 
@@ -135,17 +138,17 @@ class BackupTest extends BackupScene {
     change(old, state -> state.covering(50).stoppedAfter(70));
     HomeTree before = HomeTree.of(old);
     Collection<SignRecord> signed = states(old);
-    cli.type("backup restore %s --home %s", zip, old).exitsWith(ExitCode.NOT_CONFIRMED);
+    cli.type("backup restore %s --home %s", backup, old).exitsWith(ExitCode.NOT_CONFIRMED);
     boolean finished = false;
     for (int operations = 0; !finished; operations += stride) {
       Path home = directory.resolve("killed" + operations);
       Directories.copy(old, home);
-      finished = restores(dyingAfter(operations), zip, home, Instant.now());
+      finished = restores(dyingAfter(operations), backup, home, Instant.now());
       assertThat(states(home)).isEqualTo(signed);
       Map<String, Hash> files = new TreeMap<>(HomeTree.of(home).files());
       files.remove("restoring.new");
       assertThat(isHeld(home) || files.equals(before.files())).isTrue();
-      assertThat(restores(new FileDisk(), zip, home, Instant.now())).isTrue();
+      assertThat(restores(new FileDisk(), backup, home, Instant.now())).isTrue();
       assertThat(states(home)).isEqualTo(signed);
       assertThat(isHeld(home)).isTrue();
       assertThat(home.resolve("restoring")).doesNotExist();
@@ -156,7 +159,7 @@ class BackupTest extends BackupScene {
   @Test
   void noWatermarkLetsAHalfRestoredHomeSign() {
     backUp();
-    restore(zip, old).exitsWith(0);
+    restore(backup, old).exitsWith(0);
     SigningHold.of(new HomeLayout(old)).restoring().set(List.of());
     recover(old).isRefused(ExitCode.SAFETY_STOP, "");
     refusesToSign(old);
@@ -166,105 +169,150 @@ class BackupTest extends BackupScene {
   }
 
   @Test
-  void aDamagedOrIncompleteArchiveIsRefused() throws IOException {
+  void aDamagedOrIncompleteBackupIsRefused() throws IOException {
     backUp();
-    byte[] whole = Files.readAllBytes(zip);
-    Path bad = directory.resolve("bad.zip");
-    for (int at : List.of(0, 10, whole.length / 2, whole.length - 90, whole.length - 1)) {
-      Files.write(bad, Arrays.copyOf(whole, at));
-      cannotBeOpened(bad);
-      Files.write(bad, whole);
-      TestFiles.flipBit(bad, at);
-      cannotBeOpened(bad);
+    for (String name : List.of("manifest.json", "SHA256SUMS", "home/genesis.cache")) {
+      Path file = backup.resolve(name);
+      byte[] whole = Files.readAllBytes(file);
+      int lastLine =
+          new String(whole, StandardCharsets.ISO_8859_1).stripTrailing().lastIndexOf('\n') + 1;
+      for (int at : List.of(0, 10, whole.length / 2, lastLine, whole.length - 2)) {
+        Files.write(file, Arrays.copyOf(whole, at));
+        cannotBeOpened(backup);
+        Files.write(file, whole);
+        TestFiles.flipBit(file, at);
+        cannotBeOpened(backup);
+      }
+      Files.delete(file);
+      isRefused(backup, fresh, ExitCode.NO);
+      isRefused(backup, old, ExitCode.NO);
+      cli.type("backup verify %s", backup).isRefused(ExitCode.NO, name);
+      Files.write(file, whole);
     }
-    isRefused(bad, fresh, ExitCode.NO);
-    isRefused(bad, old, ExitCode.NO);
-    cli.type("backup verify %s", bad).isRefused(ExitCode.NO, "");
-    isRefused(directory.resolve("missing.zip"), fresh, ExitCode.USAGE);
+    isRefused(directory.resolve("missing"), fresh, ExitCode.USAGE);
+    isRefused(backup.resolve("manifest.json"), fresh, ExitCode.USAGE);
     assertThat(fresh).doesNotExist();
   }
 
   @Test
-  void aResealedArchiveWithOtherPathsOrContentIsRefused() throws IOException {
+  void aBackupThatListsOtherPathsIsRefused() throws IOException {
     backUp();
-    String outside = directory.resolve("outside").toString();
-    for (String path : List.of("../outside", outside, "params/..", "keys/passphrase")) {
-      Map<String, String> entries = entries(zip);
-      entries.put(path, entries.remove("genesis.cache"));
-      entries.compute("manifest.json", (name, text) -> text.replace("genesis.cache", path));
-      cannotBeOpened(sealed(entries));
+    Path list = backup.resolve("SHA256SUMS");
+    String honest = Files.readString(list);
+    Files.createDirectories(backup.resolve("home/config/x"));
+    // These paths keep the list sorted, and their files have the listed hash.
+    for (String path : List.of("config/x/../../../outside", "config/tls.key")) {
+      Files.copy(backup.resolve("home/config/pins.json"), backup.resolve("home").resolve(path));
+      Files.writeString(list, honest.replace("config/pins.json", path));
+      cannotBeOpened(backup);
     }
-    Map<String, String> entries = entries(zip);
-    entries.compute("config/adn.conf", (name, text) -> text.replace('#', ' '));
-    isRefused(sealed(entries), fresh, ExitCode.NO);
-    restore(sealed(entries(zip)), fresh).exitsWith(0);
+    Files.writeString(list, honest);
+    restore(backup, fresh).exitsWith(0);
+    assertThat(fresh.resolve("config/tls.key")).doesNotExist();
   }
 
   @Test
   void aBackupOfAnotherVersionIsNotCalledDamaged() throws IOException {
     backUp();
+    Path manifest = backup.resolve("manifest.json");
     for (int format : List.of(1, FormatFile.CURRENT + 1)) {
-      Map<String, String> entries = entries(zip);
-      entries.compute(
-          "manifest.json",
-          (name, text) -> text.replaceFirst("(\"format\"\\D+)\\d+", "$1" + format));
-      Path other = sealed(entries);
-      cli.type("backup verify %s", other).isRefused(ExitCode.WRONG_BUILD, "format " + format);
-      isRefused(other, fresh, ExitCode.WRONG_BUILD);
+      String text = Files.readString(manifest).replaceFirst("(\"format\"\\D+)\\d+", "$1" + format);
+      Files.writeString(manifest, text);
+      Files.writeString(
+          backup.resolve("SHA256SUMS"), Sha256.plain(Bytes.utf8(text)).hex() + "  manifest.json\n");
+      cli.type("backup verify %s", backup).isRefused(ExitCode.WRONG_BUILD, "format " + format);
+      isRefused(backup, fresh, ExitCode.WRONG_BUILD);
     }
+  }
+
+  @Test
+  void aSecondBackupSharesTablesAndOutlivesTheFirst() throws IOException {
+    String table = addTable();
+    String inherited = table.replace("first", "later");
+    HomeLayout archive = new HomeLayout(old).archive();
+    new StoreFiles(archive.blocks("first", ChainKind.ALPHA))
+        .linkTo(archive.blocks("later", ChainKind.ALPHA));
+    backUp();
+    assertThat(Files.isSameFile(in(backup, table), in(backup, inherited))).isTrue();
+    Path second = directory.resolve("second");
+    assertThat(create(second).out()).containsPattern("reused +[1-9].* from " + backup);
+    assertThat(Files.isSameFile(in(second, table), in(backup, table))).isTrue();
+    assertThat(Files.isSameFile(in(second, table), old.resolve(table))).isFalse();
+
+    Directories.delete(backup);
+    HomeTree before = HomeTree.of(second);
+    cli.type("backup verify %s", second).exitsWith(0);
+    restore(second, fresh).exitsWith(0);
+    assertThat(HomeTree.of(second)).isEqualTo(before);
+    assertThat(fresh.resolve(table)).hasSameBinaryContentAs(old.resolve(table));
+    assertThat(Files.isSameFile(fresh.resolve(table), in(second, table))).isFalse();
+    assertThat(Files.isSameFile(fresh.resolve(table), fresh.resolve(inherited))).isTrue();
+  }
+
+  @Test
+  void aBackupInheritsNoDamageAndNoFileOfTheHome() throws IOException {
+    String table = addTable();
+    backUp();
+    TestFiles.flipBit(in(backup, table), 20);
+    Path second = directory.resolve("second");
+    assertThat(create(second).err()).contains("note: " + in(backup, table));
+    cli.type("backup verify %s", second).exitsWith(0);
+
+    Directories.delete(backup);
+    Files.delete(in(second, table));
+    Files.createLink(in(second, table), old.resolve(table));
+    Path third = directory.resolve("third");
+    create(third);
+    assertThat(Files.isSameFile(in(third, table), old.resolve(table))).isFalse();
+
+    TestFiles.flipBit(old.resolve(table), 20);
+    cli.type("backup create %s --home %s", backup, old).isRefused(ExitCode.NO, table);
+    assertThat(backup).doesNotExist();
+  }
+
+  /** Gives the home an archived chain, and returns the path of its table of pages in the home. */
+  private String addTable() throws IOException {
+    Path blocks = new HomeLayout(old).archive().blocks("first", ChainKind.ALPHA);
+    try (LevelBlockStore store = LevelBlockStore.open(blocks)) {
+      store.initialize(new TestChains(Actors.committee(4, 1), 0).alpha.origin());
+    }
+    LevelBlockStore.open(blocks).close();
+    return old.relativize(TestFiles.first(new StoreFiles(blocks).pages(), ".sst")).toString();
+  }
+
+  private Cli.Outcome create(Path next) {
+    return cli.type("backup create %s --home %s", next, old).exitsWith(0);
+  }
+
+  private static Path in(Path backup, String path) {
+    return backup.resolve("home").resolve(path);
   }
 
   @Test
   void aBackupOfAnotherValidatorOrNetworkOrIntoARunningNodeIsRefused() throws IOException {
     backUp();
     try (HomeLock lock = HomeLock.require(new HomeLayout(old))) {
-      restore(zip, old).isRefused(ExitCode.SAFETY_STOP, "");
-      move(directory.resolve("move.zip"), old, ticket(fresh)).isRefused(ExitCode.SAFETY_STOP, "");
+      restore(backup, old).isRefused(ExitCode.SAFETY_STOP, "");
+      move(directory.resolve("move"), old, ticket(fresh)).isRefused(ExitCode.SAFETY_STOP, "");
     }
     assertThat(isHeld(old)).isFalse();
     Path key = Files.createDirectories(fresh.resolve("keys")).resolve("validator.key");
     HomeFiles.write(key, "Ed25519 public key: " + Actors.v(1).hex() + "\n", true);
-    isRefused(zip, fresh, ExitCode.NO);
+    isRefused(backup, fresh, ExitCode.NO);
     Path testnet = Files.createDirectories(directory.resolve("testnet/config"));
     Files.writeString(testnet.resolve("adn.conf"), "adn.network = testnet");
-    isRefused(zip, directory.resolve("testnet"), ExitCode.NO);
+    isRefused(backup, directory.resolve("testnet"), ExitCode.NO);
     SignRecord own = states(old).iterator().next();
     ChainId other = new ChainId(own.chain().network(), 0, ChainKind.ALPHA, Sha256.plain());
     FileSignState.overwrite(
         new FileDisk(), new HomeLayout(old), SignRecord.fresh(other, own.validator()));
-    isRefused(zip, old, ExitCode.NO);
-    isRefused(zip, directory, ExitCode.USAGE);
+    isRefused(backup, old, ExitCode.NO);
+    isRefused(backup, directory, ExitCode.USAGE);
   }
 
   private static void cannotBeOpened(Path file) {
-    assertThatThrownBy(() -> BackupArchive.open(file))
+    assertThatThrownBy(() -> StoredBackup.open(file))
         .isInstanceOfSatisfying(
             OperatorError.class, error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NO));
-  }
-
-  /** Returns the entries of a ZIP file, with one character for each byte. */
-  private static Map<String, String> entries(Path file) throws IOException {
-    Map<String, String> entries = new LinkedHashMap<>();
-    try (ZipFile open = new ZipFile(file.toFile())) {
-      for (ZipEntry entry : open.stream().toList()) {
-        byte[] content = open.getInputStream(entry).readAllBytes();
-        entries.put(entry.getName(), new String(content, StandardCharsets.ISO_8859_1));
-      }
-    }
-    return entries;
-  }
-
-  private Path sealed(Map<String, String> entries) throws IOException {
-    var bytes = new ByteArrayOutputStream();
-    try (var out = new ZipOutputStream(bytes)) {
-      out.setComment(" ".repeat(64));
-      for (Map.Entry<String, String> entry : entries.entrySet()) {
-        out.putNextEntry(new ZipEntry(entry.getKey()));
-        out.write(entry.getValue().getBytes(StandardCharsets.ISO_8859_1));
-      }
-    }
-    byte[] body = Arrays.copyOf(bytes.toByteArray(), bytes.size() - 64);
-    Path file = Files.write(directory.resolve("resealed.zip"), body);
-    return Files.writeString(file, Sha256.plain(Bytes.of(body)).hex(), StandardOpenOption.APPEND);
   }
 }

@@ -227,7 +227,7 @@ class ClusteredValidatorIT extends OnPostgres {
   void aMachineIsBackedUpWhileItSignsAndItsRestoredHomeSignsFromTheDatabase() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       String home = sole.home().toString();
-      String backup = directory.resolve("m0.zip").toString();
+      String backup = directory.resolve("m0-backup").toString();
       join(sole.home(), 0);
       try (Adn.RunningNode node = holding(sole)) {
         SoleValidator.command("backup", "create", backup + ".running", "--home", home);

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.backup.Backup;
-import org.alphadelta.backup.BackupArchive;
 import org.alphadelta.backup.BackupManifest;
 import org.alphadelta.backup.HomeCheck;
 import org.alphadelta.backup.SignStates;
+import org.alphadelta.backup.StoredBackup;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.Ed25519;
@@ -38,27 +38,27 @@ class MoveTest extends BackupScene {
   @Test
   void aMoveRetiresTheOldHomeAndLetsOneHomeSignOnce() {
     String ticket = ticket(fresh);
-    move(zip, old, ticket.substring(0, ticket.length() - 1)).isRefused(ExitCode.USAGE, "");
+    move(backup, old, ticket.substring(0, ticket.length() - 1)).isRefused(ExitCode.USAGE, "");
     assertThat(isHeld(old)).isFalse();
-    move(zip, old, ticket).exitsWith(0);
+    move(backup, old, ticket).exitsWith(0);
     refusesToSign(old);
     recover(old).isRefused(ExitCode.SAFETY_STOP, "");
-    isRefused(zip, old, ExitCode.SAFETY_STOP);
+    isRefused(backup, old, ExitCode.SAFETY_STOP);
     Path other = directory.resolve("other");
-    move(directory.resolve("second.zip"), old, ticket(other)).isRefused(ExitCode.SAFETY_STOP, "");
-    move(directory.resolve("again.zip"), old, ticket).exitsWith(0);
+    move(directory.resolve("second"), old, ticket(other)).isRefused(ExitCode.SAFETY_STOP, "");
+    move(directory.resolve("again"), old, ticket).exitsWith(0);
 
-    restore(zip, other).exitsWith(0);
+    restore(backup, other).exitsWith(0);
     assertThat(isHeld(other)).isTrue();
-    restore(zip, fresh).exitsWith(0);
+    restore(backup, fresh).exitsWith(0);
     assertThat(isHeld(fresh)).isFalse();
     assertThat(states(fresh)).isEqualTo(states(old));
 
-    Path back = directory.resolve("back.zip");
+    Path back = directory.resolve("back");
     move(back, fresh, ticket(old)).exitsWith(0);
     restore(back, old).exitsWith(0);
     assertThat(List.of(isHeld(old), isHeld(fresh))).containsExactly(false, true);
-    isRefused(zip, fresh, ExitCode.SAFETY_STOP);
+    isRefused(backup, fresh, ExitCode.SAFETY_STOP);
     restore(back, old).exitsWith(0);
     assertThat(isHeld(old)).isTrue();
   }
@@ -66,18 +66,18 @@ class MoveTest extends BackupScene {
   @Test
   void aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup() throws IOException {
     Directories.copy(old, fresh);
-    move(zip, old, ticket(fresh)).exitsWith(0);
+    move(backup, old, ticket(fresh)).exitsWith(0);
     Path late = directory.resolve("late");
     Directories.copy(fresh, late);
-    restores(new FileDisk(), zip, late, Instant.now().plus(Duration.ofHours(25)));
+    restores(new FileDisk(), backup, late, Instant.now().plus(Duration.ofHours(25)));
     assertThat(isHeld(late)).isTrue();
     change(fresh, state -> state.covering(11));
-    restore(zip, fresh).exitsWith(0);
+    restore(backup, fresh).exitsWith(0);
     assertThat(isHeld(fresh)).isTrue();
   }
 
   @Test
-  void aMoveKilledAtAnyFileOperationLeavesNoValidArchiveBesideAHomeThatSigns() throws IOException {
+  void aMoveKilledAtAnyFileOperationLeavesNoValidBackupBesideAHomeThatSigns() throws IOException {
     var origin =
         new BackupManifest.Origin(
             Instant.now().toString(),
@@ -86,15 +86,15 @@ class MoveTest extends BackupScene {
             false,
             false,
             Optional.of(ticket(fresh)));
-    for (int operations = 0; !Files.exists(zip); operations++) {
+    for (int operations = 0; !Files.exists(backup); operations++) {
       Path scratch = Files.createDirectory(directory.resolve("scratch" + operations));
       try {
         new Backup(dyingAfter(operations), new HomeLayout(old), origin, CHECK)
-            .writeTo(zip, scratch);
+            .writeTo(backup, scratch);
       } catch (Killed killed) {
-        Path left = scratch.resolve("unfinished.zip");
+        Path left = scratch.resolve("unfinished");
         if (!isHeld(old)) {
-          assertThatThrownBy(() -> BackupArchive.open(left)).isInstanceOf(OperatorError.class);
+          assertThatThrownBy(() -> StoredBackup.open(left)).isInstanceOf(OperatorError.class);
         }
       }
     }
@@ -108,7 +108,7 @@ class MoveTest extends BackupScene {
     Directories.copy(old.resolve("keys"), fresh.resolve("keys"));
     String ticket = ticket(fresh);
     refusesToSign(fresh);
-    move(zip, fresh, ticket).isRefused(ExitCode.SAFETY_STOP, "");
+    move(backup, fresh, ticket).isRefused(ExitCode.SAFETY_STOP, "");
     assertThat(SigningHold.of(new HomeLayout(fresh)).retired().isSet()).isFalse();
   }
 }

@@ -27,8 +27,8 @@ class OtherFormatTest extends BackupScene {
         "journal verify",
         "journal retire --yes",
         "signer recover --accept-double-signing --yes",
-        "backup create " + directory.resolve("second.zip"),
-        "backup restore --yes " + zip,
+        "backup create " + directory.resolve("second"),
+        "backup restore --yes " + backup,
         "backup ticket",
         "start");
 

@@ -119,12 +119,12 @@ class SignerRunbooksIT {
   }
 
   private void restoreNode() throws IOException {
-    Path zip = directory.resolve("node.zip");
-    cli.type("backup create %s --home %s", zip, own.home()).exitsWith(0);
+    Path backup = directory.resolve("backup");
+    cli.type("backup create %s --home %s", backup, own.home()).exitsWith(0);
     bothChainsGoOn();
     network.kill(own);
     Path lost = Files.move(own.home(), directory.resolve("lost"));
-    cli.type("backup restore %s --home %s", zip, own.home()).exitsWith(0);
+    cli.type("backup restore %s --home %s", backup, own.home()).exitsWith(0);
     Directories.copy(lost.resolve("keys"), own.home().resolve("keys"));
     network.start(own);
     bothChainsGoOn();

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +27,15 @@ class HomeCutTest {
     }
     Files.createFile(home.blocks("pair", ChainKind.DELTA).resolve("unfinished"));
 
-    HomeCut.copyBlocks(home, copy);
+    var origin =
+        new BackupManifest.Origin(
+            "2026-01-01T00:00:00Z",
+            NetworkId.DEVNET,
+            Optional.empty(),
+            false,
+            false,
+            Optional.empty());
+    new HomeCut(home, copy, origin, new FileReuse(copy, Optional.empty())).copyBlocks(home, copy);
 
     assertThat(copy.blocks("pair", ChainKind.ALPHA)).isNotEmptyDirectory();
     assertThat(copy.blocks("pair", ChainKind.DELTA)).doesNotExist();

@@ -119,10 +119,10 @@ class DepartedKeyIT {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
       Path departed = network.members().getFirst().home();
       LiveMember stayer = network.members().getLast();
-      Path zip = directory.resolve("backup.zip");
+      Path backup = directory.resolve("backup");
       Path home = directory.resolve("restored");
-      ProposedUpgrade.adn("backup", "create", zip, "--home", departed);
-      ProposedUpgrade.adn("backup", "restore", zip, "--home", home);
+      ProposedUpgrade.adn("backup", "create", backup, "--home", departed);
+      ProposedUpgrade.adn("backup", "restore", backup, "--home", home);
       Directories.copy(departed.resolve("keys"), home.resolve("keys"));
       split(network, stayer);
 

@@ -3,11 +3,10 @@ package org.alphadelta.cli.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import org.alphadelta.backup.BackupArchive;
 import org.alphadelta.backup.HomeCheck;
 import org.alphadelta.backup.MoveTicket;
 import org.alphadelta.backup.RestoreTarget;
+import org.alphadelta.backup.StoredBackup;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
@@ -23,7 +22,6 @@ import org.alphadelta.store.disk.HomeLock;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code adn backup}: saves and restores a home, and moves a validator to another machine. */
@@ -33,8 +31,8 @@ import picocli.CommandLine.Parameters;
         "Back up a node's home without its keys, restore it, or move a validator to another "
             + "machine.",
     footer = {
-      "  adn backup create node1.zip --home node1",
-      "  adn backup restore node1.zip --home node1"
+      "  adn backup create backups/monday --home node1",
+      "  adn backup restore backups/monday --home node1"
     })
 public final class BackupCommand extends CommandGroup {
   private BackupCommand() {}
@@ -55,18 +53,12 @@ public final class BackupCommand extends CommandGroup {
   @Command(
       name = "verify",
       description =
-          "Verify a backup's hashes, then unpack it to a temporary directory and check it like "
-              + "'adn start' and 'adn journal verify'. Exits with 3 if it is damaged.",
-      footer = "  adn backup verify node1.zip")
+          "Verify a backup's hashes, then check it like 'adn start' and 'adn journal verify'. "
+              + "Exits with 3 if it is damaged.",
+      footer = "  adn backup verify backups/monday")
   static final class Verify extends ContextCommand {
-    @Parameters(paramLabel = "FILE", description = "The backup.")
-    private Path file = Path.of("");
-
-    @Option(
-        names = "--scratch",
-        paramLabel = "DIR",
-        description = "Directory with room for the unpacked backup (default: the temporary one).")
-    private Optional<Path> scratch = Optional.empty();
+    @Parameters(paramLabel = "BACKUP", description = "The backup's directory.")
+    private Path directory = Path.of("");
 
     Verify(CliContext context) {
       super(context);
@@ -75,21 +67,15 @@ public final class BackupCommand extends CommandGroup {
     @Override
     protected int run() throws IOException {
       progress().busy("Checking");
-      try (BackupArchive archive = BackupArchive.open(file);
-          ScratchFolder folder = new ScratchFolder(newFolder())) {
-        archive
-            .rehearse(folder.path(), check(context))
+      StoredBackup backup = StoredBackup.open(directory);
+      try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
+        backup
+            .rehearse(scratch.path(), check(context))
             .forEach(doubt -> shell().say("note: " + doubt));
-        BackupReport report = BackupReport.of(file, archive.manifest(), "");
-        print(report.lines("ok: " + file), report);
       }
+      BackupReport report = BackupReport.of(directory, backup.manifest(), "");
+      print(report.lines("ok: " + directory), report);
       return ExitCode.DONE;
-    }
-
-    private Path newFolder() throws IOException {
-      return scratch.isPresent()
-          ? Files.createTempDirectory(scratch.get(), "adn")
-          : Files.createTempDirectory("adn");
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.backup;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -39,17 +41,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "create",
     description =
-        "Write a checked backup of a home to a ZIP file. The node may be running. The backup holds "
-            + "no keys or passwords, so save keys/ separately.",
+        "Write a checked backup of a home to a new directory. The node may be running. Unchanged "
+            + "files become hard links to the newest backup beside it, and each backup is complete by "
+            + "itself. It holds no keys or passwords, so save keys/ separately.",
     footer = {
-      "  adn backup create node1.zip --home node1",
-      "  adn backup create move.zip --home node1 --move-to TICKET"
+      "  adn backup create backups/monday --home node1",
+      "  adn backup create backups/move --home node1 --move-to TICKET"
     })
 final class BackupCreate extends ContextCommand {
   @Mixin private final HomeOption home = new HomeOption();
 
-  @Parameters(paramLabel = "FILE", description = "File to create. It must not exist.")
-  private Path file = Path.of("");
+  @Parameters(paramLabel = "BACKUP", description = "Directory to create. It must not exist.")
+  private Path directory = Path.of("");
 
   @Option(
       names = "--move-to",
@@ -71,7 +74,7 @@ final class BackupCreate extends ContextCommand {
     HomeLayout layout = HomeFiles.layout(existing);
     Volumes.requireLinksResolve(layout);
     SigningHold.of(layout).requireWhole();
-    requireNewFile();
+    requireNewDirectory();
     NodeConfig config = HomeFiles.config(existing, context);
     var origin =
         new BackupManifest.Origin(
@@ -93,31 +96,42 @@ final class BackupCreate extends ContextCommand {
     try (HomeLock lock = HomeFiles.lock(existing)) {
       backup.requireMovable();
       confirmation.require(shell(), existing + " will be retired, and will sign no more.");
-      write(backup, existing + " is retired. Restore the file in the new home within 24 hours.");
+      write(backup, existing + " is retired. Restore the backup in the new home within 24 hours.");
     }
     return ExitCode.DONE;
   }
 
-  private void requireNewFile() throws IOException {
-    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new FileAlreadyExistsException(file.toString());
+  private void requireNewDirectory() throws IOException {
+    if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+      throw new FileAlreadyExistsException(directory.toString());
     }
     if (!Files.isDirectory(folder()) || !Files.isWritable(folder())) {
       throw OperatorError.usage(
-          folder() + " is not a directory that this user can write. Choose another file.");
+          folder() + " is not a directory that this user can write. Create it, or choose another.");
     }
   }
 
   private Path folder() {
-    return Objects.requireNonNull(file.toAbsolutePath().getParent());
+    return Objects.requireNonNull(directory.toAbsolutePath().getParent());
   }
 
   private void write(Backup backup, String next) throws IOException {
     progress().busy("Copying and checking");
-    backup.requireRoom(file);
+
     try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(folder())) {
-      BackupReport report = BackupReport.of(file, backup.writeTo(file, scratch.path()), next);
-      print(report.lines("created " + file), report);
+      Backup.Made made = backup.writeTo(directory, scratch.path());
+      progress().erase();
+      made.suspects().stream()
+          .findFirst()
+          .ifPresent(
+              suspect ->
+                  shell()
+                      .say(
+                          lenientFormat(
+                              "note: %s differs from the home's file, and was not reused. Run 'adn backup verify %s'.",
+                              suspect, made.earlier().orElseThrow())));
+      BackupReport report = BackupReport.of(directory, made, next);
+      print(report.lines("created " + directory), report);
     }
   }
 }

@@ -3,6 +3,8 @@ package org.alphadelta.cli.backup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.alphadelta.backup.Backup;
 import org.alphadelta.backup.BackupManifest;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.core.chain.Address;
@@ -10,24 +12,33 @@ import org.alphadelta.core.chain.Address;
 /**
  * The summary of a backup that the commands print.
  *
- * @param bytes the total length of the files, uncompressed
+ * @param bytes the total length of the files
+ * @param reused what a new backup shares with an earlier one
  * @param next what the operator must do next, or "" if nothing
  */
 record BackupReport(
-    String file,
+    String directory,
     BackupManifest.Origin origin,
     List<BackupManifest.Chain> chains,
     int files,
     long bytes,
+    Optional<Reused> reused,
     String next) {
 
-  static BackupReport of(Path file, BackupManifest manifest, String next) {
+  record Reused(String from, long bytes) {}
+
+  static BackupReport of(Path directory, BackupManifest manifest, String next) {
+    return of(directory, new Backup.Made(manifest, Optional.empty(), 0, List.of()), next);
+  }
+
+  static BackupReport of(Path directory, Backup.Made made, String next) {
     return new BackupReport(
-        file.toString(),
-        manifest.origin(),
-        manifest.chains(),
-        manifest.files().size(),
-        manifest.bytes(),
+        directory.toString(),
+        made.manifest().origin(),
+        made.manifest().chains(),
+        made.manifest().files(),
+        made.manifest().bytes(),
+        made.earlier().map(earlier -> new Reused(earlier.toString(), made.reusedBytes())),
         next);
   }
 
@@ -42,6 +53,8 @@ record BackupReport(
     origin.moveTo().ifPresent(ticket -> lines.add("move to    " + ticket));
     chains.forEach(one -> lines.add("chain      " + one.name() + " at height " + one.height()));
     lines.add("content    " + files + " files, " + Quantities.bytes(bytes) + ", no keys");
+    reused.ifPresent(
+        part -> lines.add("reused     " + Quantities.bytes(part.bytes()) + " from " + part.from()));
     if (!next.isEmpty()) {
       lines.add(next);
     }

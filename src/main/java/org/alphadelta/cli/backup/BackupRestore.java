@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import org.alphadelta.backup.BackupArchive;
 import org.alphadelta.backup.Restore;
 import org.alphadelta.backup.RestoreTarget;
+import org.alphadelta.backup.StoredBackup;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
@@ -35,12 +35,12 @@ import picocli.CommandLine.Parameters;
         "Restore a backup into a new directory, or over a stopped home. Keys and configuration "
             + "that are there stay, and no signing state is lowered. A validator then signs nothing "
             + "until 'adn signer recover' has run, unless it has a remote signer or has moved here with a ticket.",
-    footer = "  adn backup restore node1.zip --home node1")
+    footer = "  adn backup restore backups/monday --home node1")
 final class BackupRestore extends ContextCommand {
   @Mixin private final HomeOption home = new HomeOption();
 
-  @Parameters(paramLabel = "FILE", description = "The backup.")
-  private Path file = Path.of("");
+  @Parameters(paramLabel = "BACKUP", description = "The backup's directory.")
+  private Path directory = Path.of("");
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
@@ -58,25 +58,29 @@ final class BackupRestore extends ContextCommand {
     if (running.isPresent()) {
       throw OperatorError.of(ExitCode.SAFETY_STOP, running.get());
     }
-    try (BackupArchive archive = BackupArchive.open(file)) {
-      // Taking the lock creates files, so a first plan finds the reasons to refuse.
-      if (!plan(archive, layout).replaced().isEmpty()) {
-        confirmation.require(
-            shell(),
-            "The chains and the journal that are there will move to " + layout.quarantine() + ".");
-      }
-      HomeFiles.privateDirectory(layout.home());
-      try (HomeLock lock = HomeLock.require(layout)) {
-        restore(archive, layout);
-      }
+    if (layout.home().startsWith(directory.toAbsolutePath().normalize())) {
+      throw OperatorError.usage(
+          layout.home() + " is part of the backup. Choose another directory.");
+    }
+    progress().busy("Checking");
+    StoredBackup backup = StoredBackup.open(directory);
+    progress().erase();
+    // Taking the lock creates files, so a first plan finds the reasons to refuse.
+    if (!plan(backup, layout).replaced().isEmpty()) {
+      confirmation.require(
+          shell(),
+          "The chains and the journal that are there will move to " + layout.quarantine() + ".");
+    }
+    HomeFiles.privateDirectory(layout.home());
+    try (HomeLock lock = HomeLock.require(layout)) {
+      restore(backup, layout);
     }
     return ExitCode.DONE;
   }
 
-  private void restore(BackupArchive archive, HomeLayout layout)
-      throws IOException, ConfigException {
+  private void restore(StoredBackup backup, HomeLayout layout) throws IOException, ConfigException {
     progress().busy("Restoring");
-    Restore restore = plan(archive, layout);
+    Restore restore = plan(backup, layout);
     boolean configured = Files.exists(layout.config());
     restore.run();
     progress().erase();
@@ -92,12 +96,11 @@ final class BackupRestore extends ContextCommand {
                         "note: this backup was made for a move, but "
                             + why
                             + ". Make sure that no other home runs this validator."));
-    BackupReport report = BackupReport.of(file, archive.manifest(), next(restore, layout));
+    BackupReport report = BackupReport.of(directory, backup.manifest(), next(restore, layout));
     print(report.lines("restored " + layout.home()), report);
   }
 
-  private Restore plan(BackupArchive archive, HomeLayout layout)
-      throws IOException, ConfigException {
+  private Restore plan(StoredBackup backup, HomeLayout layout) throws IOException, ConfigException {
     Home existing = new Home(layout.home());
     var to =
         new RestoreTarget(
@@ -107,7 +110,7 @@ final class BackupRestore extends ContextCommand {
                 : Optional.empty(),
             SharedRecords.isMachine(layout));
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
-      return Restore.plan(new FileDisk(), archive, to, scratch.path(), Instant.now());
+      return Restore.plan(new FileDisk(), backup, to, scratch.path(), Instant.now());
     }
   }
 

@@ -28,35 +28,40 @@ public record LevelCopy(Path from, Path to) {
     return Files.exists(directory.resolve(CURRENT));
   }
 
-  /** Creates or updates the copy. The copy of a damaged database is damaged too. */
-  public void update() throws IOException {
-    update(false);
+  /** Copies or links a file, and replaces {@code to}. */
+  public interface Copier {
+    void copy(Path file, Path to) throws IOException;
   }
 
   /**
-   * Like {@link #update()}, but shares the tables through hard links where the file system allows
-   * it. Such a copy is quick and small, but no backup.
+   * Like {@link #update}, but shares the tables through hard links where the file system allows it.
+   * Such a copy is quick and small, but no backup.
    */
   public void updateWithLinks() throws IOException {
-    update(true);
+    update(LevelCopy::link);
   }
 
-  private void update(boolean linksTables) throws IOException {
+  /**
+   * Creates or updates the copy. The copy of a damaged database is damaged too.
+   *
+   * @param tables copies each table that the copy lacks
+   */
+  public void update(Copier tables) throws IOException {
     Files.createDirectories(to);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      copyLiveFiles(linksTables);
+      copyLiveFiles(tables);
       if (isDatabase(to) && LevelFiles.checkBeforeOpening(to).damages().isEmpty()) {
         return;
       }
     }
   }
 
-  private void copyLiveFiles(boolean linksTables) throws IOException {
+  private void copyLiveFiles(Copier tables) throws IOException {
     Set<Path> kept = new HashSet<>();
-    copy(from.resolve(CURRENT), kept);
+    copy(from.resolve(CURRENT), LevelCopy::copyIfChanged, kept);
     for (String name : new FileDisk().list(from)) {
       if (name.startsWith("MANIFEST-")) {
-        copy(from.resolve(name), kept);
+        copy(from.resolve(name), LevelCopy::copyIfChanged, kept);
       }
     }
     Optional<LevelManifest> live = LevelDirectory.live(to);
@@ -64,7 +69,7 @@ public record LevelCopy(Path from, Path to) {
       return;
     }
     for (Path log : LevelDirectory.logs(from, live.get())) {
-      copy(log, kept);
+      copy(log, LevelCopy::copyIfChanged, kept);
       if (!Files.exists(to.resolve(from.relativize(log)))) {
         // Without its newest log, the copy would look intact but be older than this call.
         Files.delete(to.resolve(CURRENT));
@@ -72,11 +77,10 @@ public record LevelCopy(Path from, Path to) {
       }
     }
     for (LevelManifest.Table table : live.get().tables().values()) {
-      if (table.in(to).toFile().length() == table.size()
-          || (linksTables && link(table.in(from), table.in(to)))) {
+      if (table.isCompleteIn(to)) {
         kept.add(table.in(to));
       } else {
-        copy(table.in(from), kept);
+        copy(table.in(from), tables, kept);
       }
     }
     for (String name : new FileDisk().list(to)) {
@@ -86,19 +90,26 @@ public record LevelCopy(Path from, Path to) {
     }
   }
 
-  private static boolean link(Path table, Path link) {
+  private static void link(Path table, Path link) throws IOException {
     try {
-      Files.createLink(link.resolveSibling(table.getFileName()), table);
-      return true;
+      Files.createLink(link, table);
     } catch (IOException | UnsupportedOperationException otherVolume) {
-      return false;
+      copyIfChanged(table, link);
     }
   }
 
-  private void copy(Path file, Set<Path> kept) throws IOException {
+  private static void copyIfChanged(Path file, Path copy) throws IOException {
+    if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
+      try (InputStream in = Files.newInputStream(file)) {
+        Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+  }
+
+  private void copy(Path file, Copier copier, Set<Path> kept) throws IOException {
     Path copy = to.resolve(from.relativize(file));
-    try (InputStream in = Files.newInputStream(file)) {
-      Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
+    try {
+      copier.copy(file, copy);
       kept.add(copy);
     } catch (NoSuchFileException compacted) {
       Files.deleteIfExists(copy);

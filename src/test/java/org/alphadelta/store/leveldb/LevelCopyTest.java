@@ -30,7 +30,7 @@ class LevelCopyTest {
       try {
         do {
           long before = written.get();
-          copy.update();
+          copy.updateWithLinks();
           AtomicLong newest = new AtomicLong();
           LevelFiles.look(
                   copy.to(),

@@ -63,17 +63,19 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   void backUp() {
-    backUp(node.beside("zip"));
-    build().adn("backup verify %s", node.beside("zip"));
+    backUp(node.beside("backup"));
+    build().adn("backup verify %s", node.beside("backup"));
   }
 
-  private void backUp(Path file) {
-    run.terminal().shell("rm -f %s", file);
-    build().adn("backup create %s --home %s", file, node.path());
+  /** The new backup shares files with the one that it replaces. */
+  private void backUp(Path backup) {
+    Path next = node.beside("next-backup");
+    build().adn("backup create %s --home %s", next, node.path());
+    run.terminal().shell("rm -rf %s; mv %s %s", backup, next, backup);
   }
 
   void restore() {
-    restore(node.beside("zip"));
+    restore(node.beside("backup"));
     // The nodes of mainnet serve nothing from before the upgrade that led to it.
     if (crew.stage().network(crew.stage().place(node.name())) == NetworkId.MAINNET
         && crew.stage().older().size() > 1) {
@@ -91,10 +93,10 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     }
   }
 
-  private void restore(Path file) {
+  private void restore(Path backup) {
     Terminal build = build();
     crew.wipe(node);
-    build.adn("backup restore %s --home %s", file, node.path());
+    build.adn("backup restore %s --home %s", backup, node.path());
     copyKeys();
   }
 
@@ -322,26 +324,26 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
       rebuild();
       return;
     }
-    Path file = node.beside("move.zip");
+    Path backup = node.beside("move");
     if (ownsSigningState()) {
-      moveWithTicket(file);
+      moveWithTicket(backup);
     } else {
-      backUp(file);
-      restore(file);
+      backUp(backup);
+      restore(backup);
       signer().filter(SignerHost::isLocal).ifPresent(any -> loseSigner());
     }
     resume();
   }
 
   /** The new machine has the old one's path and address, so the old home is set aside first. */
-  private void moveWithTicket(Path file) {
+  private void moveWithTicket(Path backup) {
     Terminal build = build();
     Path old = node.beside("old");
-    run.terminal().shell("rm -rf %s %s; mv %s %s", old, file, node.path(), old);
+    run.terminal().shell("rm -rf %s %s; mv %s %s", old, backup, node.path(), old);
     String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asText();
     copyKeys();
-    build.adn("backup create %s --home %s --move-to %s --yes", file, old, ticket);
-    build.adn("backup restore %s --home %s", file, node.path());
+    build.adn("backup create %s --home %s --move-to %s --yes", backup, old, ticket);
+    build.adn("backup restore %s --home %s", backup, node.path());
   }
 
   /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */

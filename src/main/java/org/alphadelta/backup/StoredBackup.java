@@ -1,0 +1,176 @@
+package org.alphadelta.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.io.MoreFiles;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * The directory of a backup. It holds a {@link BackupManifest}, the {@link Checksums} and, in the
+ * folder {@code home}, the files that they list. Other files are ignored. The hashes reveal damage.
+ * They are not signed, so they do not reveal a forgery. This class never changes the directory.
+ */
+public final class StoredBackup {
+  static final String HOME = "home";
+
+  /** A manifest grows only with upgrades. This is enough for 50,000 of them. */
+  private static final int MAX_MANIFEST_BYTES = 16 << 20;
+
+  private final Path directory;
+  private final BackupManifest manifest;
+
+  private StoredBackup(Path directory, BackupManifest manifest) {
+    this.directory = directory;
+    this.manifest = manifest;
+  }
+
+  /**
+   * Opens a backup, and verifies the paths and hashes of all its files.
+   *
+   * @throws OperatorError with exit code 3 if it is damaged, incomplete or not a backup, or 11 if
+   *     another version has written it
+   */
+  public static StoredBackup open(Path directory) throws IOException {
+    StoredBackup backup = new StoredBackup(directory, manifestOf(directory));
+    backup.forEach(entry -> backup.read(entry, piece -> {}));
+    return backup;
+  }
+
+  /** Reads and verifies only the manifest. It fails like {@link #open}. */
+  static BackupManifest manifestOf(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
+      throw new NoSuchFileException(directory.toString());
+    }
+    if (!Files.isDirectory(directory)) {
+      throw OperatorError.usage(
+          directory
+              + " is a file, but a backup is a directory. If you packed it, unpack it first.");
+    }
+    Bytes content =
+        Bytes.of(
+            MoreFiles.asByteSource(existing(directory, BackupManifest.NAME))
+                .slice(0, MAX_MANIFEST_BYTES)
+                .read());
+    try (BufferedReader lines = checksums(directory)) {
+      if (!Checksums.beginsWith(lines, Sha256.plain(content))) {
+        throw invalid(directory, BackupManifest.NAME + " does not match its hash");
+      }
+      JsonNode json = Json.parse(content.utf8());
+      int format = json.path("format").asInt();
+      if (format > 0) {
+        FormatFile.requireCurrent(directory, format);
+      }
+      return Json.read(json, BackupManifest.class);
+    } catch (IllegalArgumentException e) {
+      throw invalid(directory, "its manifest is malformed");
+    }
+  }
+
+  private static BufferedReader checksums(Path directory) throws IOException {
+    return Files.newBufferedReader(
+        existing(directory, Checksums.NAME), StandardCharsets.ISO_8859_1);
+  }
+
+  private static Path existing(Path directory, String path) {
+    if (!Files.isRegularFile(directory.resolve(path))) {
+      throw invalid(directory, path + " is missing");
+    }
+    return directory.resolve(path);
+  }
+
+  public BackupManifest manifest() {
+    return manifest;
+  }
+
+  /** Visits the files in the order of their paths. */
+  void forEach(Checksums.Sink<Checksums.Entry> entries) throws IOException {
+    try (BufferedReader lines = checksums(directory)) {
+      lines.readLine();
+      Checksums.read(lines, manifest.files(), entries);
+    } catch (IllegalArgumentException e) {
+      throw invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  Path file(Checksums.Entry entry) {
+    return existing(directory, HOME + "/" + entry.path());
+  }
+
+  /** Passes a file's content on in pieces, and verifies it at the end. */
+  private void read(Checksums.Entry entry, Checksums.Sink<Bytes> pieces) throws IOException {
+    if (!Checksums.of(file(entry), pieces).equals(entry.sha256())) {
+      throw invalid(HOME + "/" + entry.path() + " does not match its hash");
+    }
+  }
+
+  /** Copies one file to a path that does not exist yet. Its content is durable on return. */
+  void extract(Checksums.Entry entry, Disk disk, Path to) throws IOException {
+    disk.mkdirs(to.resolveSibling(".").normalize());
+    try (DiskFile written = disk.create(to)) {
+      read(entry, written::append);
+      written.sync();
+    }
+  }
+
+  /** Copies the files whose paths pass a test into an empty directory. */
+  void extract(Predicate<String> wanted, HomeLayout to) throws IOException {
+    forEach(
+        entry -> {
+          if (wanted.test(entry.path())) {
+            extract(entry, new FileDisk(), to.home().resolve(entry.path()));
+          }
+        });
+  }
+
+  /**
+   * Checks the backup like a home. The check may repair files, so it runs on a copy. That copy
+   * needs little room, because it has symbolic links in place of the files that never change.
+   *
+   * @param scratch an empty directory
+   * @return what could not be checked, such as events about blocks that the node had pruned
+   * @throws OperatorError with exit code 3 if the check fails, or 12 if the directory is full
+   */
+  public List<String> rehearse(Path scratch, HomeCheck check) throws IOException {
+    HomeLayout copy = new HomeLayout(scratch);
+    forEach(
+        entry -> {
+          Path path = copy.home().resolve(entry.path());
+          if (Contents.isImmutable(entry.path())) {
+            Files.createDirectories(path.resolveSibling(".").normalize());
+            Files.createSymbolicLink(path, file(entry).toAbsolutePath());
+          } else {
+            new Room().add(path, Files.size(file(entry))).require();
+            extract(entry, new FileDisk(), path);
+          }
+        });
+    List<Finding> findings = check.findings(copy, manifest.origin());
+    if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
+      throw invalid(HomeCheck.sentence(findings.getFirst(), copy));
+    }
+    return findings.stream().map(finding -> HomeCheck.sentence(finding, copy)).toList();
+  }
+
+  OperatorError invalid(String why) {
+    return invalid(directory, why);
+  }
+
+  private static OperatorError invalid(Path directory, String why) {
+    return OperatorError.no(directory + " is not a usable backup: " + why + ". Use another copy.");
+  }
+}
