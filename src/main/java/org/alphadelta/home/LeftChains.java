@@ -116,9 +116,9 @@ public record LeftChains(Disk disk, HomeLayout home) {
                     + " chain may still need their accounts; run the node until that chain has a block");
   }
 
-  /** Returns the bytes that {@link #drop} frees, without the pair's snapshots and logs. */
+  /** Returns the bytes that {@link #drop} frees, without snapshots, logs and shared tables. */
   public long bytes(Stored pair) {
-    return stores(pair).mapToLong(FileTree::bytes).sum();
+    return stores(pair).mapToLong(FileTree::unsharedBytes).sum();
   }
 
   /** Drops a pair that has no {@link #obstacle}, durably. It can be repeated after a crash. */

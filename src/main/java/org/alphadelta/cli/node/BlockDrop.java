@@ -137,7 +137,7 @@ public final class BlockDrop extends ContextCommand {
   private static long bytes(HomeLayout home) {
     return Stream.of(home, home.archive())
         .flatMap(place -> Stream.of(place.chains(), place.state()))
-        .mapToLong(folder -> new FileTree(new FileDisk(), folder).bytes())
+        .mapToLong(folder -> new FileTree(new FileDisk(), folder).diskBytes())
         .sum();
   }
 

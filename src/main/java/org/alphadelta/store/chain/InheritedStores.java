@@ -216,8 +216,8 @@ public final class InheritedStores {
   }
 
   /** LevelDB has synced every table that its manifest lists. */
-  private void syncUnlessLinked(Path file) throws IOException {
-    if (Files.getAttribute(file, "unix:nlink").equals(1)) {
+  private void syncUnlessLinked(Path file) {
+    if (FileTree.links(file) == 1) {
       try (DiskFile copy = disk.open(file)) {
         copy.sync();
       }

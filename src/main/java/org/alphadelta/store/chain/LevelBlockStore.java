@@ -66,7 +66,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private volatile long height;
   private volatile boolean isClosed;
 
-  /** The last collection of garbage. Empty while one runs, and after one has failed. */
+  /** The last collection of garbage. Empty while one runs. */
   private volatile Optional<AccountPages.Sweep> swept;
 
   /** Each Delta block needs the committee of its anchor, which is rarely another one. */
@@ -301,25 +301,29 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private void collectIfDue(long newestPage) {
     swept
         .filter(last -> newestPage >= PageCollector.dueAt(last, retention))
-        .flatMap(last -> state.collector(last, PageCollector.dueAt(last, retention)))
         .ifPresent(
-            collector -> {
-              swept = Optional.empty();
-              inBackground(
-                  "page-collector",
-                  () -> swept = Optional.of(collector.run()),
-                  () -> {},
-                  this::collectionFailed);
-            });
+            last ->
+                state
+                    .collector(last, PageCollector.dueAt(last, retention))
+                    .ifPresent(
+                        collector ->
+                            collect(collector, new AccountPages.Sweep(newestPage, last.live()))));
   }
 
-  private void collectionFailed(RuntimeException failure) {
-    if (!isClosed) {
-      LogCode.STORAGE_PRUNING_FAILED.log(
-          "{} keeps its old states until the node restarts: {}",
-          files().pages(),
-          failure.getMessage());
-    }
+  /** After a failure, {@code postponed} says when to try again. */
+  private void collect(PageCollector collector, AccountPages.Sweep postponed) {
+    swept = Optional.empty();
+    inBackground(
+        "page-collector",
+        () -> swept = Optional.of(collector.run()),
+        () -> {},
+        failure -> {
+          swept = Optional.of(postponed);
+          if (!isClosed) {
+            LogCode.STORAGE_PRUNING_FAILED.log(
+                "{} keeps its old states for now: {}", files().pages(), failure.getMessage());
+          }
+        });
   }
 
   private LevelAccountIndex.Changes putIndex(WriteBatch batch, List<Block> added) {

@@ -37,6 +37,9 @@ final class PageCollector {
 
   private static final int BITS_PER_PAGE = 32;
 
+  /** The number of marks varies by up to this prime from one collection to the next. */
+  private static final int VARIED_BITS = 1021;
+
   private final AccountPages pages;
   private final Function<Stored, StateNode> reader;
   private final List<Stored> roots;
@@ -52,7 +55,7 @@ final class PageCollector {
   private long live;
 
   /**
-   * Prepares a collection. It takes at most a sixteenth of the heap.
+   * Prepares a collection. Its marks take at most a sixteenth of the heap.
    *
    * @param reader reads and verifies a page
    * @param roots the accounts trees to keep, oldest first. All later trees are kept too.
@@ -65,7 +68,7 @@ final class PageCollector {
     this.limit = roots.getLast().number();
     long wanted = BITS_PER_PAGE * (last.live() + limit - last.limit());
     long most = Math.min(Runtime.getRuntime().maxMemory() / 2, Integer.MAX_VALUE / 2);
-    this.bits = (int) (Math.min(wanted, most) + limit % 1021 + 1);
+    this.bits = (int) (Math.min(wanted, most) + limit % VARIED_BITS + 1);
     this.marks = new BitSet(bits);
   }
 

@@ -87,6 +87,9 @@ public record StoreFiles(Path directory) {
 
   /** A root is written after its tree, so the newest root shows that no later write is lost. */
   private Optional<String> fault() {
+    if (LevelCopy.isDatabase(pages()) && !LevelCopy.isDatabase(directory)) {
+      return Optional.of("the blocks of these accounts are missing");
+    }
     long height = StoredBlocks.height(directory);
     long newest = root(height).map(LevelState::number).orElse(0L);
     if (newest == 0) {

@@ -1,9 +1,11 @@
 package org.alphadelta.store.disk;
 
+import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * A file, or a directory with everything in it, that may span several volumes. Its directories may
@@ -95,9 +97,32 @@ public record FileTree(Disk disk, Path root) {
 
   /** Returns the total size of the files, or 0 if the tree does not exist. */
   public long bytes() {
+    return sum(file -> file.toFile().length());
+  }
+
+  /** Like {@link #bytes}, but divides each file's size among its hard links. */
+  public long diskBytes() {
+    return sum(file -> file.toFile().length() / links(file));
+  }
+
+  /** Like {@link #bytes}, without the files that other hard links would keep on the disk. */
+  public long unsharedBytes() {
+    return sum(file -> links(file) > 1 ? 0 : file.toFile().length());
+  }
+
+  private long sum(ToLongFunction<Path> size) {
     return Files.isDirectory(root)
-        ? children().stream().mapToLong(FileTree::bytes).sum()
-        : root.toFile().length();
+        ? children().stream().mapToLong(child -> child.sum(size)).sum()
+        : size.applyAsLong(root);
+  }
+
+  /** Returns the number of hard links to a file, or 1 if that is unknown. */
+  public static int links(Path file) {
+    try {
+      return Math.max(1, (Integer) Files.getAttribute(file, "unix:nlink"));
+    } catch (IOException absent) {
+      return 1;
+    }
   }
 
   /** Copies the tree to {@code to}, where none of its files may exist yet. */

@@ -31,6 +31,8 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelCopy;
 import org.alphadelta.store.leveldb.LevelDatabase;
@@ -169,6 +171,14 @@ class DamagedRecordsTest {
   }
 
   @Test
+  void findsAccountsThatHaveLostTheirBlocks() {
+    StoreFiles store = new StoreFiles(grow(HEIGHT));
+    new FileTree(new FileDisk(), store.directory()).deleteAllBut("pages");
+
+    assertThat(store.check(LevelFiles::checkBeforeOpening).damages()).hasSize(1);
+  }
+
+  @Test
   void aCopyThatACollectionOvertakesIsFoundAndRepeated() throws IOException {
     StoreFiles store = new StoreFiles(grow(HEIGHT));
     StoreFiles copy = new StoreFiles(directory.resolve("copy"));
@@ -188,10 +198,13 @@ class DamagedRecordsTest {
     assertThat(damages).containsExactly(1, 0);
   }
 
-  @Test
-  void aPrunedStateIsNoDamage() {
+  @ParameterizedTest
+  @EnumSource(LevelEngine.class)
+  void aPrunedStateIsNoDamage(LevelEngine engine) {
+    use(engine);
     Path collected = grow(HEIGHT);
     assertThat(OpenState.collect(collected)).doesNotContain(1L);
+    assertThat(new StoreFiles(collected).check(RecordAudit::check).damages()).isEmpty();
     try (LevelBlockStore store = open(collected)) {
       ChainState genesis = store.initialize(chains.alpha.origin()).state();
       assertThatThrownBy(() -> genesis.account(Actors.v(1)))

@@ -228,15 +228,17 @@ class InheritedStoresTest {
 
   @Test
   void theNewChainSharesTheTablesAndOutlivesItsSource() throws IOException {
-    withSource(source -> assertInherited(source.tree()));
+    withSource(own -> assertInherited(own.tree()));
     inherit(); // opening the source again has turned its log into a table
 
     Path table = TestFiles.first(new StoreFiles(sourceBlocks()).pages(), ".sst");
     assertThat(
             Files.isSameFile(table, new StoreFiles(blocks()).pages().resolve(table.getFileName())))
         .isTrue();
+    FileTree source = new FileTree(disk, sourceBlocks());
+    assertThat(source.bytes() - source.unsharedBytes()).isEqualTo(Files.size(table));
     assertThat(OpenState.collect(sourceBlocks())).isNotEmpty();
-    new FileTree(disk, sourceBlocks()).delete();
+    source.delete();
     assertReady();
   }
 
