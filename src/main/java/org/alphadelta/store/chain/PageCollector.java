@@ -1,5 +1,6 @@
 package org.alphadelta.store.chain;
 
+import com.google.common.primitives.ImmutableLongArray;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
@@ -7,6 +8,7 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.store.chain.AccountPages.Sweep;
+import org.alphadelta.store.leveldb.LevelEngine;
 
 /**
  * One collection of garbage in {@link AccountPages}, by mark and sweep (ADR 162). Deleting a few
@@ -19,21 +21,25 @@ import org.alphadelta.store.chain.AccountPages.Sweep;
  */
 final class PageCollector {
   /** A collection reads and rewrites the live pages. It waits for this many times more garbage. */
-  private static final int GROWTH = 3;
+  private static final int GROWTH = 4;
 
   /** A small tree is collected after this many pages for each kept state, about 30 MB at most. */
   private static final int PAGES_PER_STATE = 32;
 
   private static final int MAX_AWAITED_PAGES = 32 * 1024;
 
-  /** The number of pages that one batch examines. They fill about one table. */
-  private static final int BATCH_PAGES = 8 * 1024;
+  /** The number of pages that are judged together. They fill about half a table. */
+  private static final int RANGE_PAGES = 8 * 1024;
 
-  /** A batch with a smaller share of garbage is left alone, so that its tables stay shared. */
-  private static final double MIN_GARBAGE = 0.25;
+  /** A range with no greater share of garbage is left alone, and its tables stay shared. */
+  private static final double MIN_GARBAGE = 0.5;
 
-  /** Closing the store waits for a compaction, so one covers at most this many batches. */
-  private static final int BATCHES_PER_COMPACTION = 32;
+  /**
+   * The number of deletions after which a batch is written. Each batch makes LevelDB rewrite about
+   * 30 MB of new pages, so it is large, although a block may have to wait for it. The Java engine
+   * holds the batch on the heap.
+   */
+  private final int batchPages = (LevelEngine.current() == LevelEngine.NATIVE ? 256 : 64) * 1024;
 
   private static final int BITS_PER_PAGE = 32;
 
@@ -111,33 +117,35 @@ final class PageCollector {
   private void sweep(Sweep sweep) {
     long next = 1;
     while (next <= limit) {
-      long first = next;
-      int batches = 0;
-      long last = 0;
-      while (next <= limit && batches < BATCHES_PER_COMPACTION) {
+      ImmutableLongArray.Builder batch = ImmutableLongArray.builder();
+      int size = 0;
+      while (next <= limit && size < batchPages) {
         List<Long> stored =
-            pages.numbers(next, BATCH_PAGES).stream().filter(number -> number <= limit).toList();
+            pages.numbers(next, RANGE_PAGES).stream().filter(number -> number <= limit).toList();
         next = (stored.isEmpty() ? limit : stored.getLast()) + 1;
         List<Long> garbage = stored.stream().filter(number -> !marks.get(bit(number))).toList();
         if (garbage.size() <= MIN_GARBAGE * stored.size()) {
           break;
         }
-        delete(garbage, sweep);
-        batches++;
-        last = garbage.getLast();
+        batch.addAll(garbage);
+        size += garbage.size();
       }
-      if (batches > 0) {
-        pages.records().compact(AccountPages.key(first), AccountPages.key(last));
+      if (size > 0) {
+        ImmutableLongArray garbage = batch.build();
+        delete(garbage, sweep);
+        pages
+            .records()
+            .compact(AccountPages.key(garbage.get(0)), AccountPages.key(garbage.get(size - 1)));
       }
     }
-    delete(List.of(), sweep);
+    delete(ImmutableLongArray.of(), sweep);
   }
 
   /**
    * The record of the sweep shows a copier of the store that pages have gone. It comes last,
    * because the file check needs the database's last change, and a compaction drops deletions.
    */
-  private void delete(List<Long> garbage, Sweep sweep) {
+  private void delete(ImmutableLongArray garbage, Sweep sweep) {
     pages
         .records()
         .commit(
