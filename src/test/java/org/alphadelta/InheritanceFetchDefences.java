@@ -49,7 +49,7 @@ final class InheritanceFetchDefences {
           row(
               "HEIR_LINKS_BLOCK_ONE",
               FETCHING + "blockOneMustLeadToTheFirstCheckpoint",
-              edit(SEARCH, "trail.hashAt(1, known).isPresent()", "true")),
+              edit(SEARCH, "ancestors.hashAt(1, known).isPresent()", "true")),
           row(
               "HEIR_IGNORES_FORMER_MEMBERS",
               FETCHING + "offersOfFoundersDoNotCountOnceTheCommitteeHasChanged",

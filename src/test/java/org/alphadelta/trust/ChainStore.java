@@ -3,7 +3,7 @@ package org.alphadelta.trust;
 import java.util.Optional;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SplitProof;
@@ -26,9 +26,9 @@ final class ChainStore extends SimStore {
   }
 
   @Override
-  public ChainState append(CertifiedBlock block, Committee next, ChainState state) {
-    chain.steps().put(block.block().height(), new ChainVersion.Step(block, next, state));
-    return super.append(block, next, state);
+  public ChainState append(BlockBatch batch, Committee next, ChainState state) {
+    chain.steps().put(batch.height(), new ChainVersion.Step(batch.last(), next, state));
+    return super.append(batch, next, state);
   }
 
   @Override
