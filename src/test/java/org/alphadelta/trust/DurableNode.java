@@ -84,8 +84,9 @@ final class DurableNode {
   void store(ChainVersion chain) {
     disk.mkdirs(
         HOME.blocks(
-            truth.find(chain.id().network(), chain.id().generation()).orElseThrow().id(),
-            chain.id().kind()));
+                truth.find(chain.id().network(), chain.id().generation()).orElseThrow().id(),
+                chain.id().kind())
+            .resolve("pages")); // An empty folder is no store.
     stores.put(chain.id(), new ChainStore(chain));
   }
 
