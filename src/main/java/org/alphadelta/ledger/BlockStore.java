@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.AncestorProof;
@@ -69,33 +68,40 @@ public interface BlockStore {
   /** Returns the block at a height as its canonical bytes, without decoding its transactions. */
   Optional<Bytes> encoded(long height);
 
+  /** Like {@link #encoded}, but leaves out the certificate. */
+  default Optional<Bytes> encodedAsLinked(long height) {
+    return block(height).map(found -> CommittedBlock.linked(found.block()).canonical());
+  }
+
   /**
    * Returns the encoded blocks of one block sync response, which are whole {@link BlockBatch}es. It
-   * has more than {@code count} blocks only if the first certificate comes later. It is empty if
-   * the store lacks the first block, or has pruned the end of its batch.
+   * has more than {@code count} blocks only if none of those has a certificate. It is empty if the
+   * store lacks the first block, or has pruned the end of its batch.
    */
   default List<Bytes> answer(long from, int count) {
     List<Bytes> blocks = new ArrayList<>();
-    long bytes = 0;
-    int proven = 0;
-    Bytes last = Bytes.EMPTY;
-    while (BlockBatch.hasRoom(blocks.size(), bytes) && (proven == 0 || blocks.size() < count)) {
+    for (long bytes = 0; blocks.size() < count && BlockBatch.hasRoom(blocks.size(), bytes); ) {
       long at = from + blocks.size();
-      Optional<Bytes> stored = encoded(at);
-      if (stored.isEmpty()) {
+      Optional<Bytes> next = isServedCertified(at) ? encoded(at) : encodedAsLinked(at);
+      if (next.isEmpty()) {
         break;
       }
-      Bytes linked = CommittedBlock.withoutCertificate(stored.get());
-      blocks.add(isServedCertified(at) ? stored.get() : linked);
-      bytes += blocks.getLast().length();
-      if (linked.length() < stored.get().length()) {
-        proven = blocks.size();
-        last = stored.get();
+      blocks.add(next.get());
+      bytes += next.get().length();
+    }
+    boolean mayGoOn = blocks.size() == count && count < BlockBatch.MAX_BLOCKS;
+    while (!blocks.isEmpty()) {
+      long at = from + blocks.size() - 1;
+      Optional<Bytes> last =
+          Optional.of(blocks.removeLast())
+              .filter(CommittedBlock::hasCertificate)
+              .or(() -> encoded(at).filter(CommittedBlock::hasCertificate));
+      if (last.isPresent()) {
+        blocks.add(last.get());
+        return List.copyOf(blocks);
       }
     }
-    return proven == 0
-        ? List.of()
-        : Stream.concat(blocks.stream().limit(proven - 1), Stream.of(last)).toList();
+    return mayGoOn ? answer(from, BlockBatch.MAX_BLOCKS) : List.of();
   }
 
   private boolean isServedCertified(long at) {

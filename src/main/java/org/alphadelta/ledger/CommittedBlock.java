@@ -19,9 +19,9 @@ public record CommittedBlock(
   public static final Codec<CommittedBlock> CODEC =
       Codec.of(CommittedBlock.class, "committed block", CertifiedBlock.MAX_BYTES);
 
-  /** Removes the certificate from a block's canonical bytes. It decodes no transaction. */
-  static Bytes withoutCertificate(Bytes encoded) {
-    return CanonicalReader.firstField(encoded);
+  /** Returns whether a block's canonical bytes have a certificate. It decodes no transaction. */
+  static boolean hasCertificate(Bytes encoded) {
+    return CanonicalReader.firstFieldLength(encoded) < encoded.length();
   }
 
   public static CommittedBlock of(CertifiedBlock certified) {

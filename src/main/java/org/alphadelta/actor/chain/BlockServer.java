@@ -22,6 +22,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
 import org.alphadelta.wire.PeerMessage.ChainStatus;
@@ -190,7 +191,8 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   /**
    * Reads the requested blocks and sends them to the peer. The time spent is charged to the CPU
    * budget of the peer's class (for example, all untrusted peers). Later requests from that class
-   * wait if the budget is used up.
+   * wait if the budget is used up. The {@link Cost} of the request has already paid for one quick
+   * read of each block.
    */
   private void serve(FairQueue.Turn<PeerConnection.Received> turn) {
     long begun = clock.nanos();
@@ -198,7 +200,8 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
         turn.work().message() instanceof BlocksRequest request ? answer(request) : List.of();
     long besides = ANSWER_NANOS + BYTE_NANOS * blocks.stream().mapToLong(Bytes::length).sum();
     long now = clock.nanos();
-    queue.spent(turn.from(), now - begun + besides, now);
+    long prepaid = Cost.READ.toNanos() * Math.min(turn.work().message().items(), blocks.size());
+    queue.spent(turn.from(), Math.max(0, now - begun - prepaid) + besides, now);
     PeerConnection connection = turn.work().connection();
     connection.send(new BlocksResponse(kind, blocks), getContext().getSelf(), new Sent(connection));
   }

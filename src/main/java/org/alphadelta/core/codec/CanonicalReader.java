@@ -45,11 +45,13 @@ public final class CanonicalReader {
     this.bytes = bytes;
   }
 
-  /** Cuts a well-formed message after its first field, which must be length-delimited. */
-  public static Bytes firstField(Bytes message) {
+  /**
+   * Returns the bytes that a well-formed message's first field takes, if it is length-delimited.
+   */
+  public static int firstFieldLength(Bytes message) {
     CanonicalReader reader = new CanonicalReader(message);
     reader.varint("message", message.length());
-    return message.slice(0, reader.delimited("message", message.length()));
+    return reader.delimited("message", message.length());
   }
 
   /** Returns the number of bytes read so far. */

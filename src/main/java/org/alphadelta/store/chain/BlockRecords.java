@@ -118,11 +118,11 @@ final class BlockRecords {
    * @throws StoreDamage if the header or the committee is missing, or does not fit the record
    */
   Bytes unpack(long height, byte[] record) {
-    return unpack(height, record, () -> header(height));
+    return unpack(height, record, () -> header(height), true);
   }
 
   /** Like {@link #unpack(long, byte[])}, for a caller that has read the header already. */
-  Bytes unpack(long height, byte[] record, Supplier<Bytes> ofHeader) {
+  Bytes unpack(long height, byte[] record, Supplier<Bytes> ofHeader, boolean withCertificate) {
     try {
       ByteBuffer in = ByteBuffer.wrap(record);
       byte format = in.get();
@@ -133,10 +133,12 @@ final class BlockRecords {
         throw damaged.apply(BlockKeys.block(height), "has the unknown format " + format);
       }
       Bytes header = ofHeader.get();
-      Optional<CommitCertificate> certificate =
-          format == LINKED
-              ? Optional.empty()
-              : Optional.of(certificate(Header.CODEC.decode(header).orThrow(), in));
+      Optional<CommitCertificate> certificate = Optional.empty();
+      if (format == FORMAT && withCertificate) {
+        certificate = Optional.of(certificate(Header.CODEC.decode(header).orThrow(), in));
+      } else if (format == FORMAT) {
+        skipCertificate(in);
+      }
       Bytes block =
           Bytes.join(
               List.of(
@@ -148,6 +150,12 @@ final class BlockRecords {
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw damaged.apply(BlockKeys.block(height), "does not fit its header and committee");
     }
+  }
+
+  private static void skipCertificate(ByteBuffer in) {
+    in.position(in.position() + Integer.BYTES);
+    int signers = BitSet.valueOf(next(in, Byte.toUnsignedInt(in.get()))).cardinality();
+    in.position(in.position() + signers * Signature.LENGTH);
   }
 
   private CommitCertificate certificate(Header header, ByteBuffer in) {

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -70,7 +71,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private volatile Optional<AccountPages.Sweep> swept;
 
   /** Each Delta block needs the committee of its anchor, which is rarely another one. */
-  private volatile Optional<Committee> lastCommittee = Optional.empty();
+  private volatile Optional<Map.Entry<Hash, Committee>> lastCommittee = Optional.empty();
 
   /** The state that {@link #append} returned last. Its cache holds the next block's recipients. */
   private Optional<ChainState> newest = Optional.empty();
@@ -366,12 +367,21 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<Bytes> encoded(long at) {
+    return encoded(at, true);
+  }
+
+  @Override
+  public Optional<Bytes> encodedAsLinked(long at) {
+    return encoded(at, false);
+  }
+
+  private Optional<Bytes> encoded(long at, boolean withCertificate) {
     // Read the header first, because pruning may delete it at any moment after its block.
     return encodedHeader(at)
         .flatMap(
             header ->
                 stored(at, BlockKeys.block(at), pruning::pruned)
-                    .map(record -> blocks.unpack(at, record, () -> header)));
+                    .map(record -> blocks.unpack(at, record, () -> header, withCertificate)));
   }
 
   @Override
@@ -558,12 +568,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<Committee> committee(Hash hash) {
-    Optional<Committee> found =
+    Optional<Map.Entry<Hash, Committee>> found =
         lastCommittee
-            .filter(last -> last.hash().equals(hash))
-            .or(() -> read(BlockKeys.committee(hash), Committee.CODEC));
+            .filter(last -> last.getKey().equals(hash))
+            .or(
+                () ->
+                    read(BlockKeys.committee(hash), Committee.CODEC)
+                        .map(read -> Map.entry(hash, read)));
     lastCommittee = found;
-    return found;
+    return found.map(Map.Entry::getValue);
   }
 
   /**
