@@ -5,12 +5,15 @@ import static org.alphadelta.RemovedDefence.row;
 
 import java.util.List;
 
-/** The defences of block sync below a checkpoint. See {@link RemovedDefence}. */
+/** The defences of block sync, by hash links and below a checkpoint. See {@link RemovedDefence}. */
 final class CheckpointDefences {
   private static final String GUARD = "actor.chain.CheckpointGuard";
   private static final String SYNC = "actor.chain.CheckpointSyncTest#";
 
   private static final String PRUNING = "store.chain.HeaderPruningTest#";
+  private static final String RULE = "ledger.SyncRule";
+  private static final String BATCH = "ledger.BlockBatchTest#";
+
   private static final String PROOFS =
       "ledger.sync.AncestorSearchTest#refusesAFalseProofAndATrueProofOfAnotherHeight";
 
@@ -54,7 +57,43 @@ final class CheckpointDefences {
           row(
               "SYNC_FOLLOWS_PROOF",
               SYNC + "dropsAPeerWithBlocksOfADepartedFounder",
-              edit(GUARD, "!proven.get().equals(next.hash())", "false")),
+              edit(GUARD, "!proven.get().equals(block.hash())", "false")),
+          row(
+              "BATCH_LINKS",
+              BATCH + "refusesABlockThatTheNextOneDoesNotName",
+              edit(RULE, "return checkLinks(batch)", "return Optional.<Rejection>empty()")),
+          row(
+              "BATCH_TRANSACTIONS",
+              BATCH + "refusesATrueHeaderWithOtherTransactions",
+              edit(RULE, "!block.matchesHeader()", "false")),
+          row(
+              "BATCH_CERTIFICATE",
+              BATCH + "refusesTrueBlocksWithAJunkCertificate",
+              edit(RULE, "checkCertificate(head, batch.last(), verifier)", "Optional.empty()")),
+          row(
+              "BATCH_ENDS_AT_A_CHANGE",
+              BATCH + "aSplitNeedsItsOwnCertificate",
+              edit(RULE, "block.header().endsEpoch()", "false")),
+          row(
+              "BATCH_ENDS_AT_BLOCK_ONE",
+              BATCH + "blockOneNeedsItsOwnCertificate",
+              edit(RULE, "block.height() == 1", "false")),
+          row(
+              "BATCH_FITS_A_RESPONSE",
+              "actor.chain.BlockFetcherTest#aResponseIsDecodedOnlyAsFarAsAnHonestOneReaches",
+              edit("wire.PeerMessage", "!BlockBatch.hasRoom(decoded.size(), bytes)", "false")),
+          row(
+              "BATCH_LINKS_BEFORE_THE_PIN",
+              SYNC + "aBrokenBatchThatEndsWithThePinDoesNotStopTheNode",
+              edit(GUARD, "broken.isPresent()", "false")),
+          row(
+              "BATCH_MEETS_EVERY_CHECKPOINT",
+              SYNC + "theBlocksAfterThePinMustLeadToTheNextCheckpoint",
+              edit(GUARD, "block.height() < batch.height()", "false")),
+          row(
+              "SLOW_SYNC_PEER_SITS_OUT",
+              "ledger.sync.BlockSyncTest#aSlowOrWastefulPeerIsRarelyAsked",
+              edit("ledger.sync.BlockSync", "rounds * states.size()", "0")),
           row(
               "SYNC_WAITS_IN_DISPUTE",
               SYNC + "appliesNothingDuringADispute",
@@ -62,7 +101,7 @@ final class CheckpointDefences {
           row(
               "SYNC_CHECKS_OWN_HEAD",
               SYNC + "waitsIfItsBlocksDoNotLeadToAShownCheckpoint",
-              edit(GUARD, "next.previous().equals(head.hash())", "true")),
+              edit(GUARD, "batch.first().header().previous().equals(head.hash())", "true")),
           row(
               "NO_DECISION_BELOW_CHECKPOINT",
               SYNC + "aDecisionBelowACheckpointIsLeftToBlockSync",

@@ -31,7 +31,10 @@ final class ProofDefences {
           row(
               "PIN_IN_BLOCK_SYNC",
               "actor.chain.PinnedLedgerTest",
-              edit("actor.chain.ChainLedger", "pinned.checkBlock(header)", "Optional.empty()")),
+              edit(
+                  "actor.chain.ChainLedger",
+                  "pinned.checkBlock(block.header())",
+                  "Optional.empty()")),
           row(
               "SNAPSHOT_OUTDATED",
               "actor.genesis.DishonestStatePeerTest#aLaterSnapshotOfTheFoundersGivesWayToThePeerThatShowsThatTheyLeft",

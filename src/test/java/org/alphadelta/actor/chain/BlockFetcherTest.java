@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
@@ -20,6 +21,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -28,6 +30,7 @@ import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.TestChains;
@@ -86,9 +89,9 @@ class BlockFetcherTest extends ActorSystemTest {
         .says(new ChainStatus(ChainKind.ALPHA, height, chains.alpha.hash(), 0));
   }
 
-  private static BlocksResponse answer(CertifiedBlock... blocks) {
+  private static BlocksResponse answer(Canonical... blocks) {
     return new BlocksResponse(
-        ChainKind.ALPHA, List.of(blocks).stream().map(CertifiedBlock::canonical).toList());
+        ChainKind.ALPHA, List.of(blocks).stream().map(Canonical::canonical).toList());
   }
 
   private CertifiedBlock block(int height) {
@@ -297,5 +300,33 @@ class BlockFetcherTest extends ActorSystemTest {
     assertThat(
             answer(new CertifiedBlock(large, block(1).certificate()), block(2)).decode().orThrow())
         .hasSize(1);
+  }
+
+  @Test
+  void dropsAPeerWithAJunkCertificateInTheMiddleAndReportsABatchOnce() {
+    pair.expectMessageClass(ChainLedger.Advanced.class);
+    FakePeer liar = peer("liar", 4);
+    liar.hears(BlocksRequest.class);
+    CommitCertificate junk =
+        Records.with(block(3).certificate(), "signatures", block(2).certificate().signatures());
+    liar.says(
+        answer(
+            CommittedBlock.of(block(1)),
+            CommittedBlock.linked(block(2).block()),
+            new CommittedBlock(block(3).block(), Optional.of(junk)),
+            CommittedBlock.of(block(4))));
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
+    liar.hangsUp();
+    assertThat(pair.expectMessageClass(ChainLedger.Advanced.class).view().height()).isEqualTo(1);
+
+    FakePeer honest = peer("honest", 4);
+    assertThat(honest.hears(BlocksRequest.class).from()).isEqualTo(2);
+    honest.says(
+        answer(
+            CommittedBlock.linked(block(2).block()),
+            CommittedBlock.linked(block(3).block()),
+            CommittedBlock.of(block(4))));
+    assertThat(pair.expectMessageClass(ChainLedger.Advanced.class).view().height()).isEqualTo(4);
+    assertThat(store.block(3)).contains(CommittedBlock.linked(block(3).block()));
   }
 }

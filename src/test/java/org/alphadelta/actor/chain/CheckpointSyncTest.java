@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
@@ -21,10 +22,13 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
@@ -107,16 +111,20 @@ class CheckpointSyncTest extends ActorSystemTest {
         .update(trust -> trust.shown(History.of(chains.alpha.chain()).with(header(chains, SPLIT))));
   }
 
-  private FakePeer sendsBlocks(String name, TestChains chains) {
+  /** Sends the blocks from the requested height up to {@code last} as one batch. */
+  private FakePeer sendsBlocks(String name, TestChains chains, int last) {
+    return sendsBlocks(name, from -> TestChains.batch(chains.alphaBlocks.subList(from - 1, last)));
+  }
+
+  private FakePeer sendsBlocks(String name, IntFunction<BlockBatch> batchFrom) {
     FakePeer peer =
         new FakePeer(life, name, event -> fetcher.tell(new BlockFetcher.Event(event)))
             .connects()
-            .says(new PeerMessage.ChainStatus(ChainKind.ALPHA, SPLIT + 1, chains.alpha.hash(), 0));
-    long from = peer.hears(PeerMessage.BlocksRequest.class).from();
+            .says(new PeerMessage.ChainStatus(ChainKind.ALPHA, SPLIT + 1, REAL.alpha.hash(), 0));
+    BlockBatch batch = batchFrom.apply((int) peer.hears(PeerMessage.BlocksRequest.class).from());
     return peer.says(
         new PeerMessage.BlocksResponse(
-            ChainKind.ALPHA,
-            chains.alphaBlocks.stream().skip(from - 1).map(CertifiedBlock::canonical).toList()));
+            ChainKind.ALPHA, batch.committed().stream().map(CommittedBlock::canonical).toList()));
   }
 
   /** Answers the peer's next request for a proof from the true chain. */
@@ -125,11 +133,10 @@ class CheckpointSyncTest extends ActorSystemTest {
     answerQuery(peer);
   }
 
-  private static long answerQuery(FakePeer peer) {
+  private static void answerQuery(FakePeer peer) {
     AncestorQuery query = peer.hears(StateMessage.AncestorRequest.class).query();
     peer.says(
         new StateMessage.AncestorResponse(query, query.answer(REAL.inMemory(ChainKind.ALPHA))));
-    return query.height();
   }
 
   private void isHeld(Freshness.State why) {
@@ -145,25 +152,22 @@ class CheckpointSyncTest extends ActorSystemTest {
   @Test
   void dropsAPeerWithBlocksOfADepartedFounder() {
     startKnowingTheSplit(REAL, SHARED);
-    FakePeer liar = sendsBlocks("liar", FORGED);
+    FakePeer liar = sendsBlocks("liar", FORGED, 10);
     sendsTrueProof(liar);
     assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED))
         .isEqualTo(
-            AncestorProof.notAncestor(header(FORGED, SHARED + 1), Anchor.of(header(REAL, SPLIT)))
+            AncestorProof.notAncestor(header(FORGED, 10), Anchor.of(header(REAL, SPLIT)))
                 .sentence());
     assertThat(store.height()).isEqualTo(SHARED);
     liar.hangsUp();
-    FakePeer honest = sendsBlocks("honest", REAL);
-    for (long proven = 0; proven < SPLIT - 1; ) {
-      proven = answerQuery(honest);
-    }
-    reachesTheSplit();
+    answerQuery(sendsBlocks("honest", REAL, 20));
+    pair.awaitAssert(ActorSystemRun.PATIENCE, () -> assertThat(store.height()).isEqualTo(20));
   }
 
   @Test
   void theCheckpointItselfNeedsNoProof() {
-    startKnowingTheSplit(REAL, SPLIT - 1);
-    sendsBlocks("honest", REAL);
+    startKnowingTheSplit(REAL, SHARED);
+    sendsBlocks("honest", REAL, SPLIT);
     reachesTheSplit();
   }
 
@@ -207,7 +211,7 @@ class CheckpointSyncTest extends ActorSystemTest {
   void appliesNothingDuringADispute() {
     startKnowingTheSplit(REAL, SHARED);
     show(FORGED);
-    sendsBlocks("liar", FORGED);
+    sendsBlocks("liar", FORGED, 10);
     isHeld(Freshness.State.DISPUTED);
     assertThat(store.height()).isEqualTo(SHARED);
   }
@@ -223,18 +227,49 @@ class CheckpointSyncTest extends ActorSystemTest {
   @Test
   void waitsIfItsBlocksDoNotLeadToAShownCheckpoint() {
     startKnowingTheSplit(FORGED, SHARED + 1);
-    sendsTrueProof(sendsBlocks("honest", REAL));
+    sendsTrueProof(sendsBlocks("honest", REAL, 10));
     isHeld(Freshness.State.DIVERGED);
   }
 
   @Test
   void stopsIfItsBlocksDoNotLeadToThePinnedBlock() {
-    BlockPin pin = BlockPin.of(History.of(REAL.alpha.chain()), 20, header(REAL, 20).hash());
-    Pins named = Records.with(Pairs.pins(PAIR), "genesis", Optional.of(PAIR.id()));
-    start(Records.with(named, "blocks", Map.of(ChainKind.ALPHA, pin)), FORGED, SHARED + 1);
-    sendsTrueProof(sendsBlocks("honest", REAL));
+    start(pinningBlock20(), FORGED, SHARED + 1);
+    sendsTrueProof(sendsBlocks("honest", REAL, 10));
     pair.expectMessageClass(ChainLedger.SyncHeld.class);
     assertThat(pair.expectMessageClass(ChainLedger.Contradicted.class).reason())
         .contains("pinned block 20");
+  }
+
+  private static Pins pinningBlock20() {
+    BlockPin pin = BlockPin.of(History.of(REAL.alpha.chain()), 20, header(REAL, 20).hash());
+    Pins named = Records.with(Pairs.pins(PAIR), "genesis", Optional.of(PAIR.id()));
+    return Records.with(named, "blocks", Map.of(ChainKind.ALPHA, pin));
+  }
+
+  @Test
+  void dropsAPeerWhoseBatchPassesThePinWithAnotherBlock() {
+    start(pinningBlock20(), REAL, SHARED);
+    assertThat(sendsBlocks("liar", FORGED, 25).isClosed(GoodbyeReason.MISBEHAVED))
+        .isEqualTo(
+            AncestorProof.notAncestor(header(FORGED, 20), Anchor.of(header(REAL, 20))).sentence());
+  }
+
+  @Test
+  void theBlocksAfterThePinMustLeadToTheNextCheckpoint() {
+    start(pinningBlock20(), REAL, SHARED);
+    show(REAL);
+    FakePeer peer = sendsBlocks("honest", REAL, 25);
+    assertThat(peer.hears(StateMessage.AncestorRequest.class).query())
+        .isEqualTo(new AncestorQuery(REAL.alpha.chain(), 25, Anchor.of(header(REAL, SPLIT))));
+    assertThat(store.height()).isEqualTo(SHARED);
+  }
+
+  /** Its first block has another parent, which would prove that this node is on a false chain. */
+  @Test
+  void aBrokenBatchThatEndsWithThePinDoesNotStopTheNode() {
+    start(pinningBlock20(), REAL, SHARED + 1);
+    List<Block> linked = TestChains.batch(FORGED.alphaBlocks.subList(SHARED + 1, 20)).linked();
+    FakePeer liar = sendsBlocks("liar", from -> new BlockBatch(linked, REAL.alphaBlocks.get(19)));
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("Block 19");
   }
 }

@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.Records;
@@ -143,7 +144,8 @@ class PinnedLedgerTest {
           kit.spawn(ChainLedger.create(pinning(HEIGHT + 1, OTHER), stored, pair.getRef()));
       pair.expectMessageClass(ChainLedger.Advanced.class);
 
-      ledger.tell(new ChainLedger.Take(BlockBatch.of(chains.alphaBlock()), taken.getRef()));
+      BlockBatch batch = TestChains.batch(List.of(chains.alphaBlock(), chains.alphaBlock()));
+      ledger.tell(new ChainLedger.Take(batch, taken.getRef()));
 
       pair.expectMessageClass(ChainLedger.Contradicted.class);
       assertThat(taken.receiveMessage().head().height()).isEqualTo(HEIGHT);

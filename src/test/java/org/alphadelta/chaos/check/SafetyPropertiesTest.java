@@ -113,6 +113,29 @@ class SafetyPropertiesTest {
   }
 
   @Test
+  void aCopyWithoutACertificateMustLeadToTheNextCopy() {
+    run.grow(ALPHA, 1);
+    Block second = run.decide(ALPHA, run.next(ALPHA)).block();
+    CertifiedBlock third = run.decide(ALPHA, run.next(ALPHA));
+    run.add(new Event.BlockStored("v2", ALPHA, CommittedBlock.linked(second)));
+    run.store(ALPHA, third, "v2");
+    assertThat(run.violated()).doesNotContain("valid-blocks");
+
+    run.add(
+        new Event.BlockStored(
+            "v3", ALPHA, CommittedBlock.linked(HandMadeRun.with(second, "timeMillis", 9L))));
+    run.store(ALPHA, third, "v3");
+    assertThat(run.violated()).contains("valid-blocks");
+  }
+
+  @Test
+  void blockOneNeedsACertificateInEveryCopy() {
+    Block first = run.decide(ALPHA, run.next(ALPHA)).block();
+    run.add(new Event.BlockStored("v2", ALPHA, CommittedBlock.linked(first)));
+    assertThat(run.violated()).contains("valid-blocks");
+  }
+
+  @Test
   void aBlockWithAWrongStateRootIsInvalid() {
     run.decide(ALPHA, HandMadeRun.with(run.next(ALPHA), "stateRoot", A));
     assertThat(run.violated()).containsExactly("valid-blocks");

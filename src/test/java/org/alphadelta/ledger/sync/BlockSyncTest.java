@@ -11,8 +11,11 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BlockSyncTest {
   private static final long FAR = Long.MAX_VALUE;
@@ -345,5 +348,44 @@ class BlockSyncTest {
     assertThat(owned.lag(genesis)).isEqualTo(7);
     owned.answered(owned.due(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
     assertThat(owned.gap(genesis)).isEqualTo(new BlockSync.Gap(1, 2));
+  }
+
+  @Test
+  void takesTheRestOfABatchThatConsensusHasEnteredAndNoBlockAfterTheLastCertificate() {
+    chains.alphaTo(5);
+    List<CommittedBlock> blocks =
+        new ArrayList<>(TestChains.batch(chains.alphaBlocks.subList(1, 4)).committed());
+    blocks.add(CommittedBlock.linked(chains.alphaBlocks.get(4).block()));
+    sync.joined("a");
+    sync.claimed("a", FAR);
+    assertThat(due(chains.alphaHeads.get(1), START)).contains("a");
+    sync.answered("a", blocks, chains.alphaHeads.get(1), START);
+
+    assertThat(sync.next(chains.alphaHeads.get(2)))
+        .contains(TestChains.batch(chains.alphaBlocks.subList(2, 4)));
+    assertThat(sync.next(chains.alphaHeads.get(4))).isEmpty();
+  }
+
+  /** The liar sends true blocks, but just before the timeout or in batches of one. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSlowOrWastefulPeerIsRarelyAsked(boolean isSlow) {
+    chains.alphaTo(20);
+    List<CommittedBlock> whole = TestChains.batch(chains.alphaBlocks).committed();
+    for (String peer : List.of("liar", "honest")) {
+      sync.joined(peer);
+      sync.claimed(peer, FAR);
+    }
+    List<String> asked = new ArrayList<>();
+    for (long now = START; asked.size() < 30; ) {
+      String peer = due(genesis, now).orElseThrow();
+      boolean lies = peer.equals("liar");
+      now += lies && isSlow ? BlockSync.ANSWER_MILLIS - 1 : 1;
+      sync.answered(
+          peer, lies && !isSlow ? TestChains.committed(chains.alphaBlocks) : whole, genesis, now);
+      assertThat(sync.next(chains.alpha)).isEmpty(); // as if they were applied
+      asked.add(peer);
+    }
+    assertThat(asked).containsOnlyOnce("liar");
   }
 }
