@@ -78,7 +78,7 @@ final class InheritanceFetchDefences {
               FETCHING + "afterARestartTheStoredFilesAreVerifiedAndUsed",
               edit(
                   "actor.genesis.InheritanceDownloads",
-                  "download.verify(CHUNKS_PER_TICK)",
+                  "download.verify()",
                   "download.complete().isPresent()")),
           row(
               "INHERITED_TREE_IS_PERMANENT",

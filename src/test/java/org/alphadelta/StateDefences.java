@@ -148,6 +148,13 @@ final class StateDefences {
                   "unanswered.isEmpty() && ahead.isEmpty()",
                   "best.isPresent()")),
           row(
+              "SNAPSHOT_HAS_A_NEXT_BLOCK",
+              "actor.genesis.DishonestStatePeerTest#aSnapshotWhoseNextBlockIsPrunedIsPassedOver",
+              edit(
+                  "actor.genesis.HistorySearch",
+                  "supply.lacksBlockAfter(block.height())",
+                  "false")),
+          row(
               "SNAPSHOT_FAR_OLDER_LOSES",
               "actor.genesis.DishonestStatePeerTest#aFarOlderOfferLosesEvenToAPeerThatHasStalledOnce",
               edit(

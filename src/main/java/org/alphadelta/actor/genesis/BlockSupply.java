@@ -24,6 +24,9 @@ final class BlockSupply {
   private final Claim pruned = new Claim();
   private final Set<PublicKey> configured = new HashSet<>();
 
+  /** The lowest height from which a configured peer or a member claims to have every block. */
+  private long lowest = Long.MAX_VALUE;
+
   /**
    * Records a claim.
    *
@@ -40,6 +43,9 @@ final class BlockSupply {
       claim.members.addAll(peer.keys());
       claim.members.removeIf(key -> !committee.contains(key));
       claim.made = true;
+      if (isConfigured || peer.keys().stream().anyMatch(committee::contains)) {
+        lowest = Math.min(lowest, blocksFrom);
+      }
       claim.believed |= isConfigured || Quorum.oneHonest(claim.members.size(), committee.size());
     }
   }
@@ -52,6 +58,11 @@ final class BlockSupply {
   /** Returns whether a start from the genesis would depend on the word of an untrusted peer. */
   boolean isPruned() {
     return pruned.believed && !complete.believed;
+  }
+
+  /** Returns whether the peers that this node believes have pruned the block after this height. */
+  boolean lacksBlockAfter(long height) {
+    return isPruned() && lowest - 1 > height;
   }
 
   /** Returns whether no peer even claims to have the first blocks. */

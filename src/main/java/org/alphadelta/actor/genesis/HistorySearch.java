@@ -17,6 +17,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.wire.PeerClass;
@@ -165,6 +166,12 @@ final class HistorySearch {
   /** Returns whether the claims about either chain of the polled pair pass this test. */
   boolean anySupply(Predicate<BlockSupply> test) {
     return supplies.values().stream().anyMatch(test);
+  }
+
+  /** Returns whether a node that starts at this block would find no peer with the next one. */
+  boolean isDeadEnd(Header block) {
+    BlockSupply supply = supplies.get(block.chain());
+    return supply != null && supply.lacksBlockAfter(block.height());
   }
 
   /** Returns whether a configured peer that has not answered yet may have the pruned blocks. */

@@ -195,7 +195,9 @@ final class SnapshotSearch {
   }
 
   private Optional<Rejection> offered(PeerConnection from, PairSnapshot snapshot) {
-    if (snapshot.blocks() < minBlocks && !isNeeded()) {
+    if ((snapshot.blocks() < minBlocks && !isNeeded())
+        || history.isDeadEnd(snapshot.alpha().header())
+        || history.isDeadEnd(snapshot.delta().header())) {
       return Optional.empty();
     }
     if (check.isAhead(snapshot)) {

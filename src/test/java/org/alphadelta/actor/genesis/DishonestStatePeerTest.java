@@ -383,6 +383,18 @@ class DishonestStatePeerTest {
   }
 
   @Test
+  void aSnapshotWhoseNextBlockIsPrunedIsPassedOver() {
+    Server pruned = new Server("pruned", PeerClass.PINNED).offering(snapshotAt(100));
+    pruned.blocksFrom = 102;
+    search();
+    assertKeepsSearching();
+    assertThat(pruned.wasAsked(SnapshotRequest.class)).isTrue();
+    PairSnapshot next = snapshotAt(101);
+    pruned.offering(next);
+    assertBeginsWith(next);
+  }
+
+  @Test
   void aQuickOldOfferLosesToASlowNewOne() {
     Server liar = new Server("liar").offering(snapshotAt(5_000));
     PairSnapshot newest = snapshotAt(6_000);
