@@ -155,6 +155,21 @@ final class StateDefences {
                   "supply.lacksBlockAfter(block.height())",
                   "false")),
           row(
+              "ENCODER_KEEPS_THE_LIMIT",
+              "core.codec.RecordCodecTest#nothingIsEncodedThatCannotBeDecoded",
+              edit("core.codec.Codec", "requireFits(encoded.length());", "")),
+          row(
+              "NESTED_VALUE_KEEPS_ITS_LIMIT",
+              "core.codec.RecordCodecTest#nothingIsDecodedThatCannotBeEncoded",
+              edit("core.codec.Codec", "end - in.at() > cap", "false")),
+          row(
+              "SNAPSHOT_OUTLINES_ARE_FEW",
+              "actor.genesis.DishonestStatePeerTest#everNewOutlinesDoNotKeepASlowSnapshotAlive",
+              edit(
+                  "actor.genesis.SnapshotSearch",
+                  "replaced() - replacedBefore > MAX_REPLACED_OUTLINES",
+                  "false")),
+          row(
               "SNAPSHOT_FAR_OLDER_LOSES",
               "actor.genesis.DishonestStatePeerTest#aFarOlderOfferLosesEvenToAPeerThatHasStalledOnce",
               edit(

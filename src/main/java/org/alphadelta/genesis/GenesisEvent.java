@@ -35,7 +35,8 @@ public sealed interface GenesisEvent extends Canonical {
       @Field(value = 3, max = Committee.MAX_MEMBERS) List<SignedAttestation> attestations)
       implements GenesisEvent {
     /** The size limit in bytes, enough for an attestation from every committee member. */
-    public static final int MAX_BYTES = 8 * 1024 * 1024;
+    public static final int MAX_BYTES =
+        Committee.MAX_MEMBERS * Attestation.MAX_BYTES + Codec.SMALL_BYTES;
 
     public static final Codec<GenesisAccepted> CODEC =
         Codec.of(GenesisAccepted.class, "genesis accepted", MAX_BYTES);
@@ -75,7 +76,7 @@ public sealed interface GenesisEvent extends Canonical {
   record CacheQuarantined(@Field(1) GenesisPairId pair, @Field(2) String reason)
       implements GenesisEvent {
     public static final Codec<CacheQuarantined> CODEC =
-        Codec.of(CacheQuarantined.class, "cache quarantined", Codec.SMALL_BYTES);
+        Codec.of(CacheQuarantined.class, "cache quarantined", 8 * Codec.SMALL_BYTES);
   }
 
   @Override

@@ -58,6 +58,10 @@ public record GenesisParameters(
     GenesisHeader.requireNotNegative(generation, deltaMinAlphaBlocks);
     Ascending.require("each account must be listed once", accounts, GenesisAccount::owner);
     accounts = List.copyOf(accounts);
+    if (accounts.size() > MAX_ACCOUNTS) {
+      throw new IllegalArgumentException(
+          "a genesis may list at most " + MAX_ACCOUNTS + " accounts, found " + accounts.size());
+    }
     if (stored.isPresent() && !accounts.isEmpty()) {
       throw new IllegalArgumentException(
           lenientFormat(

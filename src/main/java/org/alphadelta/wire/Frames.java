@@ -1,7 +1,5 @@
 package org.alphadelta.wire;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import org.alphadelta.core.Bytes;
 
 /**
@@ -22,13 +20,6 @@ public final class Frames {
    */
   public static Bytes encode(WireMessage message) {
     Bytes content = new Envelope(message).canonical();
-    FrameKind kind = message.frameKind();
-    if (content.length() > kind.cap()) {
-      throw new IllegalStateException(
-          lenientFormat(
-              "a frame of kind %s may have at most %s bytes, but this one has %s",
-              kind, kind.cap(), content.length()));
-    }
     byte[] frame = new byte[LENGTH_BYTES + content.length()];
     for (int i = 0; i < LENGTH_BYTES; i++) {
       frame[i] = (byte) (content.length() >>> (8 * (LENGTH_BYTES - 1 - i)));

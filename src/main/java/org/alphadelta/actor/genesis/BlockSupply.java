@@ -1,6 +1,8 @@
 package org.alphadelta.actor.genesis;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.PublicKey;
@@ -24,7 +26,12 @@ final class BlockSupply {
   private final Claim pruned = new Claim();
   private final Set<PublicKey> configured = new HashSet<>();
 
-  /** The lowest height from which a configured peer or a member claims to have every block. */
+  /** The height from which each member claims to have every block. */
+  private final Map<PublicKey, Long> ofMembers = new HashMap<>();
+
+  /**
+   * The lowest such height of a configured peer, or that more than a third of the members reach.
+   */
   private long lowest = Long.MAX_VALUE;
 
   /**
@@ -43,9 +50,15 @@ final class BlockSupply {
       claim.members.addAll(peer.keys());
       claim.members.removeIf(key -> !committee.contains(key));
       claim.made = true;
-      if (isConfigured || peer.keys().stream().anyMatch(committee::contains)) {
-        lowest = Math.min(lowest, blocksFrom);
-      }
+      peer.keys().forEach(key -> ofMembers.put(key, blocksFrom));
+      ofMembers.keySet().removeIf(key -> !committee.contains(key));
+      long byMembers =
+          ofMembers.values().stream()
+              .sorted()
+              .skip(committee.tolerates())
+              .findFirst()
+              .orElse(Long.MAX_VALUE);
+      lowest = Math.min(lowest, isConfigured ? Math.min(blocksFrom, byMembers) : byMembers);
       claim.believed |= isConfigured || Quorum.oneHonest(claim.members.size(), committee.size());
     }
   }

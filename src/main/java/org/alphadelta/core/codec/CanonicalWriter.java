@@ -69,6 +69,7 @@ public final class CanonicalWriter {
     codec.write(this, value);
     lastField = field;
     int length = size - start;
+    codec.requireFits(length);
     if (length <= ONE_BYTE_LENGTH) {
       buffer[start - 1] = (byte) length;
       return;

@@ -47,10 +47,34 @@ public abstract class Codec<T> {
     return cap;
   }
 
+  /**
+   * Encodes a value so that {@link #decode} accepts it.
+   *
+   * @throws IllegalStateException if the value, a nested message or a list exceeds its limit. That
+   *     is a bug in the code that built it: a decoded value always fits.
+   */
   public final Bytes encode(T value) {
     CanonicalWriter out = new CanonicalWriter();
     write(out, value);
-    return out.toBytes();
+    Bytes encoded = out.toBytes();
+    requireFits(encoded.length());
+    return encoded;
+  }
+
+  final void requireFits(int length) {
+    if (length > cap) {
+      throw new IllegalStateException(
+          "cannot encode a " + type + " of " + length + " bytes, because its limit is " + cap);
+    }
+  }
+
+  /** Reads a length and then a nested message, to which this type's size limit applies too. */
+  final T readNested(CanonicalReader in, String owner, int outerEnd) {
+    int end = in.delimited(owner, outerEnd);
+    if (end - in.at() > cap) {
+      throw new CanonicalReader.Refused(DecodingRejection.tooLarge(type, end - in.at(), cap));
+    }
+    return read(in, end);
   }
 
   /** Decodes the input, applying this type's default size limit. */

@@ -213,7 +213,12 @@ abstract class FieldCodec<T, V> {
 
     @Override
     void write(CanonicalWriter out, T value) {
-      get.apply(value).forEach(v -> type.writeElement(out, number, v));
+      List<V> elements = get.apply(value);
+      if (elements.size() > most) {
+        throw new IllegalStateException(
+            "cannot encode " + elements.size() + " " + name() + ", because their limit is " + most);
+      }
+      elements.forEach(v -> type.writeElement(out, number, v));
     }
   }
 
@@ -247,7 +252,7 @@ abstract class FieldCodec<T, V> {
       if (before != null) {
         throw in.refused(owner, in.at(), "a second oneof alternative in field " + field, "one");
       }
-      return family.codec(field).read(in, in.delimited(owner, end));
+      return family.codec(field).readNested(in, owner, end);
     }
 
     @Override

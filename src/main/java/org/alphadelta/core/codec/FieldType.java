@@ -219,7 +219,7 @@ public abstract class FieldType<V> {
 
     @Override
     V read(CanonicalReader in, String type, int field, int end) {
-      return codec.read(in, in.delimited(type, end));
+      return codec.readNested(in, type, end);
     }
 
     @Override

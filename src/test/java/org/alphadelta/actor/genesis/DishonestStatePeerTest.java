@@ -856,32 +856,7 @@ class DishonestStatePeerTest {
   @Test
   void aCertifiedSnapshotThatMisplacesChunksGivesWayToALowerOne() {
     PairSnapshot lower = nextSnapshot();
-    PairSnapshot higher = nextSnapshot();
-    List<Hash> trees = new ArrayList<>(higher.alpha().trees());
-    trees.set(0, swappedHalves().root());
-    Block block = higher.alpha().block().block();
-    List<StateTree> stored =
-        trees.stream()
-            .map(
-                tree ->
-                    StateTree.stored(new StateNode.Stored(1, tree), node -> new StateNode.Empty()))
-            .toList();
-    Hash root = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, stored).root();
-    CertifiedBlock certified =
-        TestChains.certify(
-            chains.alpha.chain(),
-            new Block(Records.with(block.header(), "stateRoot", root), block.transactions()),
-            PAIR.committee().keys());
-    Server liar =
-        new Server("liar")
-            .offering(
-                new PairSnapshot(
-                    new StateSnapshot(
-                        certified, trees, Optional.empty(), higher.alpha().ancestors()),
-                    resigned(
-                        higher.delta(),
-                        "anchor",
-                        Optional.of(Anchor.of(certified.block().header())))));
+    Server liar = new Server("liar").offering(certifiedWith(swappedHalves()));
     search();
     runUntil(() -> liar.wasAsked(ChunkRequest.class));
     new Server("honest").offering(lower);
@@ -919,5 +894,73 @@ class DishonestStatePeerTest {
     new Server("honest");
     fetch(accounts, count);
     assertThat(result()).hasValue("genesis-impossible-accounts");
+  }
+
+  /** Returns the next snapshot, with other Alpha accounts that the founders have certified. */
+  private PairSnapshot certifiedWith(StateOutline accounts) {
+    PairSnapshot higher = nextSnapshot();
+    List<Hash> trees = new ArrayList<>(higher.alpha().trees());
+    trees.set(0, accounts.root());
+    Block block = higher.alpha().block().block();
+    List<StateTree> stored =
+        trees.stream()
+            .map(
+                tree ->
+                    StateTree.stored(new StateNode.Stored(1, tree), node -> new StateNode.Empty()))
+            .toList();
+    Hash root = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, stored).root();
+    CertifiedBlock certified =
+        TestChains.certify(
+            chains.alpha.chain(),
+            new Block(Records.with(block.header(), "stateRoot", root), block.transactions()),
+            PAIR.committee().keys());
+    return new PairSnapshot(
+        new StateSnapshot(certified, trees, Optional.empty(), higher.alpha().ancestors()),
+        resigned(higher.delta(), "anchor", Optional.of(Anchor.of(certified.block().header()))));
+  }
+
+  @Test
+  void everNewOutlinesDoNotKeepASlowSnapshotAlive() {
+    Bytes large = Bytes.of(new byte[100_000]);
+    StateOutline outline =
+        serve(
+            IntStream.range(0, 200).mapToObj(i -> Leaf.of(Bytes.utf8("key " + i), large)).toList());
+    PairSnapshot snapshot = certifiedWith(outline);
+    AtomicInteger ticks = new AtomicInteger();
+    AtomicInteger sent = new AtomicInteger();
+    // Each outline claims other sizes, and chunks come just fast enough to count as progress.
+    UnaryOperator<StateMessage> trickle =
+        answer -> {
+          if (answer instanceof OutlineResponse right && right.tree().equals(outline.root())) {
+            List<StatePart> parts =
+                outline.parts().stream()
+                    .map(
+                        part ->
+                            part.entries() == 0
+                                ? part
+                                : Records.with(part, "entries", 1 + ticks.get()))
+                    .toList();
+            return Records.with(right, "content", new StateOutline(parts).canonical());
+          }
+          if (answer instanceof ChunkResponse chunk && sent.get() >= ticks.get() / 3) {
+            return Records.with(chunk, "content", Bytes.EMPTY);
+          }
+          sent.addAndGet(answer instanceof ChunkResponse ? 1 : 0);
+          return answer;
+        };
+    Server liar = new Server("liar").offering(snapshot).lying(trickle);
+    search();
+    runUntil(
+        () -> {
+          if (ticks.incrementAndGet() % 25 == 0) {
+            new Server("liar " + ticks).lying(trickle);
+          }
+          return results.hasMessages()
+              || liar.asked.stream().filter(SnapshotRequest.class::isInstance).count() > 1;
+        });
+    assertThat(results.hasMessages()).isFalse();
+    assertThat(ticks.get())
+        .as("it did not merely stall")
+        .isGreaterThan(8 * StateDownload.PERIOD_TICKS);
   }
 }

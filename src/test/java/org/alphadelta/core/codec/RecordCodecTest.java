@@ -42,6 +42,33 @@ class RecordCodecTest {
     return Bytes.of(HexFormat.of().parseHex(fields.replace(" ", "")));
   }
 
+  private record Word(@Field(1) String text) {
+    static final Codec<Word> CODEC = Codec.of(Word.class, "word", 5);
+  }
+
+  private record Quote(@Field(1) Word word) {}
+
+  @Test
+  void nothingIsEncodedThatCannotBeDecoded() {
+    assertThat(Word.CODEC.encode(new Word("abc")).length()).isEqualTo(5);
+    assertThatIllegalStateException().isThrownBy(() -> Word.CODEC.encode(new Word("abcd")));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> codec(Quote.class).encode(new Quote(new Word("abcd"))));
+    assertThatIllegalStateException()
+        .isThrownBy(
+            () ->
+                CODEC.encode(
+                    new Sample(7, ChainKind.ALPHA, Optional.empty(), List.of("a", "b", "c"))));
+  }
+
+  /** Otherwise a peer could nest a value whose hash or journal record would stop the node. */
+  @Test
+  void nothingIsDecodedThatCannotBeEncoded() {
+    assertThat(codec(Quote.class).decode(hex("0a05 0a03 616263")).toOptional()).isPresent();
+    assertThat(codec(Quote.class).decode(hex("0a06 0a04 61626364")))
+        .isEqualTo(new Decoded.Malformed<>(DecodingRejection.tooLarge("word", 6, 5)));
+  }
+
   @Test
   void componentsAreEncodedUnderTheirNumbers() {
     Bytes bytes = hex("0807 1801 22020802 2a0161 2a00");

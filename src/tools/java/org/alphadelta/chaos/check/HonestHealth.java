@@ -38,6 +38,8 @@ final class HonestHealth extends NamedProperty {
           ConditionCode.EVIDENCE_FOUND,
           ConditionCode.MARGIN_LOST,
           ConditionCode.LEFT_BEHIND,
+          ConditionCode.SNAPSHOT_FAILED,
+          ConditionCode.LIMIT_NEAR,
           ConditionCode.ATTESTATIONS_MISSING);
 
   /** A report of good health, with the node's heights and the chains' heights at that time. */
