@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { createPrivateKey } from "node:crypto";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import { follow, verifyAccount, verifyBlock, verifyHeader, verifyReceipt } from "adn-verifier/chain.js";
+import { checkAncestor, follow, verifyAccount, verifyBlock, verifyHeader, verifyReceipt } from "adn-verifier/chain.js";
 import { hash } from "adn-verifier/encoding.js";
 import * as m from "adn-verifier/messages.js";
 import { addressOf, keyOf } from "adn-verifier/pins.js";
@@ -115,6 +115,14 @@ test("validator changes must be proven in order", () => {
   refuses("wrong-committee", () => after(one));
   refuses("wrong-committee", () => after(two));
   refuses("change-wrong", () => after({ ...one, next: two.next }));
+});
+
+test("an old block is proven under the split", () => {
+  const { header } = m.CertifiedBlock.decode(first.certified).block;
+  const split = m.SplitProof.decode(late.split).header;
+  const verify = (one) => checkAncestor(one, { height: split.height, hash: m.blockHash(split) }, m.AncestorProof.decode(vectors.ancestor));
+  verify(header);
+  refuses("not-ancestor", () => verify({ ...header, timeMillis: 1n }));
 });
 
 test("a node cannot change or hide a balance", () => {

@@ -142,6 +142,18 @@ class AccountHistoryTest {
   }
 
   @Test
+  void verifiesANodeThatHasCaughtUpWithoutMostCertificates() {
+    node.catchesUp = true;
+    node.with(HEIR, FRESH);
+    String block = "/testnet/alpha/block/2";
+
+    assertThat(node.client.get(block).has("certificate")).isFalse();
+    assertThat(entries(verified("").exitsWith(0))).isEqualTo(entries(new Cli().type(command(""))));
+    assertThat(node.client.get(block + "/proof?generation=1").path("under").asInt())
+        .isEqualTo(FeedStory.ACTIVATION);
+  }
+
+  @Test
   void leavesTransfersAboveTheProvenBlockToTheNextRun(@TempDir Path directory) {
     replaceNode(directory, FeedNode.INDEXED);
     node.upTo(FIRST, ALPHA, 1);
@@ -181,6 +193,7 @@ class AccountHistoryTest {
   @Test
   void theJavaScriptVerifierReadsTheSameFeedAndRefusesTheSameLies(@TempDir Path directory)
       throws IOException {
+    node.catchesUp = true;
     node.with(HEIR, FRESH);
     ExampleWallet.install(directory);
     String name = "feed-lies.mjs";

@@ -30,6 +30,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
@@ -56,6 +57,9 @@ final class FeedNode implements AutoCloseable {
 
   /** Changes the responses of the feed. */
   volatile UnaryOperator<FeedJson> lie = page -> page;
+
+  /** Whether further blocks arrive in batches, without the certificates that are not needed. */
+  boolean catchesUp;
 
   FeedNode(Path directory, Retention retention) {
     this.directory = directory;
@@ -119,11 +123,18 @@ final class FeedNode implements AutoCloseable {
                   0);
             });
     ChainHead head = view.head();
-    while (head.height() < Math.min(height, era.head(kind).height())) {
+    List<CertifiedBlock> blocks = era.blocks(kind).stream().limit(height).toList();
+    for (int end = (int) head.height() + 1; end <= blocks.size(); end++) {
+      if (catchesUp
+          && end > 1
+          && end < blocks.size()
+          && !blocks.get(end - 1).block().header().endsEpoch()) {
+        continue;
+      }
       LedgerStep step =
           Ledger.apply(
               head,
-              era.blocks(kind).get((int) head.height()),
+              TestChains.batch(blocks.subList((int) head.height(), end)),
               era.chains().view,
               TestChains.VERIFIER);
       head = ((LedgerStep.Applied) step).storeIn(view.store());

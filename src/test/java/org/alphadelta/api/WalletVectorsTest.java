@@ -126,7 +126,7 @@ class WalletVectorsTest {
       ObjectNode json = (ObjectNode) Json.tree(GenesisApi.GenesisJson.of(PAIR.of(kind)));
       genesis.set(kind.toString(), json.retain("header", "committee"));
     }
-    addBlocks(all.putArray("blocks"));
+    addBlocks(all);
     addChanged(all.putObject("changed"));
     return all;
   }
@@ -186,8 +186,12 @@ class WalletVectorsTest {
         .put("signed", signed.canonical().hex());
   }
 
-  /** Adds a block with three transfers, an empty Delta block, and a block after an upgrade. */
-  private static void addBlocks(ArrayNode blocks) {
+  /**
+   * Adds a block with three transfers, an empty Delta block, a block after an upgrade, and the
+   * proof of the first block under the split.
+   */
+  private static void addBlocks(ObjectNode all) {
+    ArrayNode blocks = all.putArray("blocks");
     TestChains chains = Pairs.chains(PAIR);
     SignedTransaction[] three =
         IntStream.rangeClosed(1, 3)
@@ -205,6 +209,8 @@ class WalletVectorsTest {
     blocks.add(
         block(chains.alphaBlock(), chains.alpha)
             .put("split", split.orElseThrow().canonical().hex()));
+    long first = blocks.get(0).path("height").asLong();
+    all.put("ancestor", TestChains.prove(chains.alphaBlocks, first, ACTIVATION).canonical().hex());
   }
 
   private static ObjectNode block(CertifiedBlock block, ChainHead after) {

@@ -57,7 +57,7 @@ record InheritedBalances(GenesisPair source, ProposedUpgrade upgrade) {
   Optional<String> wrongIn(LevelBlockStore store, ChainKind kind) {
     List<BlockJson> blocks =
         LongStream.rangeClosed(1, store.height())
-            .mapToObj(height -> BlockJson.of(store.certified(height).orElseThrow()))
+            .mapToObj(height -> BlockJson.of(store.block(height).orElseThrow(), false))
             .toList();
     Optional<Hash> kept = store.splitState().map(state -> state.trees().getFirst().root().hash());
     try {

@@ -160,7 +160,7 @@ final class AccountExport extends AdnCommand {
             () ->
                 OperatorError.no(
                     lenientFormat(
-                        "This node no longer keeps the balances of height %s. Choose a height near"
+                        "This node does not keep the balances of height %s. Choose a height near"
                             + " %s, or see the setting adn.state.keep-heights.",
                         at, store.height())));
   }
