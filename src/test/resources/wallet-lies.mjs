@@ -4,7 +4,7 @@ import { createPrivateKey } from "node:crypto";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 import { checkInclusion } from "adn-verifier/chain.js";
-import { Header, SignedTransaction } from "adn-verifier/messages.js";
+import { CommittedBlock, Header, SignedTransaction } from "adn-verifier/messages.js";
 import { keyOf, parsePins } from "adn-verifier/pins.js";
 import { Trust } from "adn-verifier/trust.js";
 import { VerifiedChain } from "adn-verifier/verified-chain.js";
@@ -120,6 +120,19 @@ test("a transfer without a certificate needs a proof under the newest block", as
   await refuses("not-ancestor", PROOF, send(statuses.late));
   serve(nodes.paid, saying(nodes.paid, uncertified(statuses.late)));
   await refuses("timeout", STATUS, send(statuses.late));
+});
+
+test("a newest block vouches for nothing once its signers are known to have left", async () => {
+  const { pins: old, nodes: [founders, honest] } = cases.find((one) => one.name === "the truth after a lie");
+  const trust = new Trust(parsePins(old));
+  const path = "/network/alpha/block/99?canonical=true";
+  serve(founders);
+  const forged = await open(trust);
+  await forged.head();
+  serve(honest);
+  await (await open(trust)).head();
+  serve({ [path]: CommittedBlock.encode({ ...CommittedBlock.decode(founders[path]), commit: null }) });
+  await refuses("committee-replaced", "/block/99", forged.block(99n));
 });
 
 test("a node cannot send another block than the one asked for", async () => {

@@ -180,10 +180,8 @@ public record ChainRoutes(NodeClient client) {
         call,
         view -> {
           long under = wanted.orElseGet(() -> Math.max(height + 1, nextCheckpoint(view, height)));
-          AncestorProof proof =
-              under > view.height()
-                  ? present(view, Optional.empty(), under)
-                  : present(view, view.prove(height, under), height);
+          long missing = under > view.height() ? under : height;
+          AncestorProof proof = present(view, view.prove(height, under), missing);
           return Answer.ok(AncestorProofJson.of(proof));
         });
   }
