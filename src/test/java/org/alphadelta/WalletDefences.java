@@ -95,7 +95,7 @@ final class WalletDefences {
           row(
               "WALLET_BLOCK_BODY",
               PAYMENT + "aForgedRivalGetsNoSecondSignature",
-              edit("cli.client.ChainReader", "!certified.block().matchesHeader()", "false")),
+              edit("cli.client.ChainReader", "!committed.block().matchesHeader()", "false")),
           row(
               "WALLET_BLOCK_CERTIFICATE",
               PAYMENT + "aForgedInclusionIsNoSuccess",
@@ -108,8 +108,8 @@ final class WalletDefences {
               PAYMENT + "keysThatHaveLeftCannotRewriteABlockBelowTheSplit",
               edit(
                   "cli.client.ProvenChain",
-                  "client.checkpoint(id(), height)",
-                  "Optional.<Anchor>empty()")),
+                  ".checkpoint(id(), height)",
+                  ".checkpoint(id(), Long.MAX_VALUE)")),
           row(
               "WALLET_ANCESTOR_PATH",
               PAYMENT + "keysThatHaveLeftCannotRewriteABlockBelowTheSplit",
