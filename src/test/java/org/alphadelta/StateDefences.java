@@ -270,7 +270,7 @@ final class StateDefences {
           row(
               "INHERITED_STATES_PINNED",
               "store.chain.InheritedStoresTest#pruningKeepsTheStateAfterTheSplit",
-              edit("store.chain.LevelState", "filter(at -> at < height)", "filter(at -> false)")),
+              edit("store.chain.LevelState", "!pinned.contains(dropped)", "true")),
           row(
               "INHERITED_ORIGIN_PINNED",
               "store.chain.InheritedStoresTest#pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse",

@@ -73,7 +73,6 @@ final class StandInUpgrade {
   }
 
   private void start(LiveMember node, List<String> command) {
-    // Only the log says when the accounts are staged.
     network.setVariables(node.name(), Map.of("ADN_LOG", "INFO"));
     network.start(node.name(), command);
     Memory.sacrifice(network.pid(node));
