@@ -43,6 +43,13 @@ final class CheckpointDefences {
               PRUNING + "deltaMayStillReferToEveryAlphaBlock",
               edit("ledger.StoredAlphaView", "store.hash(height)", "Optional.<Hash>empty()")),
           row(
+              "NO_PROOF_IS_NO_DAMAGE",
+              PRUNING + "theSplitThatCameWithASnapshotHasNoProof",
+              edit(
+                  "store.chain.LevelBlockStore",
+                  "get(BlockKeys.heightOf(header.hash())).isPresent()",
+                  "true")),
+          row(
               "ANCESTOR_PATH",
               PROOFS,
               edit("ledger.sync.AncestorQuery", "proof.check(known)", "Optional.empty()")),

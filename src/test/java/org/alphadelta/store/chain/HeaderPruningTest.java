@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.Bytes;
@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.BlockPin;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two validators leave a chain, whose store later prunes four groups of headers. */
 class HeaderPruningTest {
   private static final Retention SHORT = new Retention(3, 5, 0);
-  private static final GenesisPair PAIR = Pairs.testnet(3);
+  private static final GenesisPair PAIR = Pairs.testnet(4);
   private static final int PRUNED = 4 * HeaderPruning.GROUP;
   private static final int HEIGHT = PRUNED + 10;
   private static final TestChains CHAINS = Pairs.chains(PAIR);
@@ -52,7 +53,7 @@ class HeaderPruningTest {
 
   @BeforeAll
   static void grow() {
-    for (int member : List.of(3, 2)) {
+    for (int member : List.of(4, 3)) {
       CHAINS.alphaTo(CHAINS.alpha.height() + 50);
       Pairs.include(
           CHAINS, member, new Payload.ProposeChange(new ValidatorChange.Leave(Actors.v(member))));
@@ -131,20 +132,9 @@ class HeaderPruningTest {
   @Test
   void aStoreThatBeganFromASnapshotProvesAndPrunesFromThere() {
     int first = PRUNED - HeaderPruning.GROUP - 5;
-    ChainHead head = CHAINS.alphaHeads.get(first);
-    SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(directory));
-    head.state().trees().forEach(tree -> files.trees().write(tree, () -> {}));
-    StateSnapshot snapshot =
-        StateSnapshot.of(
-            CHAINS.alphaBlocks.get(first - 1), head.state(), Optional.empty(), head.ancestors());
-    SimStore whole = new SimStore();
-    CHAINS.storeAlpha(whole);
-    files.changes().write(head.chain(), whole.changes(), Optional.empty());
-    files.beginWith(PAIR.id(), new PairSnapshot(snapshot, snapshot));
-
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
-      ChainOrigin origin = new ChainStart(store, files).open(PAIR.id(), PAIR.alpha());
-      head = ChainHead.restore(origin, store);
+      ChainOrigin origin = begin(store, CHAINS, first);
+      ChainHead head = ChainHead.restore(origin, store);
       for (CertifiedBlock block : CHAINS.alphaBlocks.subList(first, HEIGHT)) {
         head =
             ((LedgerStep.Applied)
@@ -159,6 +149,35 @@ class HeaderPruningTest {
       assertThat(store.hash(first)).hasValue(block(first).hash());
       assertThat(store.hash(first - 1)).isEmpty();
     }
+  }
+
+  /** Any peer may ask for that proof, so its missing nodes must not count as damage. */
+  @Test
+  void theSplitThatCameWithASnapshotHasNoProof() {
+    TestChains chains = Pairs.chains(PAIR);
+    ProposalTerms terms = Pairs.terms(PAIR, Pairs.successor(PAIR, 3, 1_000), 40);
+    chains.upgrade(Records.with(terms, "readinessRequired", false), List.of(1, 2, 3));
+    chains.alphaTo(50);
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
+      begin(store, chains, 50);
+      assertThat(store.header(40)).isPresent();
+      assertThat(store.prove(40, 50)).isEmpty();
+    }
+  }
+
+  /** Begins a store with the snapshot of a height after all changes of the committee. */
+  private ChainOrigin begin(LevelBlockStore store, TestChains chains, int height) {
+    ChainHead head = chains.alphaHeads.get(height);
+    SimStore whole = new SimStore();
+    chains.storeAlpha(whole);
+    SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(directory));
+    head.state().trees().forEach(tree -> files.trees().write(tree, () -> {}));
+    StateSnapshot snapshot =
+        StateSnapshot.of(
+            chains.alphaBlocks.get(height - 1), head.state(), whole.split(), head.ancestors());
+    files.changes().write(head.chain(), whole.changes(), whole.split());
+    files.beginWith(PAIR.id(), new PairSnapshot(snapshot, snapshot));
+    return new ChainStart(store, files).open(PAIR.id(), PAIR.alpha());
   }
 
   @Test

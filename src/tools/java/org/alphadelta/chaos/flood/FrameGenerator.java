@@ -35,6 +35,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.Frames;
@@ -149,6 +150,9 @@ final class FrameGenerator {
           new Transaction(id, key.publicKey(), random.nextInt(16), transfer), key);
     } else if (type == SignedEndpoint.class) {
       return SignedEndpoint.sign(draw(Endpoint.class), key);
+    } else if (type == AncestorQuery.class) {
+      return new AncestorQuery(
+          id, 1, new Anchor(Math.max(2, height - 2), FloodStatements.anyHash(random)));
     } else if (type == SignedVote.class) {
       Vote vote = draw(Vote.class);
       return new SignedVote(vote, key.sign(vote.signingBytes(id)));
