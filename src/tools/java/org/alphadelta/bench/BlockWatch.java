@@ -9,6 +9,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.wire.PeerMessage.ChainStatus;
 
 /**
@@ -41,7 +42,7 @@ final class BlockWatch implements AutoCloseable {
    * Waits for the node's next peer message. If it announces new blocks, passes them to {@code
    * reader} in order and returns true.
    */
-  boolean next(Consumer<CertifiedBlock> reader) throws IOException {
+  boolean next(Consumer<CommittedBlock> reader) throws IOException {
     long before = height;
     if (peer.next() instanceof ChainStatus(ChainKind kind, long newest, var hash, var clock)
         && kind == chain.kind()) {
@@ -58,8 +59,8 @@ final class BlockWatch implements AutoCloseable {
         Optional<CertifiedBlock> block = known.apply(height);
         reader.accept(
             block.isPresent()
-                ? block.get()
-                : CertifiedBlock.CODEC.decode(blocks.read(path)).orThrow());
+                ? CommittedBlock.of(block.get())
+                : CommittedBlock.CODEC.decode(blocks.read(path)).orThrow());
       }
     }
     return height > before;

@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Signature;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
@@ -200,12 +200,12 @@ final class LoadGenerator implements AutoCloseable {
   }
 
   /** Records the transfers in a durable block as completed. */
-  synchronized void included(CertifiedBlock certified) {
+  synchronized void included(CommittedBlock committed) {
     signing = true;
     blocks++;
-    secondRoundBlocks += certified.certificate().round() > 0 ? 1 : 0;
+    secondRoundBlocks += committed.certificate().filter(own -> own.round() > 0).isPresent() ? 1 : 0;
     long now = clock.nanos();
-    for (SignedTransaction signed : certified.block().transactions()) {
+    for (SignedTransaction signed : committed.block().transactions()) {
       Outstanding one = outstanding.remove(signed.signature());
       if (one != null) {
         done++;
