@@ -32,14 +32,14 @@ record HandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier verifier) 
    */
   void take(GenesisPair target, GenesisPair source, Retention retention, long nowMillis) {
     InheritedStores stores = new InheritedStores(disk, home);
-    long interval = target.alpha().parameters().chain().minBlockIntervalMillis();
+
     try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(source.id(), ChainKind.ALPHA));
         LevelBlockStore delta = LevelBlockStore.open(home.blocks(source.id(), ChainKind.DELTA))) {
       SourceAccounts.Stores own =
           new SourceAccounts.Stores(source.alpha(), alpha, Optional.of(delta));
       long ageMillis =
           alpha.split().map(split -> nowMillis - split.header().timeMillis()).orElse(0L);
-      boolean late = retention.isLate(ageMillis, interval);
+      boolean late = retention.isLate(ageMillis, target.alpha());
       for (ChainKind kind : ChainKind.values()) {
         Optional<SourceAccounts> found = SourceAccounts.find(target, kind, own, verifier);
         if (late) {

@@ -118,14 +118,14 @@ final class PairLauncher {
    */
   private boolean mayBePruned(GenesisPair pair) {
     Retention retention = setup.chains().retention();
-    long interval = pair.alpha().parameters().chain().minBlockIntervalMillis();
+
     return retention.blocks() > 0
         && !pair.alpha().header().inherits()
         && !pairs.holds(pair.id())
         && !isDropped(pair.id())
         && migrators
             .activatedMillis(pair)
-            .map(at -> retention.isLate(setup.chains().clock().millis() - at, interval))
+            .map(at -> retention.isLate(setup.chains().clock().millis() - at, pair.alpha()))
             .orElseGet(() -> environment.trust().get().line().until(pair.id()).isPresent());
   }
 

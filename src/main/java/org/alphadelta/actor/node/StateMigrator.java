@@ -186,10 +186,10 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
   }
 
   private boolean needsSnapshot(boolean hasOwn) {
-    long interval = pair.alpha().parameters().chain().minBlockIntervalMillis();
+
     long ageMillis = source.activatedMillis().map(at -> settings.clock().millis() - at).orElse(0L);
     return hasOwn
-        ? settings.retention().isLate(ageMillis, interval)
+        ? settings.retention().isLate(ageMillis, pair.alpha())
         : settings.retention().blocks() > 0 && source.isStuck();
   }
 

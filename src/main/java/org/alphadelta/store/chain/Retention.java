@@ -3,6 +3,7 @@ package org.alphadelta.store.chain;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.math.LongMath;
+import org.alphadelta.genesis.Genesis;
 
 /**
  * How much history a chain's store keeps.
@@ -53,11 +54,14 @@ public record Retention(
   }
 
   /**
-   * Returns whether peers may have pruned the first blocks of a chain that began {@code ageMillis}
+   * Returns whether peers may have pruned the first blocks of an Alpha that began {@code ageMillis}
    * ago. They are assumed to keep at least half as many blocks as this node does.
    */
-  public boolean isLate(long ageMillis, long blockIntervalMillis) {
-    long keptMillis = LongMath.saturatedMultiply(blocks / 2, blockIntervalMillis);
+  public boolean isLate(long ageMillis, Genesis alpha) {
+    long keptMillis =
+        LongMath.saturatedMultiply(
+            blocks / 2 - alpha.header().quickBlocks(),
+            alpha.parameters().chain().minBlockIntervalMillis());
     return blocks > 0 && ageMillis > Math.max(ON_TIME_MILLIS, keptMillis);
   }
 }

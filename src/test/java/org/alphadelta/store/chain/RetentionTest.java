@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
@@ -45,6 +49,26 @@ class RetentionTest {
   @TempDir private Path directory;
   private final TestChains chains = Pairs.chains(SOURCE);
   private final Hash proposal = upgrade();
+
+  @Test
+  void peersMayPruneTheQuickBlocksOfANewAlphaAtOnce() {
+    Genesis alpha = TARGET.alpha();
+    ChainParameters slow =
+        Records.with(
+            Records.with(alpha.parameters().chain(), "blockIntervalMillis", 2_000L),
+            "minBlockIntervalMillis",
+            2_000L);
+    GenesisParameters parameters = Records.with(alpha.parameters(), "chain", slow);
+    Retention hundred = new Retention(3, 100, 0);
+    LongPredicate lateAfterAMinute =
+        gate ->
+            hundred.isLate(
+                60_000,
+                new Genesis(Records.with(alpha.header(), "deltaMinAlphaBlocks", gate), parameters));
+
+    assertThat(lateAfterAMinute.test(20)).isFalse();
+    assertThat(lateAfterAMinute.test(21)).isTrue();
+  }
 
   private Hash upgrade() {
     ProposalTerms terms =
