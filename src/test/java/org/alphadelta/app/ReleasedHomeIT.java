@@ -13,6 +13,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NotInMainnetBuild
 class ReleasedHomeIT {
   private static final Path HOMES = Path.of("src/test/resources/released-homes");
+  private static final String REFUSED = "0.1.0.txt";
   private static final List<String> CHAINS = List.of("alpha", "delta");
   private static final Address PAYEE = new Address(SoleValidator.NETWORK, Actors.v(2));
 
@@ -53,18 +55,21 @@ class ReleasedHomeIT {
   }
 
   static List<String> releases() {
-    return new FileDisk().list(HOMES);
+    return new FileDisk().list(HOMES).stream().filter(name -> !name.equals(REFUSED)).toList();
+  }
+
+  @Test
+  void aHomeOfTheFirstReleaseIsRefused(@TempDir Path home) throws IOException {
+    PackedHome.unpack(Files.readString(HOMES.resolve(REFUSED)), home);
+
+    assertThat(Adn.run(Typed.words("start --home %s", home)).exitCode())
+        .isEqualTo(ExitCode.WRONG_BUILD);
   }
 
   @ParameterizedTest
   @MethodSource("releases")
   void aHomeOfAReleaseVerifiesAndContinues(String release, @TempDir Path home) throws IOException {
     PackedHome.unpack(Files.readString(HOMES.resolve(release)), home);
-    if (release.startsWith("0.1.0")) {
-      assertThat(Adn.run(Typed.words("start --home %s", home)).exitCode())
-          .isEqualTo(ExitCode.WRONG_BUILD);
-      return; // Its headers have no ancestor root.
-    }
     type("journal verify --home %s", home);
 
     try (SoleValidator sole = SoleValidator.of(home)) {
