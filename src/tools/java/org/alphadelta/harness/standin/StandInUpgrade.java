@@ -3,7 +3,6 @@ package org.alphadelta.harness.standin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -73,7 +72,7 @@ final class StandInUpgrade {
   }
 
   private void start(LiveMember node, List<String> command) {
-    network.setVariables(node.name(), Map.of("ADN_LOG", "INFO"));
+
     network.start(node.name(), command);
     Memory.sacrifice(network.pid(node));
   }
