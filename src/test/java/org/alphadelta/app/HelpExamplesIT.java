@@ -45,7 +45,7 @@ class HelpExamplesIT {
           "adn init",
           "node1",
           "adn backup create",
-          "backups/monday",
+          "node1-monday",
           "adn genesis create",
           "genesis0",
           "adn genesis export",
@@ -149,8 +149,8 @@ class HelpExamplesIT {
         "answers.json",
         Files.writeString(directory.resolve("answers.json"), account + "\n" + block));
     prepareWallet(sole);
-    files.put("backups/monday", directory.resolve("monday"));
-    tree.type("adn backup create " + files.get("backups/monday") + " --home " + sole.home())
+    files.put("node1-monday", directory.resolve("monday"));
+    tree.type("adn backup create " + files.get("node1-monday") + " --home " + sole.home())
         .exitsWith(0);
     save("node1.jsonl", "adn journal export --home " + sole.home());
     save("node1.checkpoint", "adn journal checkpoint --home " + sole.home());

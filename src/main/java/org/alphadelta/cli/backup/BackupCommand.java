@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
         "Back up a node's home without its keys, restore it, or move a validator to another "
             + "machine.",
     footer = {
-      "  adn backup create backups/monday --home node1",
-      "  adn backup restore backups/monday --home node1"
+      "  adn backup create node1-monday --home node1",
+      "  adn backup restore node1-monday --home node1"
     })
 public final class BackupCommand extends CommandGroup {
   private BackupCommand() {}
@@ -55,7 +55,7 @@ public final class BackupCommand extends CommandGroup {
       description =
           "Verify a backup's hashes, then check it like 'adn start' and 'adn journal verify'. "
               + "Exits with 3 if it is damaged.",
-      footer = "  adn backup verify backups/monday")
+      footer = "  adn backup verify node1-monday")
   static final class Verify extends ContextCommand {
     @Parameters(paramLabel = "BACKUP", description = "The backup's directory.")
     private Path directory = Path.of("");

@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
             + "files become hard links to the newest backup beside it, and each backup is complete by "
             + "itself. It holds no keys or passwords, so save keys/ separately.",
     footer = {
-      "  adn backup create backups/monday --home node1",
-      "  adn backup create backups/move --home node1 --move-to TICKET"
+      "  adn backup create node1-monday --home node1",
+      "  adn backup create node1-move --home node1 --move-to TICKET"
     })
 final class BackupCreate extends ContextCommand {
   @Mixin private final HomeOption home = new HomeOption();

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         "Restore a backup into a new directory, or over a stopped home. Keys and configuration "
             + "that are there stay, and no signing state is lowered. A validator then signs nothing "
             + "until 'adn signer recover' has run, unless it has a remote signer or has moved here with a ticket.",
-    footer = "  adn backup restore backups/monday --home node1")
+    footer = "  adn backup restore node1-monday --home node1")
 final class BackupRestore extends ContextCommand {
   @Mixin private final HomeOption home = new HomeOption();
 
