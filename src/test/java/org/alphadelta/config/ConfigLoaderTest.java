@@ -311,6 +311,16 @@ class ConfigLoaderTest {
   }
 
   @Test
+  void aNodeCannotBothPruneAndWantAllHistory() {
+    assertThatThrownBy(
+            () ->
+                load(
+                    "adn.network = testnet\nadn.ledger.all-history = true\nadn.ledger.keep-blocks = 100"))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining("adn.ledger.keep-blocks");
+  }
+
+  @Test
   void theReferenceFileListsExactlyTheKnownKeys() throws Exception {
     Path file = Path.of(System.getProperty("adn.basedir", "."), "conf", "adn.conf");
 

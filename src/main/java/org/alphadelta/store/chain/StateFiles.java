@@ -41,6 +41,7 @@ public final class StateFiles {
   private static final String CHECKED = ".checked";
   private static final String INHERITED = ".inherited";
   private static final Pattern CHUNK = Pattern.compile("[0-9a-f]{64}");
+  private static final int HEX_DIGITS = 16;
 
   /**
    * The lock for writes, because a download and a local snapshot may write the same file at the
@@ -362,12 +363,13 @@ public final class StateFiles {
         disk.delete(directory.resolve(name));
       } else {
         outline(tree)
-            .ifPresent(all -> files(all).forEach(part -> listed.add(brief(part.file().hex()))));
+            .ifPresent(all -> files(all).forEach(part -> listed.accept(brief(part.file().hex()))));
       }
     }
     // The names of a million chunks would not fit into the heap, so they are read in 16 passes.
     long[] used = listed.build().sorted().toArray();
-    for (char first : "0123456789abcdef".toCharArray()) {
+    for (int digit = 0; digit < HEX_DIGITS; digit++) {
+      char first = Character.forDigit(digit, HEX_DIGITS);
       disk.list(
               directory,
               name ->
