@@ -13,7 +13,7 @@ import org.alphadelta.core.chain.NetworkId;
  * The file {@code manifest.json}, which describes a backup. It is written last.
  *
  * @param format the format of the home, which also covers the backup's layout
- * @param files the number of the home's files, which {@link Checksums} lists
+ * @param files the number of the home's files, which {@code SHA256SUMS} lists
  * @param bytes their total length
  */
 public record BackupManifest(int format, Origin origin, List<Chain> chains, int files, long bytes) {

@@ -22,7 +22,7 @@ import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The directory of a backup. It holds a {@link BackupManifest}, the {@link Checksums} and, in the
+ * The directory of a backup. It holds a {@link BackupManifest}, the {@code SHA256SUMS} and, in the
  * folder {@code home}, the files that they list. Other files are ignored. The hashes reveal damage.
  * They are not signed, so they do not reveal a forgery. This class never changes the directory.
  */
