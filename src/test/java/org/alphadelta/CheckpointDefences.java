@@ -102,6 +102,10 @@ final class CheckpointDefences {
               "ledger.sync.BlockSyncTest#aSlowOrWastefulPeerIsRarelyAsked",
               edit("ledger.sync.BlockSync", "rounds * states.size()", "0")),
           row(
+              "BATCH_ENDS_A_HEIGHT",
+              "actor.chain.ConsensusTest#aBatchBeyondTheHeightEndsIt",
+              edit("actor.chain.Consensus", "height >= working", "height == working")),
+          row(
               "SYNC_WAITS_IN_DISPUTE",
               SYNC + "appliesNothingDuringADispute",
               edit(GUARD, "trust.dispute(head.chain()).isPresent()", "false")),

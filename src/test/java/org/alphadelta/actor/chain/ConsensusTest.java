@@ -202,6 +202,14 @@ class ConsensusTest extends ActorSystemTest {
   }
 
   @Test
+  void aBatchBeyondTheHeightEndsIt() {
+    consensus.tell(new Consensus.Start(1, FOUR));
+    assertThat(standing().round()).isEqualTo(-1); // it waits for the others
+    consensus.tell(new Consensus.Settled(5));
+    assertThat(standing().round()).isZero();
+  }
+
+  @Test
   void aLateAnswerOfTheLedgerChangesNothing() {
     member(2).connects();
     consensus.tell(new Consensus.Start(2, FOUR));
