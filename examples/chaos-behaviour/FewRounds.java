@@ -18,7 +18,7 @@ public final class FewRounds implements Property {
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     findings.checked();
-    int rounds = block.certified().certificate().round() + 1;
+    int rounds = block.copy().certificate().map(commit -> commit.round()).orElse(0) + 1;
     if (rounds > 5) {
       findings.violation(block.chain(), block.height(), "A block took " + rounds + " rounds.");
     }
