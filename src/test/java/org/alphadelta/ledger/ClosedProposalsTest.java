@@ -68,10 +68,10 @@ class ClosedProposalsTest {
     var pair = new GenesisPairId(NetworkId.TESTNET, 0, chains.alpha.hash(), chains.delta.hash());
     GovernanceSnapshots snapshots = new GovernanceSnapshots(pair);
     closeProposals(2);
-    snapshots.at(chains.alpha, headers());
+    snapshots.at(chains.alpha, hashes());
     closeProposal();
 
-    assertThat(snapshots.at(chains.alpha, headers()).closingBlocks()).containsOnlyKeys(2L, 4L, 6L);
+    assertThat(snapshots.at(chains.alpha, hashes()).closingBlocks()).containsOnlyKeys(2L, 4L, 6L);
     assertThat(read).containsExactly(2L, 4L, 6L);
   }
 
@@ -144,8 +144,8 @@ class ClosedProposalsTest {
     return terms.id(chains.alpha.chain(), v(1), submit.transaction().sequence());
   }
 
-  /** Returns a store that answers only requests for headers, and records them. */
-  private BlockStore headers() {
+  /** Returns a store that answers only requests for hashes, and records them. */
+  private BlockStore hashes() {
     return (BlockStore)
         Proxy.newProxyInstance(
             BlockStore.class.getClassLoader(),
@@ -153,7 +153,7 @@ class ClosedProposalsTest {
             (store, method, arguments) -> {
               long height = (Long) arguments[0];
               read.add(height);
-              return Optional.of(chains.alphaBlocks.get((int) height - 1).block().header());
+              return Optional.of(chains.alphaBlocks.get((int) height - 1).block().hash());
             });
   }
 }

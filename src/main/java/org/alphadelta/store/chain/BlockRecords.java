@@ -45,9 +45,6 @@ final class BlockRecords {
   private static final byte FORMAT = 1;
   private static final byte LINKED = 2;
 
-  /** The first of a certified block's canonical bytes, which earlier builds stored whole. */
-  private static final byte WHOLE = 0x0a;
-
   private final Function<byte[], Optional<byte[]>> database;
   private final BiFunction<byte[], String, StoreDamage> damaged;
   private volatile @Nullable Members lastUsed;
@@ -126,9 +123,7 @@ final class BlockRecords {
     try {
       ByteBuffer in = ByteBuffer.wrap(record);
       byte format = in.get();
-      if (format == WHOLE) {
-        return Bytes.of(record);
-      }
+
       if (format != FORMAT && format != LINKED) {
         throw damaged.apply(BlockKeys.block(height), "has the unknown format " + format);
       }

@@ -93,7 +93,7 @@ class BacklogPruningTest {
                         new Payload.TransferPublic(Actors.v(2), 1, Bytes.of(new byte[800]))))
             .toArray(SignedTransaction[]::new);
     CertifiedBlock certified = chains.alphaBlock(transfers);
-    byte[] block = certified.canonical().toArray();
+    byte[] block = BlockRecords.pack(certified.block());
     byte[] header = certified.block().header().canonical().toArray();
     try (CheckedRecords records = open()) {
       for (long from = 1; from <= HEIGHT; from += 100) {

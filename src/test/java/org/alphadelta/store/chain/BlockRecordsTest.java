@@ -60,12 +60,6 @@ class BlockRecordsTest {
   }
 
   @Test
-  void readsABlockThatWasStoredWhole() {
-    Bytes whole = chains.alphaBlock().canonical();
-    assertThat(records.unpack(1, whole.toArray())).isEqualTo(whole);
-  }
-
-  @Test
   void refusesACertificateThatItCouldNotRestore() {
     List<PublicKey> all = committee(4).keys();
     CertifiedBlock block = block(committee(4), all);
@@ -97,7 +91,7 @@ class BlockRecordsTest {
     byte[] beyond = BlockRecords.pack(block(committee(4), five), five);
     byte[] right = BlockRecords.pack(block(committee(4), five.subList(0, 3)), five);
     byte[] unknown = right.clone();
-    unknown[0] = 2;
+    unknown[0] = 3;
     for (byte[] record : List.of(beyond, unknown, Arrays.copyOf(right, right.length - 1))) {
       assertThatThrownBy(() -> records.unpack(1, record)).isInstanceOf(StoreDamage.class);
     }
