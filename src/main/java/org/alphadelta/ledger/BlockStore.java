@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 

@@ -42,6 +42,7 @@ import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.SyncRule;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.DiskMetrics;
 import org.alphadelta.metrics.NodeMetrics;

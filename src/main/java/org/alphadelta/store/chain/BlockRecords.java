@@ -23,6 +23,7 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.store.disk.StoreDamage;
 import org.jspecify.annotations.Nullable;
 
