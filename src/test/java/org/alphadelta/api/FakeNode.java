@@ -440,7 +440,9 @@ public final class FakeNode implements NodePort {
 
     @Override
     public Optional<AncestorProof> prove(long height, long under) {
-      return block(height).map(kept -> TestChains.prove(blocks, height, under));
+      return block(height)
+          .filter(kept -> under <= height())
+          .map(kept -> TestChains.prove(blocks, height, under));
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Rationale;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
@@ -162,7 +163,11 @@ public final class Samples {
       try {
         Constructor<?> constructor = type.getDeclaredConstructor(types);
         constructor.setAccessible(true);
-        return constructor.newInstance(arguments);
+        Object sample = constructor.newInstance(arguments);
+        // A certificate's attestations name its source chains.
+        if (!(sample instanceof UpgradeCertificate one && one.attestations().isEmpty())) {
+          return sample;
+        }
       } catch (InvocationTargetException e) {
         if (!(e.getCause() instanceof IllegalArgumentException)) {
           throw new IllegalStateException("sampling " + type, e.getCause());

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 
@@ -39,9 +39,9 @@ class BlockSummariesTest {
                 });
   }
 
-  private Optional<CertifiedBlock> block(long height) {
+  private Optional<CommittedBlock> block(long height) {
     read.add(height);
-    return Optional.of(chains.alphaBlocks.get((int) height - 1));
+    return Optional.of(CommittedBlock.of(chains.alphaBlocks.get((int) height - 1)));
   }
 
   @Test
