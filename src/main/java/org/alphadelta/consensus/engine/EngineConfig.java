@@ -17,11 +17,6 @@ public record EngineConfig(
     long quickBlocks,
     Timeouts quickTimeouts) {
 
-  /** Creates the configuration of a chain whose heights are all alike. */
-  public EngineConfig(ChainId chain, Timeouts timeouts, Proposers proposers) {
-    this(chain, timeouts, proposers, 0, timeouts);
-  }
-
   boolean isQuick(long height) {
     return height <= quickBlocks;
   }

@@ -95,7 +95,8 @@ class ConsensusTest extends ActorSystemTest {
     signState.ensure();
     Engine engine =
         new Engine(
-            new EngineConfig(PAIR.id().chain(ChainKind.ALPHA), timeouts, Proposers.ROTATING),
+            new EngineConfig(
+                PAIR.id().chain(ChainKind.ALPHA), timeouts, Proposers.ROTATING, 0, timeouts),
             new Engine.Storage(
                 FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA)),
                 signState,

@@ -18,6 +18,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeout;
+import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -72,7 +73,11 @@ final class SimVoter {
     this.engine =
         world.engines.create(
             new EngineConfig(
-                chain.head().chain(), world.timeouts(chain.name()), Proposers.ROTATING),
+                chain.head().chain(),
+                world.timeouts(chain.name()),
+                Proposers.ROTATING,
+                0,
+                Timeouts.STANDARD),
             new Engine.Storage(log, signState, signer.map(channel -> channel)),
             world.cache,
             world.cache::names,

@@ -115,7 +115,8 @@ final class Twins {
     Proposers proposers = (height, of, committee) -> world.key(schedule.leader(of));
     this.checker =
         new SingleHeightChecker(world.chain, world.committee, world.honest, proposers, world.cache);
-    EngineConfig config = new EngineConfig(world.chain, Timeouts.STANDARD, proposers);
+    EngineConfig config =
+        new EngineConfig(world.chain, Timeouts.STANDARD, proposers, 0, Timeouts.STANDARD);
     for (int i = 0; i < TwinSchedule.NODES; i++) {
       Signer signer = world.signers.get(i);
       MemoryPorts ports = new MemoryPorts(world.chain, signer.publicKey());
