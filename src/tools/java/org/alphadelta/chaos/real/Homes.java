@@ -53,7 +53,11 @@ import org.alphadelta.wire.ListenAddress;
 final class Homes {
 
   static final int KEPT_BLOCKS = 60;
-  private static final List<String> PRUNING = List.of("adn.ledger.keep-blocks=" + KEPT_BLOCKS);
+
+  /** A header goes only with its state, so a node that keeps few states also prunes headers. */
+  private static final List<String> PRUNING =
+      List.of("adn.ledger.keep-blocks=" + KEPT_BLOCKS, "adn.state.keep-heights=100");
+
   private static final List<String> SNAPSHOTS = List.of("adn.state.snapshot-heights=25");
 
   private final Scenario scenario;
