@@ -330,7 +330,7 @@ final class AgeBench extends Benchmark {
     LiveMember aged = network.members().getFirst();
     Consumption before = Consumption.of(network.pid(aged));
     Consumption.ofCommand(
-        "block show %s --pins %s --node %s ", height, pins, "http://127.0.0.1:" + aged.restPort());
+        "block show %s --pins %s --node %s", height, pins, "http://127.0.0.1:" + aged.restPort());
     return Rounded.to(1, Consumption.of(network.pid(aged)).since(before).writtenBytes() / 1e3);
   }
 
