@@ -68,7 +68,7 @@ class OtherLevelDbIT {
       SecondVerifier.Judgement before = SecondVerifier.first(home.home());
       String export = Adn.run("journal", "export", "--home", home.home().toString()).out();
       List<Path> databases = databases(home);
-      assertThat(databases).hasSize(3);
+      assertThat(databases).hasSize(5);
 
       close(open(action, databases));
 
