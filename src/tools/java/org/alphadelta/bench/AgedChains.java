@@ -59,6 +59,9 @@ record AgedChains(
       ChainHead delta =
           ChainHead.restore(deltaStore.begun(genesis.delta()).orElseThrow(), deltaStore);
       AlphaView view = new StoredAlphaView(alpha.origin(), alphaStore);
+      if (delta.height() < alpha.height()) { // An earlier run was interrupted.
+        delta = next(delta, view, List.of()).storeIn(deltaStore);
+      }
       long height = alpha.height() + blocks;
       while (alpha.height() < height) {
         List<SignedTransaction> signed =
