@@ -48,7 +48,7 @@ final class Entry {
     List<String> command = new ArrayList<>();
     command.add(INSTALLATION + "/runtime/bin/java");
     boolean signer = Collections.indexOfSubList(arguments, List.of("signer", "serve")) == 0;
-    String kind = arguments.indexOf("backup") == 0 ? "command|backup" : "command";
+    String kind = arguments.indexOf("backup") == 0 ? "command|bulk" : "command";
     command.addAll(options("all|" + (node || signer ? "node" : kind)));
     if (node && !chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
       command.addAll(classData(build));
