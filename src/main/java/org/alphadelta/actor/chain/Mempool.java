@@ -126,6 +126,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** This validator has left the chain in an upgrade, so nothing that waits can be passed on. */
   record Leave() implements Command {}
 
+  /** Stops the actor of a chain that the node has left. Its drops pass to {@code relays}. */
+  record Retire(ChainId chain, OpenRelays relays) implements Command {}
+
   /** Subscribes an actor to the transactions that should be gossiped. */
   record Listen(ActorRef<News> listener) implements Command {}
 
@@ -264,6 +267,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         pool.ifPresent(this::sweep);
       }
       case SweepDue due -> pool.ifPresent(this::sweep);
+      case Retire(ChainId chain, OpenRelays relays) -> {
+        relays.retire(chain, pool.map(PendingTransactions::localDrops).orElse(List.of()));
+        return Behaviors.stopped();
+      }
     }
     return this;
   }

@@ -350,15 +350,18 @@ record OpenChain(
     peerSide.fetcher().tell(new BlockFetcher.AlphaAdvanced());
   }
 
-  /** Stops all actors but the block server. {@code head} is the chain's last block. */
+  /**
+   * Stops all actors but the block server, and the mempool, which {@link PairLinks#rest} retires.
+   * {@code head} is the chain's last block.
+   */
   void rest(ActorContext<?> parent, ChainHead head) {
     peerSide
         .server()
         .tell(
             new BlockServer.Announce(
                 new PeerMessage.ChainStatus(head.kind(), head.height(), head.hash(), 0)));
-    for (ActorRef<?> actor :
-        List.of(consensus, ledger(), mempool(), peerSide.fetcher(), peerSide.relay())) {
+    parent.unwatch(mempool());
+    for (ActorRef<?> actor : List.of(consensus, ledger(), peerSide.fetcher(), peerSide.relay())) {
       parent.unwatch(actor);
       parent.stop(actor);
     }

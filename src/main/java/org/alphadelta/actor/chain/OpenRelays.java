@@ -1,12 +1,15 @@
 package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
+import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.pool.TransactionFate;
 
 /**
  * A thread-safe registry that maps each chain to its {@link TransactionRelay} actor. The public
@@ -16,6 +19,9 @@ import org.alphadelta.core.chain.ChainKind;
 public final class OpenRelays {
   private final Map<ChainId, ActorRef<TransactionRelay.Command>> relays = new ConcurrentHashMap<>();
   private final Map<ChainId, ActorRef<Mempool.Command>> mempools = new ConcurrentHashMap<>();
+  private final Map<ChainKind, Retired> retired = new ConcurrentHashMap<>();
+
+  private record Retired(ChainId chain, Map<Hash, TransactionFate> drops) {}
 
   /**
    * Returns the mempools of all Alpha or all Delta chains, including those that were left a moment
@@ -53,7 +59,18 @@ public final class OpenRelays {
     relays.remove(chain);
   }
 
-  void forget(ChainId chain) {
+  /** Returns why a mempool that has stopped since dropped a client's transaction. */
+  public Optional<TransactionFate> dropped(ChainKind kind, Hash transaction) {
+    return Optional.ofNullable(retired.get(kind))
+        .flatMap(last -> Optional.ofNullable(last.drops().get(transaction)));
+  }
+
+  /** Replaces a stopping mempool by its drops. Only those of the latest generation are kept. */
+  void retire(ChainId chain, List<TransactionFate> drops) {
+    retired.merge(
+        chain.kind(),
+        new Retired(chain, Maps.uniqueIndex(drops, TransactionFate::id)),
+        (before, now) -> before.chain().isLaterThan(now.chain()) ? before : now);
     mempools.remove(chain);
   }
 }

@@ -63,7 +63,8 @@ public record PairLinks(
 
   /** Leaves only the block servers to peers and clients. */
   void rest(GenesisPairId pair, Map<ChainKind, OpenChain> chains) {
-    chains.keySet().forEach(kind -> relays.forget(pair.chain(kind)));
+    chains.forEach(
+        (kind, chain) -> chain.mempool().tell(new Mempool.Retire(pair.chain(kind), relays)));
     peers.tell(
         new Peers.Rest(
             pair, chains.values().stream().<Recipient<?>>map(OpenChain::server).toList()));

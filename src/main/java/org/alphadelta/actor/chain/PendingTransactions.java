@@ -247,6 +247,13 @@ final class PendingTransactions implements AutoCloseable {
     return tracker.fate(id, clock.millis());
   }
 
+  /** Returns the dropped transactions that clients had submitted to this node. */
+  List<TransactionFate> localDrops() {
+    return tracker.local(clock.millis()).stream()
+        .filter(TransactionFate.Dropped.class::isInstance)
+        .toList();
+  }
+
   private void save() {
     size.set(pool.size());
     if (unsaved.isEmpty()) {

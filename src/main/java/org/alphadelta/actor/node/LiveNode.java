@@ -185,7 +185,7 @@ public final class LiveNode implements NodePort {
           ask(mempool, replyTo -> new Mempool.Lookup(transaction, replyTo));
       found = found.thenCombine(next, (one, other) -> one.or(() -> other));
     }
-    return found;
+    return found.thenApply(fate -> fate.or(() -> services.relays().dropped(kind, transaction)));
   }
 
   @Override

@@ -38,7 +38,9 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.DropReasons;
 import org.alphadelta.ledger.pool.GossipPace;
+import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.ledger.pool.TransactionPool;
 import org.alphadelta.ledger.pool.TransactionTracker;
 import org.alphadelta.metrics.Scrape;
@@ -190,6 +192,22 @@ class MempoolTest extends ActorSystemTest {
     Scrape after = Scrape.of(environment.node().metrics());
     assertThat(after.sum("adn_mempool_transactions")).isZero();
     assertThat(after.sum("adn_transactions_dropped_total", "chain-left")).isEqualTo(1);
+  }
+
+  @Test
+  void aClientStillLearnsOfADropAfterTheMempoolOfALeftChainHasStopped() {
+    mempool.tell(
+        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.of(sender.getRef())));
+    sender.receiveMessage();
+    SignedTransaction waiting = pay(1, 0);
+    OpenRelays relays = new OpenRelays();
+
+    mempool.tell(new Mempool.Leave());
+    mempool.tell(new Mempool.Retire(waiting.transaction().chain(), relays));
+    sender.expectTerminated(mempool);
+
+    assertThat(relays.dropped(ChainKind.ALPHA, waiting.id()))
+        .contains(new TransactionFate.Dropped(waiting.id(), DropReasons.CHAIN_LEFT));
   }
 
   @Test
