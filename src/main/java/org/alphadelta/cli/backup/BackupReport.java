@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.backup.Backup;
 import org.alphadelta.backup.BackupManifest;
-import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 
 /**

@@ -1,7 +1,7 @@
 package org.alphadelta.cli.genesis;
 
 import java.util.Optional;
-import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Quorum;
 
 /** Replacing a key takes 67 % of the governors, and the owner of a lost key cannot vote. */

@@ -2,11 +2,11 @@ package org.alphadelta.cli.wallet;
 
 import java.util.Optional;
 import org.alphadelta.api.json.StateApi.AccountJson;
-import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.client.ChainReader;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.ledger.Block;

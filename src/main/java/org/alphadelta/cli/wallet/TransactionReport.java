@@ -10,11 +10,11 @@ import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.ChainApi.TransferJson;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.ledger.Transaction;
 

@@ -4,9 +4,9 @@ import com.google.common.math.LongMath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
-import org.alphadelta.cli.Quantities;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.harness.Memory;
 import org.alphadelta.store.disk.Volumes;
 

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.api.json.GenesisApi.PairJson;
-import org.alphadelta.cli.Quantities;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 

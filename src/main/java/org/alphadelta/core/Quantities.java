@@ -1,4 +1,4 @@
-package org.alphadelta.cli;
+package org.alphadelta.core;
 
 import java.util.Locale;
 import java.util.OptionalLong;
