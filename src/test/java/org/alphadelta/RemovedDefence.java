@@ -43,6 +43,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             ProposalDefences.ROWS,
             IpfsDefences.ROWS,
             FoundingDefences.ROWS,
+            ParameterDefences.ROWS,
             OperationDefences.ROWS)
         .flatMap(List::stream)
         .toList();

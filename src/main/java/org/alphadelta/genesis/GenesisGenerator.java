@@ -154,6 +154,13 @@ public final class GenesisGenerator {
                     delta.committee().hash(),
                     alpha.committee().hash()))
         .or(() -> same(ChainKind.DELTA, "inherits_accounts", delta.inherits(), alpha.inherits()))
+        .or(
+            () ->
+                same(
+                    ChainKind.DELTA,
+                    "rules_version",
+                    delta.chain().rulesVersion(),
+                    alpha.chain().rulesVersion()))
         .or(() -> checkParameters(alpha))
         .or(() -> checkParameters(delta))
         .or(() -> checkHeaders(pair));

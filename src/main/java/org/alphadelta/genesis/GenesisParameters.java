@@ -1,5 +1,6 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Collection;
@@ -58,6 +59,8 @@ public record GenesisParameters(
     GenesisHeader.requireNotNegative(generation, deltaMinAlphaBlocks);
     Ascending.require("each account must be listed once", accounts, GenesisAccount::owner);
     accounts = List.copyOf(accounts);
+    checkArgument(
+        committee.parameters().isEmpty(), "the committee of a genesis must not carry parameters");
     if (accounts.size() > MAX_ACCOUNTS) {
       throw new IllegalArgumentException(
           "a genesis may list at most " + MAX_ACCOUNTS + " accounts, found " + accounts.size());

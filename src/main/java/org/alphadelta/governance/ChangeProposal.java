@@ -2,6 +2,7 @@ package org.alphadelta.governance;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.math.LongMath;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,11 +21,17 @@ import org.alphadelta.core.codec.Field;
  * committee of {@code createdAtHeight}, because a proposal does not outlive that committee.
  *
  * @param change the change, naming its member by the key that it had at {@code createdAtHeight}
- * @param votingEndsHeight the last height that accepts a vote; it means nothing for a request
+ * @param votingEndsHeight the last height at which the change can win its vote; it means nothing
+ *     for a request
  * @param votes in the order of their inclusion
- * @param challenges the recent blocks of which the incoming key must sign one, oldest first
+ * @param challenges the recent blocks of which the incoming key must sign one, oldest first. For a
+ *     new version of the rules, the block that validators sign in the current roll call.
  * @param confirmedAtHeight the height that included that signature, or 0
  * @param closedAtHeight the height at which the change ceased to be open, or 0
+ * @param noticeEndsHeight for new parameters that have won their vote, the last height of the
+ *     notice period; otherwise 0
+ * @param confirmed the validators that have answered the current roll call, in the order of
+ *     inclusion
  */
 public record ChangeProposal(
     @Field(1) Hash id,
@@ -36,7 +43,9 @@ public record ChangeProposal(
     @Field(value = 7, max = MAX_CHALLENGES) List<Anchor> challenges,
     @Field(8) long confirmedAtHeight,
     @Field(9) ChangeStatus status,
-    @Field(10) long closedAtHeight)
+    @Field(10) long closedAtHeight,
+    @Field(11) long noticeEndsHeight,
+    @Field(value = 12, max = Committee.MAX_MEMBERS) List<PublicKey> confirmed)
     implements Canonical {
   private static final int MAX_CHALLENGES = 2;
 
@@ -50,6 +59,59 @@ public record ChangeProposal(
         MAX_CHALLENGES);
     votes = List.copyOf(votes);
     challenges = List.copyOf(challenges);
+    confirmed = List.copyOf(confirmed);
+  }
+
+  /** Creates a change that is not in a notice period, and has had no roll call. */
+  public ChangeProposal(
+      Hash id,
+      ValidatorChange change,
+      PublicKey proposer,
+      long createdAtHeight,
+      long votingEndsHeight,
+      List<ChangeVote> votes,
+      List<Anchor> challenges,
+      long confirmedAtHeight,
+      ChangeStatus status,
+      long closedAtHeight) {
+    this(
+        id,
+        change,
+        proposer,
+        createdAtHeight,
+        votingEndsHeight,
+        votes,
+        challenges,
+        confirmedAtHeight,
+        status,
+        closedAtHeight,
+        0,
+        List.of());
+  }
+
+  /** Returns whether this is a change of parameters that has won its vote. */
+  public boolean hasWon() {
+    return noticeEndsHeight > 0;
+  }
+
+  /**
+   * Returns the last height at which a proposal can be open. It leaves time for three roll calls
+   * after a notice period.
+   */
+  public long expiryHeight() {
+    return hasWon()
+        ? Math.max(votingEndsHeight, LongMath.saturatedAdd(noticeEndsHeight, 3 * rollCallBlocks()))
+        : votingEndsHeight;
+  }
+
+  /**
+   * Returns the length of a roll call: a twentieth of the notice, but at least 32 blocks. Each
+   * answer uses a sequence number, which voids the approvals that wait at a remote signer, so calls
+   * must be rare.
+   */
+  long rollCallBlocks() {
+    long notice = change instanceof ValidatorChange.SetParameters set ? set.before().notice() : 0;
+    return Math.max(ChangeSchedule.CHALLENGE_BLOCKS, notice / 20);
   }
 
   /** Returns the first height that the new committee signs, once the change has been approved. */
@@ -72,58 +134,50 @@ public record ChangeProposal(
     return change.needsConfirmation() && confirmedAtHeight == 0;
   }
 
-  /** Returns whether this key is a governor of {@code committee} that can still cast a vote. */
+  /**
+   * Returns whether this key may sign the newest challenge, as the incoming key or as a member of
+   * {@code committee} in a roll call.
+   */
+  public boolean awaitsConfirmationOf(PublicKey key, Committee committee) {
+    return change.newVersion().isPresent()
+        ? committee.contains(key) && !confirmed.contains(key)
+        : awaitsConfirmation() && change.incoming().orElseThrow().key().equals(key);
+  }
+
+  /** Returns whether this key is a governor of {@code committee} whose vote can still matter. */
   public boolean awaitsVoteOf(PublicKey key, Committee committee) {
     return status == ChangeStatus.OPEN
         && !change.isRequest()
+        && !hasWon()
         && committee.role(key).equals(Optional.of(Role.GOVERNOR))
         && vote(key).isEmpty();
   }
 
   ChangeProposal with(ChangeVote vote) {
-    List<ChangeVote> all = Stream.concat(votes.stream(), Stream.of(vote)).toList();
-    return new ChangeProposal(
-        id,
-        change,
-        proposer,
-        createdAtHeight,
-        votingEndsHeight,
-        all,
-        challenges,
-        confirmedAtHeight,
-        status,
-        closedAtHeight);
+    return progressed(
+        plus(votes, vote), challenges, confirmedAtHeight, noticeEndsHeight, confirmed);
+  }
+
+  ChangeProposal won(long noticeEnds) {
+    return progressed(votes, challenges, confirmedAtHeight, noticeEnds, confirmed);
   }
 
   /** Adds a challenge. The one before it stays valid, for a confirmation that is on its way. */
   ChangeProposal challenged(Anchor block) {
     List<Anchor> recent =
         challenges.isEmpty() ? List.of(block) : List.of(challenges.getLast(), block);
-    return new ChangeProposal(
-        id,
-        change,
-        proposer,
-        createdAtHeight,
-        votingEndsHeight,
-        votes,
-        recent,
-        confirmedAtHeight,
-        status,
-        closedAtHeight);
+    return progressed(votes, recent, confirmedAtHeight, noticeEndsHeight, confirmed);
   }
 
-  ChangeProposal confirmed(Anchor block, long height) {
-    return new ChangeProposal(
-        id,
-        change,
-        proposer,
-        createdAtHeight,
-        votingEndsHeight,
-        votes,
-        List.of(block),
-        height,
-        status,
-        closedAtHeight);
+  /** Begins a roll call, in which no earlier answer counts. */
+  ChangeProposal rollCalled(Anchor block) {
+    return progressed(votes, List.of(block), confirmedAtHeight, noticeEndsHeight, List.of());
+  }
+
+  ChangeProposal confirmedBy(PublicKey key, Anchor block, long height) {
+    return change.needsConfirmation()
+        ? progressed(votes, List.of(block), height, noticeEndsHeight, confirmed)
+        : progressed(votes, challenges, confirmedAtHeight, noticeEndsHeight, plus(confirmed, key));
   }
 
   ChangeProposal closed(ChangeStatus next, long height) {
@@ -137,7 +191,34 @@ public record ChangeProposal(
         challenges,
         confirmedAtHeight,
         next,
-        height);
+        height,
+        noticeEndsHeight,
+        confirmed);
+  }
+
+  private ChangeProposal progressed(
+      List<ChangeVote> cast,
+      List<Anchor> asked,
+      long confirmedAt,
+      long noticeEnds,
+      List<PublicKey> answered) {
+    return new ChangeProposal(
+        id,
+        change,
+        proposer,
+        createdAtHeight,
+        votingEndsHeight,
+        cast,
+        asked,
+        confirmedAt,
+        status,
+        closedAtHeight,
+        noticeEnds,
+        answered);
+  }
+
+  private static <T> List<T> plus(List<T> list, T last) {
+    return Stream.concat(list.stream(), Stream.of(last)).toList();
   }
 
   @Override

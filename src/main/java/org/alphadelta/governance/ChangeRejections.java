@@ -101,6 +101,12 @@ public final class ChangeRejections {
         "Validator " + change.validator().hex() + " already has the role " + change.role() + ".");
   }
 
+  static Rejection parametersOutdated() {
+    return Rejection.of(
+        "parameters-outdated",
+        "This change starts from other parameters than those in force. Propose it again on a node that is in sync.");
+  }
+
   static Rejection committeeFull() {
     return Rejection.of(
         "committee-full",

@@ -28,11 +28,13 @@ import org.alphadelta.governance.GovernanceOutcome.Refused;
  *
  * <ul>
  *   <li>OPEN to SCHEDULED: 67 % of the governors voted Yes and any newcomer has confirmed, or it is
- *       the turn of a validator's own request.
+ *       the turn of a validator's own request. New parameters also need their notice period, and a
+ *       new version of the rules a roll call.
  *   <li>SCHEDULED to EFFECTIVE: the block before the effective height names the new committee.
  *   <li>OPEN to REJECTED: so many governors voted No that 67 % cannot be reached.
  *   <li>OPEN to WITHDRAWN: its proposer voted No.
- *   <li>OPEN to EXPIRED: the voting period has ended.
+ *   <li>OPEN to EXPIRED: the voting period has ended, and so has any roll call after a notice
+ *       period.
  *   <li>OPEN to LAPSED: another change or an upgrade was approved first. A request has no votes, so
  *       it outlives another change unless that change makes it invalid.
  * </ul>
@@ -63,6 +65,7 @@ public final class ChangeRules {
                     change.isRequest()
                         ? checkRequest(context, changes, sender, change)
                         : checkProposal(context, changes, sender))
+            .or(() -> checkCurrent(change, context))
             .or(() -> check(change, context.committee(), changes))
             .or(() -> HistoryBudget.check(context, changes, change));
     if (refused.isPresent()) {
@@ -87,6 +90,9 @@ public final class ChangeRules {
   /** Checks that a change can be applied to a committee, whoever asks for it and whenever. */
   public static Optional<Rejection> check(
       ValidatorChange change, Committee committee, ValidatorChanges changes) {
+    if (change instanceof ValidatorChange.SetParameters set) {
+      return ParameterBounds.check(set.before(), set.after(), committee.size());
+    }
     Optional<PublicKey> outsider = change.member().filter(key -> !committee.contains(key));
     if (outsider.isPresent()) {
       return Optional.of(ChangeRejections.unknownValidator(outsider.get()));
@@ -125,10 +131,24 @@ public final class ChangeRules {
     Optional<ChangeVote> before = proposal.vote(voter);
     return before.isPresent()
         ? new Refused(ChangeRejections.alreadyVoted(before.get()))
-        : accepted(state, proposal.with(new ChangeVote(voter, ballot, context.height())));
+        : accepted(
+            state,
+            counted(proposal.with(new ChangeVote(voter, ballot, context.height())), context));
   }
 
-  /** Records that the incoming key of a change has signed one of its recent {@code challenges}. */
+  /** Starts the notice period of new parameters with the Yes that wins their vote. */
+  private static ChangeProposal counted(ChangeProposal proposal, GovernanceContext context) {
+    return proposal.change() instanceof ValidatorChange.SetParameters
+            && !proposal.hasWon()
+            && proposal.count(Ballot.YES) >= ChangeSchedule.votesNeeded(context.committee())
+        ? proposal.won(LongMath.saturatedAdd(context.height(), context.parameters().notice()))
+        : proposal;
+  }
+
+  /**
+   * Records that the incoming key of a change has signed one of its recent {@code challenges}, or
+   * that a validator has answered the roll call for a new version of the rules.
+   */
   public static GovernanceOutcome confirm(
       GovernanceContext context, GovernanceState state, PublicKey sender, Hash id, Anchor block) {
     Optional<Rejection> refused = checkOpen(state, id);
@@ -136,12 +156,11 @@ public final class ChangeRules {
       return new Refused(refused.get());
     }
     ChangeProposal proposal = state.changes().get(id).orElseThrow();
-    if (!proposal.awaitsConfirmation()
-        || !proposal.change().incoming().orElseThrow().key().equals(sender)) {
+    if (!proposal.awaitsConfirmationOf(sender, context.committee())) {
       return new Refused(ChangeRejections.confirmationNotAwaited(id, sender));
     }
     return proposal.challenges().contains(block)
-        ? accepted(state, proposal.confirmed(block, context.height()))
+        ? accepted(state, proposal.confirmedBy(sender, block, context.height()))
         : new Refused(ChangeRejections.notInSync(block));
   }
 
@@ -178,6 +197,14 @@ public final class ChangeRules {
         ? Optional.of(
             GovernanceRejections.tooEarly(context.height(), context.deltaMinAlphaBlocks()))
         : ChangeSchedule.upgradeHeight(context, state).map(ChangeRejections::upgradeScheduled);
+  }
+
+  private static Optional<Rejection> checkCurrent(
+      ValidatorChange change, GovernanceContext context) {
+    return change instanceof ValidatorChange.SetParameters set
+            && !set.before().equals(context.parameters())
+        ? Optional.of(ChangeRejections.parametersOutdated())
+        : Optional.empty();
   }
 
   private static Optional<Rejection> checkProposal(

@@ -1,6 +1,7 @@
 package org.alphadelta.governance;
 
 import com.google.common.math.LongMath;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,7 +26,15 @@ import org.alphadelta.core.chain.Role;
  *       periods, counted from the request or from the last change. So a proposal cannot block a
  *       rotation for ever, and no rotation can lapse a proposal that was made within one voting
  *       period after the last change.
- *   <li>A request never lapses an upgrade that has won its vote.
+ *   <li>A request never lapses an upgrade that has won its vote. Nor does it lapse new parameters
+ *       that have won theirs, unless they were proposed after the request had waited its two
+ *       periods.
+ *   <li>New parameters are approved only after a notice period, which begins with the winning vote.
+ *       A change of a member can therefore overtake them (ADR 165).
+ *   <li>A new version of the rules also needs five sixths of all validators to answer one <em>roll
+ *       call</em> after that period. Each call forgets all earlier answers, so a validator that has
+ *       stopped or gone back to an older build does not count. An earlier roll call, right after
+ *       the proposal, only shows who is ready.
  * </ol>
  */
 public final class ChangeSchedule {
@@ -58,7 +67,9 @@ public final class ChangeSchedule {
     }
     List<ChangeProposal> open = state.changes().open();
     Optional<ChangeProposal> voted =
-        open.stream().filter(proposal -> hasPassed(proposal, context, state)).findFirst();
+        open.stream()
+            .filter(proposal -> hasPassed(proposal, context, state))
+            .min(Comparator.comparing(ChangeProposal::hasWon)); // the oldest, but parameters last
     if (voted.isPresent()) {
       return new Advanced(approve(state, voted.get(), context.height()), committee);
     }
@@ -76,8 +87,15 @@ public final class ChangeSchedule {
   }
 
   /**
+   * Returns how many validators must confirm a new version of the rules: five sixths, rounded up.
+   */
+  public static int confirmationsNeeded(Committee committee) {
+    return Math.ceilDiv(5 * committee.size(), 6);
+  }
+
+  /**
    * Returns the last height at which proposals can hold back a request, unless another change comes
-   * first or an upgrade wins its vote.
+   * first, or an upgrade or new parameters win their vote.
    */
   public static long patienceEndsHeight(
       ChangeProposal request, ValidatorChanges changes, ChainParameters parameters) {
@@ -95,7 +113,24 @@ public final class ChangeSchedule {
       ChangeProposal proposal, GovernanceContext context, GovernanceState state) {
     return proposal.count(Ballot.YES) >= votesNeeded(context.committee())
         && !proposal.awaitsConfirmation()
+        && context.height() > proposal.noticeEndsHeight()
+        && (proposal.change().newVersion().isEmpty() || isConfirmed(proposal, context.committee()))
         && upgradeHeight(context, state).isEmpty();
+  }
+
+  private static boolean isConfirmed(ChangeProposal proposal, Committee committee) {
+    return proposal.confirmed().size() >= confirmationsNeeded(committee)
+        && proposal.challenges().getLast().height() >= proposal.noticeEndsHeight();
+  }
+
+  /** Returns whether validators are asked to sign the block at {@code last} for a new version. */
+  private static boolean isRollCallDue(ChangeProposal proposal, long last) {
+    long sinceNotice = last - proposal.noticeEndsHeight();
+    return proposal.change().newVersion().isPresent()
+        && (last == proposal.createdAtHeight()
+            || (proposal.hasWon()
+                && sinceNotice >= 0
+                && sinceNotice % proposal.rollCallBlocks() == 0));
   }
 
   /** Closes the proposals that can no longer pass, and renews the challenges of the others. */
@@ -110,11 +145,13 @@ public final class ChangeSchedule {
       long possible = context.committee().keys(Role.GOVERNOR).size() - proposal.count(Ballot.NO);
       if (possible < votesNeeded(context.committee())) {
         after = after.with(proposal.closed(ChangeStatus.REJECTED, height));
-      } else if (height > proposal.votingEndsHeight()) {
+      } else if (height > proposal.expiryHeight()) {
         after = after.with(proposal.closed(ChangeStatus.EXPIRED, height));
       } else if (proposal.awaitsConfirmation()
           && (height - 1 - proposal.createdAtHeight()) % CHALLENGE_BLOCKS == 0) {
         after = after.with(proposal.challenged(new Anchor(height - 1, previous)));
+      } else if (isRollCallDue(proposal, height - 1)) {
+        after = after.with(proposal.rollCalled(new Anchor(height - 1, previous)));
       }
     }
     return after;
@@ -141,8 +178,11 @@ public final class ChangeSchedule {
     }
     boolean voting =
         !upgrades.isEmpty() || changes.open().stream().anyMatch(one -> !one.change().isRequest());
-    return oldest.filter(
-        request -> !voting || height > patienceEndsHeight(request, changes, context.parameters()));
+    long patienceEnds = patienceEndsHeight(oldest.get(), changes, context.parameters());
+    boolean inNotice =
+        changes.open().stream()
+            .anyMatch(one -> one.hasWon() && one.createdAtHeight() <= patienceEnds);
+    return oldest.filter(request -> !inNotice && (!voting || height > patienceEnds));
   }
 
   private static GovernanceState approve(

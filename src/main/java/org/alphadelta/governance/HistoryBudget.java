@@ -52,7 +52,9 @@ public final class HistoryBudget {
   static Optional<Rejection> check(
       GovernanceContext context, ValidatorChanges changes, ValidatorChange change) {
 
-    int members = context.committee().size();
+    // Voted parameters are in every later proof, and take less room than one more member.
+    int members =
+        context.committee().size() + (context.committee().parameters().isPresent() ? 1 : 0);
     // Besides the requests, there is this change, and one that is scheduled or wins its vote.
     long waiting = 2 + changes.open().stream().filter(one -> one.change().isRequest()).count();
     if (Progression.isFinal(context.chain().network())) {
@@ -86,6 +88,7 @@ public final class HistoryBudget {
       case ValidatorChange.Replace replace -> 0;
       case ValidatorChange.Rotate rotate -> 0;
       case ValidatorChange.SetRole role -> 0;
+      case ValidatorChange.SetParameters set -> 0;
     };
   }
 

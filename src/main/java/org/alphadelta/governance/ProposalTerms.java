@@ -56,6 +56,8 @@ public record ProposalTerms(
         "the generation, heights and minimums of a proposal must not be negative; its activation"
             + " height is %s",
         activationHeight);
+    checkArgument(
+        successor.parameters().isEmpty(), "the committee of a genesis must not carry parameters");
   }
 
   /** Returns the content ids of Alpha's and Delta's parameter file. */

@@ -10,10 +10,12 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
@@ -21,9 +23,9 @@ import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
 
 /**
- * A change of one member of the committee. Governors vote on {@link Add}, {@link Remove}, {@link
- * Replace} and {@link SetRole}. A validator requests its own {@link Rotate} or {@link Leave}, which
- * needs no votes.
+ * A change of one member of the committee, or of its parameters. Governors vote on {@link Add},
+ * {@link Remove}, {@link Replace}, {@link SetRole} and {@link SetParameters}. A validator requests
+ * its own {@link Rotate} or {@link Leave}, which needs no votes.
  */
 public sealed interface ValidatorChange extends Canonical {
   Codec<ValidatorChange> CODEC =
@@ -37,6 +39,7 @@ public sealed interface ValidatorChange extends Canonical {
               .with(4, "set_role", SetRole.class, SetRole.codec())
               .with(5, "rotate", Rotate.class, Rotate.codec())
               .with(6, "leave", Leave.class, Leave.codec())
+              .with(7, "set_parameters", SetParameters.class, SetParameters.codec())
               .complete());
 
   /** Adds a new validator. */
@@ -93,6 +96,22 @@ public sealed interface ValidatorChange extends Canonical {
     }
   }
 
+  /**
+   * Replaces the parameters of both chains, the version of the rules among them.
+   *
+   * @param before the parameters that Alpha must have. A voter therefore sees the old values
+   *     without asking a node, and an outdated draft cannot undo another change.
+   */
+  record SetParameters(
+      @Field(1) ChainParameters before,
+      @Field(2) ChainParameters after,
+      @Field(3) Optional<Rationale> rationale)
+      implements ValidatorChange {
+    private static Codec<SetParameters> codec() {
+      return Codec.of(SetParameters.class, "set parameters", Codec.SMALL_BYTES);
+    }
+  }
+
   /** Returns the proposer's title and reason. A request has none. */
   default Optional<Rationale> rationale() {
     return Optional.empty();
@@ -112,6 +131,7 @@ public sealed interface ValidatorChange extends Canonical {
       case SetRole role -> "role";
       case Rotate rotate -> "rotate";
       case Leave leave -> "leave";
+      case SetParameters set -> "parameters";
     };
   }
 
@@ -137,6 +157,7 @@ public sealed interface ValidatorChange extends Canonical {
               + " to "
               + name.apply(rotate.application().key());
       case Leave leave -> "let " + name.apply(leave.validator()) + " leave";
+      case SetParameters set -> "change the parameters";
     };
   }
 
@@ -152,6 +173,14 @@ public sealed interface ValidatorChange extends Canonical {
     return this instanceof SetRole set ? Optional.of(set.role()) : Optional.empty();
   }
 
+  /** Returns the version of the rules that this change starts, if it starts one. */
+  default Optional<Integer> newVersion() {
+    return this instanceof SetParameters set
+            && set.after().rulesVersion() > set.before().rulesVersion()
+        ? Optional.of(set.after().rulesVersion())
+        : Optional.empty();
+  }
+
   /** Returns whether the validator asks for this change itself, so that nobody votes on it. */
   default boolean isRequest() {
     return this instanceof Rotate || this instanceof Leave;
@@ -162,7 +191,7 @@ public sealed interface ValidatorChange extends Canonical {
     return this instanceof Add || this instanceof Replace;
   }
 
-  /** Returns the key of the member that this change concerns, or empty for a new validator. */
+  /** Returns the key of the member that this change concerns, or empty if it concerns none. */
   default Optional<PublicKey> member() {
     return switch (this) {
       case Add add -> Optional.empty();
@@ -171,6 +200,7 @@ public sealed interface ValidatorChange extends Canonical {
       case SetRole role -> Optional.of(role.validator());
       case Rotate rotate -> Optional.of(rotate.validator());
       case Leave leave -> Optional.of(leave.validator());
+      case SetParameters set -> Optional.empty();
     };
   }
 
@@ -183,6 +213,7 @@ public sealed interface ValidatorChange extends Canonical {
       case Remove remove -> Optional.empty();
       case SetRole role -> Optional.empty();
       case Leave leave -> Optional.empty();
+      case SetParameters set -> Optional.empty();
     };
   }
 
@@ -196,6 +227,7 @@ public sealed interface ValidatorChange extends Canonical {
       case Add add -> this;
       case Rotate rotate -> this;
       case Leave leave -> this;
+      case SetParameters set -> this;
     };
   }
 
@@ -211,8 +243,11 @@ public sealed interface ValidatorChange extends Canonical {
       case Rotate rotate -> members.add(before.orElseThrow().with(rotate.application().key()));
       case Remove remove -> {}
       case Leave leave -> {}
+      case SetParameters set -> {
+        return committee.with(set.after());
+      }
     }
-    return Committee.of(members);
+    return new Committee(Ascending.sorted(members, Member::key), committee.parameters());
   }
 
   /**

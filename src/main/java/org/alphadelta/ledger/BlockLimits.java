@@ -1,8 +1,10 @@
 package org.alphadelta.ledger;
 
+import org.alphadelta.core.chain.ChainParameters;
+
 /**
- * The size limits of blocks and transactions. They are consensus rules of every chain and cannot be
- * configured.
+ * The size limits of blocks and transactions. They are consensus rules of every chain. A chain's
+ * {@link ChainParameters#maxBlockBytes} may be lower.
  */
 public final class BlockLimits {
   /**
@@ -14,7 +16,7 @@ public final class BlockLimits {
   public static final int MAX_TRANSACTIONS = 10_000;
 
   /** The maximum total size of the signed transactions in a block. */
-  public static final int MAX_TRANSACTION_BYTES_TOTAL = 2 * 1024 * 1024;
+  public static final int MAX_TRANSACTION_BYTES_TOTAL = ChainParameters.MAX_BLOCK_BYTES;
 
   /**
    * The maximum size of a block: its transactions, up to six bytes of framing for each, and the

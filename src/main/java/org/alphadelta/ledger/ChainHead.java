@@ -150,8 +150,14 @@ public record ChainHead(
     return origin.genesis().kind();
   }
 
+  /** Returns the parameters of the next block. They do not change after a split. */
   public ChainParameters parameters() {
-    return origin.parameters();
+    return lastBeforeSplit().parametersOr(origin.parameters());
+  }
+
+  /** Returns the parameters of the block at a height, up to the next one. */
+  public ChainParameters parametersAt(long height) {
+    return committees.at(height).parametersOr(origin.parameters());
   }
 
   public long nextHeight() {

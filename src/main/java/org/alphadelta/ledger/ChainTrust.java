@@ -29,7 +29,7 @@ import org.pcollections.TreePMap;
  * <ol>
  *   <li>The genesis committee certifies every block up to the first {@link CommitteeChange}, which
  *       names the committee that certifies every block up to the second, and so on. A change alters
- *       one member, and a key that has left never returns.
+ *       either one member or the parameters, and a key that has left never returns.
  *   <li>The last of these committees may certify a <em>split</em>, in which an upgrade takes
  *       validators away. On Alpha this is the activation block, and on Delta the closing block.
  *   <li>The validators that remain certify the later blocks, and no others. They cannot change the
@@ -181,16 +181,21 @@ public final class ChainTrust {
                 require(
                     passes,
                     "change-wrong",
-                    "Block %s does not change one validator to give the claimed committee.",
+                    "Block %s does not change one validator, or only the parameters, to give the claimed committee.",
                     header.height()))
         .or(() -> checkEpoch(header, changes.size()));
   }
 
   /**
-   * Returns whether adding, removing, replacing or re-assigning one member gives this committee.
+   * Returns whether adding, removing, replacing or re-assigning one member, or else setting the
+   * parameters, gives this committee.
    */
   private boolean isOneStepTo(Committee next) {
-    Set<Member> before = Set.copyOf(committees.current().members());
+    Committee now = committees.current();
+    if (!next.parameters().equals(now.parameters())) {
+      return next.parameters().map(now::with).equals(Optional.of(next));
+    }
+    Set<Member> before = Set.copyOf(now.members());
     List<Member> added = next.members().stream().filter(one -> !before.contains(one)).toList();
     int removed = before.size() + added.size() - next.size();
     return Math.max(added.size(), removed) == 1

@@ -31,8 +31,8 @@ public final class Execution {
       SignedTransaction next = transactions.get(i);
       int size = next.size();
       bytes += size;
-      if (bytes > BlockLimits.MAX_TRANSACTION_BYTES_TOTAL) {
-        return refused("transaction bytes", bytes, BlockLimits.MAX_TRANSACTION_BYTES_TOTAL);
+      if (bytes > context.parameters().maxBlockBytes()) {
+        return refused("transaction bytes", bytes, context.parameters().maxBlockBytes());
       }
       Optional<Rejection> rejection = working.apply(next, size);
       if (rejection.isPresent()) {
@@ -61,7 +61,7 @@ public final class Execution {
       if (taken.size() == BlockLimits.MAX_TRANSACTIONS) {
         break;
       }
-      if (bytes + size > BlockLimits.MAX_TRANSACTION_BYTES_TOTAL) {
+      if (bytes + size > context.parameters().maxBlockBytes()) {
         continue;
       }
       Optional<Rejection> rejection = working.apply(candidate, size);

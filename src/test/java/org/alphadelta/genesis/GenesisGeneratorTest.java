@@ -5,6 +5,7 @@ import static org.alphadelta.core.Hashes.OTHER;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,12 +16,14 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.ChainHead;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +80,16 @@ class GenesisGeneratorTest {
     assertThat(hashes).doesNotHaveDuplicates();
   }
 
+  @Test
+  void noGenesisHasACommitteeWithVotedParameters() {
+    Committee voted = C.with(TestGenesis.NUMBERS);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> with(PAIR.alpha().parameters(), "committee", voted));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TermsBuilder.from(PAIR.id().chain(ChainKind.ALPHA), voted).build());
+  }
+
   static Stream<Arguments> wrongPairs() {
     GenesisPair other = TestGenesis.testnet(0, committee(5, 0));
     GenesisPair devnet = TestGenesis.pair(NetworkId.DEVNET, 0, C, Optional.empty());
@@ -101,6 +114,11 @@ class GenesisGeneratorTest {
         Arguments.of("delta state_root", withDelta("stateRoot", OTHER)),
         Arguments.of("alpha state_root", pairOf(otherState, delta.parameters())),
         Arguments.of("delta delta_min_alpha_blocks", pairOf(alpha, otherGate)),
+        Arguments.of(
+            "delta rules_version",
+            pairOf(
+                alpha,
+                with(delta.parameters(), "chain", with(TestGenesis.NUMBERS, "rulesVersion", 2)))),
         Arguments.of("alpha committee without", withBoth("committee", committee(0, 5))),
         Arguments.of("alpha notice 8", withBoth("committee", committee(7, 0))),
         Arguments.of(

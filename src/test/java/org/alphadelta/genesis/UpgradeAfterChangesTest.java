@@ -28,6 +28,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
@@ -222,5 +223,22 @@ class UpgradeAfterChangesTest {
                   + framing)
           .isLessThanOrEqualTo(HistoryBudget.proofBytes(size));
     }
+    long large = Long.MAX_VALUE / 2;
+    var largest =
+        new ChainParameters(
+            large,
+            large,
+            large,
+            large,
+            2 * large,
+            large,
+            large,
+            large,
+            large,
+            large,
+            Integer.MAX_VALUE,
+            1 << 20);
+    assertThat((long) Committee.EMPTY.with(largest).canonical().length())
+        .isLessThan(HistoryBudget.proofBytes(1) - HistoryBudget.proofBytes(0));
   }
 }

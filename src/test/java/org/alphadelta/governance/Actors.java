@@ -69,7 +69,7 @@ public final class Actors {
 
   /** Returns the committee with a name for one of its members. */
   public static Committee named(Committee committee, int validator, String name) {
-    return new Committee(
+    return Committee.of(
         committee.members().stream()
             .map(
                 one ->

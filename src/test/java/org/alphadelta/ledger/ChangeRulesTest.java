@@ -11,13 +11,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
@@ -33,6 +37,7 @@ import org.alphadelta.governance.ValidatorChange.Leave;
 import org.alphadelta.governance.ValidatorChange.Remove;
 import org.alphadelta.governance.ValidatorChange.Replace;
 import org.alphadelta.governance.ValidatorChange.Rotate;
+import org.alphadelta.governance.ValidatorChange.SetParameters;
 import org.alphadelta.governance.ValidatorChange.SetRole;
 import org.alphadelta.governance.ValidatorChanges;
 import org.junit.jupiter.api.Test;
@@ -76,6 +81,145 @@ class ChangeRulesTest {
 
     assertThat(refusal(6, new Payload.ConfirmSync(id, first))).isEqualTo("not-in-sync");
     send(6, new Payload.ConfirmSync(id, change(id).challenges().getLast()));
+  }
+
+  @Test
+  void newFeesStartAfterTheNoticeOnAlphaAndAfterTheClosingBlockOnDelta() {
+    Hash id = won(1, setting("transferFee", 7L));
+    long noticeEnds = chains.alpha.height() + PARAMETERS.notice();
+    vote(id, YES, 4); // a later Yes does not move the notice
+    long effective = noticeEnds + 1 + ChangeRules.DELAY_BLOCKS;
+    chains.alphaTo(effective - 2);
+    Payload pay = TestChains.pay(v(2), 10);
+
+    send(5, pay);
+    assertThat(chains.alpha.state().account(v(5)).balance()).isEqualTo(989);
+    send(5, pay);
+    assertThat(chains.alpha.state().account(v(5)).balance()).isEqualTo(972);
+
+    chains.deltaBlock(TestChains.sign(chains.delta, pair(5), pay));
+    chains.deltaBlock(TestChains.sign(chains.delta, pair(5), pay));
+    assertThat(chains.delta.state().account(v(5)).balance()).isEqualTo(972);
+    assertThat(chains.delta.nextEpoch()).isEqualTo(1);
+  }
+
+  @Test
+  void votedParametersOutliveAChangeOfMembersAndASplit() {
+    SetParameters fee = setting("transferFee", 7L);
+    settle(won(1, fee));
+    assertThat(refusal(1, setting("memoByteFee", 2L))).isEqualTo("parameters-outdated");
+    settle(propose(5, rotation(5, 6)));
+    assertThat(chains.alpha.parameters()).isEqualTo(fee.after());
+
+    chains.upgrade(chains.terms(chains.alpha.height() + 20), List.of(1, 2, 3, 6));
+
+    assertThat(chains.alpha.committee())
+        .isEqualTo(Committee.of(List.of(new Member(v(4), Role.GOVERNOR))).with(fee.after()));
+  }
+
+  @Test
+  void refusesParametersThatAreUnchangedOrOutOfBounds() {
+    assertThat(refusal(1, setting("transferFee", 1L))).isEqualTo("same-parameters");
+    assertThat(refusal(1, setting("votingPeriod", 4L))).isEqualTo("parameter-out-of-bounds");
+    assertThat(refusal(5, setting("transferFee", 7L))).isEqualTo("not-a-governor");
+  }
+
+  @Test
+  void aRemovalThatWinsInTheLastBlockOfTheNoticeLapsesNewParameters() {
+    Hash id = won(1, setting("transferFee", 7L));
+    chains.alphaTo(change(id).noticeEndsHeight() - 2);
+
+    Hash removal = won(2, new Remove(v(5), Optional.empty()));
+    chains.alphaBlock();
+
+    assertThat(change(removal).status()).isEqualTo(ChangeStatus.SCHEDULED);
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.LAPSED);
+  }
+
+  @Test
+  void aRotationWaitsForParametersThatHaveWonTheirVote() {
+    Hash id = propose(1, setting("transferFee", 7L));
+    Hash rotation = propose(5, rotation(5, 6));
+    chains.alphaTo(change(id).votingEndsHeight() - 1);
+    vote(id, YES, 1, 2, 3);
+
+    assertThat(settle(id)).isLessThan(settle(rotation));
+  }
+
+  @Test
+  void aSeriesOfNoticePeriodsDoesNotBlockARotation() {
+    Hash first = won(1, setting("rulesVersion", 2));
+    Hash rotation = propose(5, rotation(5, 6));
+    chains.alphaTo(change(first).expiryHeight() - 4);
+    Hash second = won(2, setting("rulesVersion", 2));
+
+    settle(rotation);
+
+    assertThat(change(first).status()).isEqualTo(ChangeStatus.EXPIRED);
+    assertThat(change(second).status()).isEqualTo(ChangeStatus.LAPSED);
+  }
+
+  @Test
+  void aNewVersionNeedsAllFiveValidatorsInOneRollCallAfterTheNotice() {
+    Hash id = won(1, setting("rulesVersion", 2));
+    Payload early = answer(id);
+    assertThat(refusal(6, early)).isEqualTo("confirmation-not-awaited");
+    sendAll(early, 1, 2, 3, 4, 5);
+    assertThat(refusal(1, early)).isEqualTo("confirmation-not-awaited");
+    chains.alphaTo(change(id).noticeEndsHeight() + 1);
+    assertThat(refusal(5, early)).isEqualTo("not-in-sync");
+
+    sendAll(answer(id), 1, 2, 3, 4);
+    chains.alphaBlock();
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.OPEN);
+
+    send(5, answer(id));
+    settle(id);
+    assertThat(chains.alpha.parameters().rulesVersion()).isEqualTo(2);
+  }
+
+  @Test
+  void answersToDifferentRollCallsDoNotAddUp() {
+    ChainParameters slow = Records.with(PARAMETERS, "votingPeriod", 80L);
+    chains = TestChains.with(committee(4, 2), slow);
+    Hash id =
+        won(1, new SetParameters(slow, Records.with(slow, "rulesVersion", 2), Optional.empty()));
+    chains.alphaTo(change(id).noticeEndsHeight() + 1);
+    sendAll(answer(id), 1, 2, 3, 4);
+    chains.alphaTo(change(id).noticeEndsHeight() + 33);
+
+    sendAll(answer(id), 3, 4, 5, 6);
+    chains.alphaBlock();
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.OPEN);
+
+    send(1, answer(id));
+    chains.alphaBlock();
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.SCHEDULED);
+  }
+
+  @Test
+  void aVotedLimitCapsTheBlocksThatAreBuiltAndAccepted() {
+    settle(won(1, setting("maxBlockBytes", ChainParameters.MIN_BLOCK_BYTES)));
+    List<SignedTransaction> many =
+        LongStream.range(0, 450)
+            .mapToObj(
+                i -> TestChains.sign(chains.alpha.chain(), pair(5), i, TestChains.pay(v(5), 1)))
+            .toList();
+    BlockContext next = chains.alpha.next(Optional.empty());
+    SignatureVerifier any = (key, message, signature) -> true;
+
+    List<SignedTransaction> taken =
+        Execution.select(chains.alpha.state(), next, many, any).transactions();
+
+    assertThat(taken).hasSizeBetween(200, many.size() - 1);
+    assertThat(Execution.execute(chains.alpha.state(), next, taken, any))
+        .isInstanceOf(ExecutionResult.Done.class);
+    assertThat(
+            Execution.execute(chains.alpha.state(), next, many.subList(0, taken.size() + 1), any))
+        .isInstanceOfSatisfying(
+            ExecutionResult.Refused.class,
+            refused -> assertThat(refused.rejection().code()).isEqualTo("block-too-large"));
+    assertThat(BlockLimits.MAX_TRANSACTION_BYTES).isLessThan(ChainParameters.MIN_BLOCK_BYTES);
   }
 
   @Test
@@ -359,6 +503,21 @@ class ChangeRulesTest {
     Hash id = terms.id(chains.alpha.chain(), v(1), send(1, new Payload.SubmitProposal(terms)));
     sendAll(new Payload.CastVote(id, YES), yes);
     return id;
+  }
+
+  private static SetParameters setting(String name, Object value) {
+    return new SetParameters(PARAMETERS, Records.with(PARAMETERS, name, value), Optional.empty());
+  }
+
+  /** Proposes a change, and lets it win its vote. */
+  private Hash won(int proposer, ValidatorChange change) {
+    Hash id = propose(proposer, change);
+    vote(id, YES, 1, 2, 3);
+    return id;
+  }
+
+  private Payload answer(Hash id) {
+    return new Payload.ConfirmSync(id, change(id).challenges().getLast());
   }
 
   private void vote(Hash id, Ballot ballot, Integer... voters) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +79,21 @@ class FollowedChangesTest {
                     FOUNDED.to(1, 2, 3, 4),
                     FOUNDED.to(1, 2, 3, 5, 6),
                     FOUNDED.to(1, 2, 3).to(1, 2, 3, 4))
+                .map(history -> follow(history.changes())))
+        .containsOnly("change-wrong");
+  }
+
+  @Test
+  void aChangeSetsTheParametersAloneOrKeepsThem() {
+    Committee three = FOUNDED.to(1, 2, 3).committee();
+    SignedHistory voted = FOUNDED.to(FOUNDED.committee().with(TestChains.PARAMETERS));
+
+    assertThat(follow(voted.to(three.with(TestChains.PARAMETERS)).changes())).isEqualTo(OK);
+    assertThat(
+            Stream.of(
+                    FOUNDED.to(three.with(TestChains.PARAMETERS)),
+                    voted.to(three),
+                    voted.to(FOUNDED.committee()))
                 .map(history -> follow(history.changes())))
         .containsOnly("change-wrong");
   }

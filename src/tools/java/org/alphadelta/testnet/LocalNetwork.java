@@ -147,7 +147,7 @@ record LocalNetwork(
                                         + " has paid for the new accounts")
                             .orElse("")));
             return standIns
-                .first(network, kind, state.pair().of(kind).parameters().chain(), List.of())
+                .first(network, kind, state.parameters(kind), List.of())
                 .with(copy.stored());
           });
     }

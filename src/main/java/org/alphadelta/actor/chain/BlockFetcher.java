@@ -147,9 +147,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.early = new EarlyVerification(verifier, SpareCores::execute);
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
-    heights.stored(head.chain(), head.committee(), head.height());
-
-    heights.opened(head.chain(), head.origin().parameters().blockIntervalMillis());
+    reportHead();
   }
 
   @Override
@@ -299,10 +297,15 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
                     .send(new PeerMessage.BlocksRequest(head.kind(), ask.from(), ask.count())));
   }
 
+  private void reportHead() {
+    heights.stored(head.chain(), head.committee(), head.height());
+    heights.setInterval(head.chain(), head.parameters().blockIntervalMillis());
+  }
+
   private void advanced(ChainHead newer) {
     if (newer.height() > head.height()) {
       head = newer;
-      heights.stored(head.chain(), head.committee(), head.height());
+      reportHead();
       sync.advanced(head, clock.millis());
       announcer.announceNew();
     }

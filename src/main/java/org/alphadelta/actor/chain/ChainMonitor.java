@@ -46,7 +46,6 @@ final class ChainMonitor {
   private static final int ABSENT_AFTER = 2;
   private static final int LATE_AFTER = 3;
 
-  private final Timeouts timeouts;
   private final Attendance attendance = new Attendance();
 
   /** The time since which each committee member has been in the committee, as far as watched. */
@@ -58,6 +57,7 @@ final class ChainMonitor {
   /** The time at which each member was first heard, or was heard again after an absence. */
   private final Map<PublicKey, Long> arrived = new LinkedHashMap<>();
 
+  private Timeouts timeouts;
   private boolean watching;
   private long began;
   private long height;
@@ -67,6 +67,10 @@ final class ChainMonitor {
 
   ChainMonitor(Timeouts timeouts) {
     this.timeouts = timeouts;
+  }
+
+  void setTimeouts(Timeouts next) {
+    timeouts = next;
   }
 
   /** Notes that these members have voted or proposed. */

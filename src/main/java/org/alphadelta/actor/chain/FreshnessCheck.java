@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import java.util.function.LongSupplier;
 import org.alphadelta.actor.chain.Freshness.State;
 import org.alphadelta.ledger.BlockExecutor;
 
@@ -19,7 +20,7 @@ final class FreshnessCheck {
   /** A node is catching up if it has applied this many blocks within the last two samples. */
   static final int CATCH_UP_BLOCKS = 40;
 
-  private final long overdueMillis;
+  private final LongSupplier overdueMillis;
   private final long firstHeight;
   private long lastSample;
   private long previousSample;
@@ -28,7 +29,7 @@ final class FreshnessCheck {
    * Creates the check for a chain that has opened at {@code height}. {@code overdueMillis} is the
    * time after which the next block is overdue.
    */
-  FreshnessCheck(long overdueMillis, long height) {
+  FreshnessCheck(LongSupplier overdueMillis, long height) {
     this.overdueMillis = overdueMillis;
     this.firstHeight = height;
     this.lastSample = height;
@@ -49,7 +50,7 @@ final class FreshnessCheck {
   }
 
   private State state(long height, long ageMillis) {
-    if (ageMillis > overdueMillis + DELAY_MILLIS) {
+    if (ageMillis > overdueMillis.getAsLong() + DELAY_MILLIS) {
       return State.OLD;
     }
     boolean future = ageMillis < -BlockExecutor.MAX_DRIFT_MILLIS;

@@ -76,8 +76,7 @@ final class HeightAnnouncer {
   }
 
   private boolean awaitsBlock(ChainHead head) {
-    long interval =
-        ChainSettings.emptyBlockInterval(head.kind(), head.origin().parameters()).toMillis();
+    long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
     return advancedMillis
         .filter(at -> StatusPace.awaitsBlock(head.kind(), interval, clock.millis() - at))
         .isPresent();

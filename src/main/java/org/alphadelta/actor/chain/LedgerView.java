@@ -7,6 +7,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.genesis.Genesis;
@@ -56,6 +57,17 @@ public interface LedgerView {
   /** Returns the committee of every height up to the next one. */
   default CommitteeHistory committees() {
     return state().governance().changes().committees(genesis().parameters().committee());
+  }
+
+  /** Returns the parameters of the block at a height, up to the next one. */
+  default ChainParameters parametersAt(long height) {
+    long beforeSplit = Math.min(height, splitHeight().orElse(height));
+    return committees().at(beforeSplit).parametersOr(genesis().parameters().chain());
+  }
+
+  /** Returns the parameters of the next block. */
+  default ChainParameters parameters() {
+    return parametersAt(height() + 1);
   }
 
   /** Returns the proofs of at most {@code most} validator changes, after skipping {@code from}. */

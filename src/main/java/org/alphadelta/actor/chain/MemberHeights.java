@@ -184,9 +184,10 @@ public final class MemberHeights {
     return clock.millis();
   }
 
-  /** Records the block interval of a chain that this node has opened. */
-  public synchronized void opened(ChainId id, long blockIntervalMillis) {
-    if (id.kind() == ChainKind.ALPHA) {
+  /** Records the block interval of an open chain. */
+  synchronized void setInterval(ChainId id, long blockIntervalMillis) {
+    if (id.kind() == ChainKind.ALPHA
+        && chains.keySet().stream().noneMatch(o -> o.isLaterThan(id))) {
       alphaIntervalMillis = blockIntervalMillis;
     }
   }
@@ -196,7 +197,7 @@ public final class MemberHeights {
     awaited.add(id);
   }
 
-  /** Returns the block interval of the Alpha chain that was opened last, or 0 if none is open. */
+  /** Returns the block interval of the newest Alpha chain, or 0 if none is open. */
   public synchronized long alphaIntervalMillis() {
     return alphaIntervalMillis;
   }

@@ -24,6 +24,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.Account;
@@ -200,6 +202,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** The number of transactions in the last block. */
   private int included;
 
+  private long includedBytes;
+
   /**
    * Creates the actor. {@code emptyBlockInterval} is the time between a block and the next empty
    * block.
@@ -307,7 +311,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * Returns whether the last block took less than a tenth of the transactions that it could have.
    */
   private boolean isPassedOver(FullPool full) {
-    return 10 * included < Math.min(full.pending(), BlockLimits.MAX_TRANSACTIONS);
+    return 10 * included < Math.min(full.pending(), BlockLimits.MAX_TRANSACTIONS)
+        && 10 * includedBytes < next.orElseThrow().parameters().maxBlockBytes();
   }
 
   private List<Check> screen(Batch batch) {
@@ -473,6 +478,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     if (next.filter(before -> before.committee().equals(committee)).isEmpty()) {
       listener.ifPresent(to -> to.tell(new Proposers(committee)));
     }
+    ChainParameters parameters = advanced.next().parameters();
+    if (advanced.next().chain().kind() == ChainKind.ALPHA
+        && next.filter(before -> !before.parameters().equals(parameters)).isPresent()) {
+      timing.setEmptyBlockInterval(ChainSettings.emptyBlockInterval(ChainKind.ALPHA, parameters));
+    }
     next = Optional.of(advanced.next());
     state = Optional.of(advanced.state());
     timing.advanced(resumed);
@@ -489,6 +499,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                         LogCode.STORAGE_MEMPOOL_DAMAGED::log)));
     over |= advanced.next().committee().isEmpty();
     included = advanced.included().size();
+    includedBytes = advanced.included().stream().mapToLong(SignedTransaction::size).sum();
     int left = pool.orElseThrow().size();
     congestion.advanced(included, pool.orElseThrow().credibleSize(), minBlockInterval());
     timing.observeLoad(included, left);

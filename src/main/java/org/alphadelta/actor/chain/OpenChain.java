@@ -299,7 +299,10 @@ record OpenChain(
       return new Engine(
           new EngineConfig(
               chain,
-              environment.settings().timeouts(chain.kind(), genesis.parameters().chain()),
+              committee ->
+                  environment
+                      .settings()
+                      .timeouts(chain.kind(), committee.parametersOr(genesis.parameters().chain())),
               Proposers.ROTATING,
               genesis.header().quickBlocks(),
               environment.settings().timeouts()),

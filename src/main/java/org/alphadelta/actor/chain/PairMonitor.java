@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -141,14 +142,16 @@ final class PairMonitor {
 
   private ChainMonitor monitor(ChainLedger.View view) {
     ChainHead head = view.head();
-    return monitors.computeIfAbsent(
-        head.kind(),
-        kind -> new ChainMonitor(environment.settings().timeouts(kind, head.parameters())));
+    Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
+    ChainMonitor monitor =
+        monitors.computeIfAbsent(head.kind(), kind -> new ChainMonitor(timeouts));
+    monitor.setTimeouts(timeouts); // a vote may have changed the block interval
+    return monitor;
   }
 
   private FreshnessCheck check(ChainLedger.View view) {
     return checks.computeIfAbsent(
         view.head().kind(),
-        kind -> new FreshnessCheck(monitor(view).overdueMillis(), view.height()));
+        kind -> new FreshnessCheck(monitor(view)::overdueMillis, view.height()));
   }
 }

@@ -167,7 +167,7 @@ final class ChainFeed {
       SignedTransaction signed = block.transactions().get(at.index());
       if (scope.awaits(position, at) && AccountIndex.parties(signed).contains(scope.owner())) {
         var transfer = (Payload.TransferPublic) signed.transaction().payload();
-        long fee = transfer.fee(view.genesis().parameters().chain(), newAccounts.get(at.index()));
+        long fee = transfer.fee(view.parametersAt(height), newAccounts.get(at.index()));
         ready.add(
             new Item(
                 at,

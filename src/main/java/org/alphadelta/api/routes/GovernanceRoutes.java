@@ -186,7 +186,7 @@ public final class GovernanceRoutes {
 
   private TallyJson tally(LedgerView view, Proposal proposal) {
     Map<PublicKey, Long> seen = client.summaries().lastSeen(view);
-    ChainParameters parameters = view.genesis().parameters().chain();
+    ChainParameters parameters = view.parametersAt(proposal.createdAtHeight());
     Tally tally =
         Tally.of(
             proposal,

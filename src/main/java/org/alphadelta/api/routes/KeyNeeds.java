@@ -143,9 +143,7 @@ record KeyNeeds(
     boolean isNew = current.map(chain.state()::account).orElse(Account.EMPTY).equals(Account.EMPTY);
     // Credits that do not cover the fee cannot be moved.
     var plain = new Payload.TransferPublic(current.orElse(key), 1);
-    long amount =
-        chain.state().account(key).balance()
-            - plain.fee(chain.genesis().parameters().chain(), isNew);
+    long amount = chain.state().account(key).balance() - plain.fee(chain.parameters(), isNew);
     String to =
         current.map(one -> new Address(alpha.chain().network(), one).toString()).orElse("ADDRESS");
     String kind = chain.chain().kind().label();

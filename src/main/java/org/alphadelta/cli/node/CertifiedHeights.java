@@ -223,15 +223,15 @@ final class CertifiedHeights {
   List<ChainTip> watch(Duration patience) throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.millis() + patience.toMillis();
-    long interval = pair().alpha().parameters().chain().blockIntervalMillis();
-    long earliest =
-        clock.millis() + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * interval);
+    long began = clock.millis();
     while (true) {
       pollAll();
       boolean seenEnough = newBlocks.size() >= WATCHED_BLOCKS;
       boolean isSettled =
           tips.values().stream()
               .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey());
+      long earliest =
+          began + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * intervalMillis());
       if (clock.millis() >= (isSettled ? Math.min(earliest, end) : end)) {
         unclosed = askSource();
         return Stream.concat(
@@ -240,6 +240,15 @@ final class CertifiedHeights {
       }
       Thread.sleep(POLL_INTERVAL);
     }
+  }
+
+  /** Returns the block interval that Alpha's newest proven committee has. */
+  private long intervalMillis() {
+    return requireNonNull(tips.get(ChainKind.ALPHA))
+        .lastChange()
+        .flatMap(change -> change.next().parameters())
+        .orElse(pair().alpha().parameters().chain())
+        .blockIntervalMillis();
   }
 
   /** Returns the pair that an empty home should start from, after {@link #watch}. */

@@ -183,8 +183,8 @@ final class EffectWriter {
    * transactions, so the timer is then longer, and starts again with the proposal or a vote.
    */
   private void armRepair(HeightState height, int round) {
-    long usual = config.timeoutsAt(height.number).millis(TimeoutKind.REPAIR, round);
-    long idle = config.timeoutsAt(height.number).idleMillis(round);
+    long usual = config.timeoutsAt(height).millis(TimeoutKind.REPAIR, round);
+    long idle = config.timeoutsAt(height).idleMillis(round);
     height.repairDeferred = idle > usual && isIdle(height);
     emit(
         new Effect.Schedule(
@@ -425,7 +425,7 @@ final class EffectWriter {
     emit(
         new Effect.Schedule(
             new Timeout(height.number, round, kind),
-            config.timeoutsAt(height.number).millis(kind, round)));
+            config.timeoutsAt(height).millis(kind, round)));
   }
 
   /** Asks a holder for a block body that is still missing, and starts the wait for it. */
@@ -437,7 +437,7 @@ final class EffectWriter {
     emit(
         new Effect.Schedule(
             new Timeout(height.number, request.timer(), TimeoutKind.FETCH),
-            config.timeoutsAt(height.number).millis(TimeoutKind.FETCH, height.timedRound())));
+            config.timeoutsAt(height).millis(TimeoutKind.FETCH, height.timedRound())));
   }
 
   private static boolean leaves(Effect effect) {

@@ -287,7 +287,7 @@ public final class Engine {
    * earlier. {@code docs/background/consensus.md} derives the bound on the block rate.
    */
   private void startPauseTimer(HeightState height) {
-    if (config.timeoutsAt(height.number).pauseMillis() == 0) {
+    if (config.timeoutsAt(height).pauseMillis() == 0) {
       height.elapsePause();
     } else if (!height.isPauseOver()) {
       writer.schedule(height, TimeoutKind.PAUSE, 0);

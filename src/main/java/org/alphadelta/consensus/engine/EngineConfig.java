@@ -1,18 +1,22 @@
 package org.alphadelta.consensus.engine;
 
+import java.util.function.Function;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * The fixed configuration of an engine: its chain, its timeouts and its proposer selection.
  *
+ * @param timeouts the timeouts of the heights that a committee signs, which follow its block
+ *     interval
  * @param quickBlocks the number of first heights that have no block interval (consensus rule 30)
  * @param quickTimeouts the timeouts of those heights
  */
 public record EngineConfig(
     ChainId chain,
-    Timeouts timeouts,
+    Function<Committee, Timeouts> timeouts,
     Proposers proposers,
     long quickBlocks,
     Timeouts quickTimeouts) {
@@ -21,7 +25,7 @@ public record EngineConfig(
     return height <= quickBlocks;
   }
 
-  Timeouts timeoutsAt(long height) {
-    return isQuick(height) ? quickTimeouts : timeouts;
+  Timeouts timeoutsAt(HeightState height) {
+    return isQuick(height.number) ? quickTimeouts : timeouts.apply(height.committee);
   }
 }

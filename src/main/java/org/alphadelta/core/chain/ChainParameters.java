@@ -1,17 +1,21 @@
 package org.alphadelta.core.chain;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
- * The parameters of a chain, fixed by its genesis. Most of them set the timing of upgrade
- * proposals, measured in blocks of the Alpha chain.
+ * The parameters of a chain. Its genesis sets them, and the governors can replace them by a vote
+ * (see {@link Committee#parameters}). Periods are measured in blocks of the Alpha chain.
  *
  * @param blockIntervalMillis the delay before an empty block is proposed
  * @param votingPeriod the number of blocks after a proposal's inclusion in which votes count
- * @param notice the minimum number of blocks between the end of voting and activation
+ * @param notice the minimum number of blocks between the end of voting and an upgrade's activation,
+ *     and between the winning vote and the approval of new parameters
  * @param freeze how many blocks before activation validators must have reported that they are ready
  * @param horizon the maximum number of blocks between a proposal's inclusion and its activation
  * @param resubmissionPause the number of blocks that a proposer must wait after its last proposal
@@ -23,6 +27,10 @@ import org.alphadelta.core.codec.Field;
  * @param memoByteFee the additional fee for each byte of a transfer's memo, in credits
  * @param newAccountFee the additional fee of a transfer that creates its recipient's account, and
  *     of an idempotent transfer's receipt, in credits
+ * @param rulesVersion the version of the rules by which blocks are executed, from {@link
+ *     #FIRST_VERSION} on
+ * @param maxBlockBytes the maximum total size of the signed transactions in a block, from {@link
+ *     #MIN_BLOCK_BYTES} to {@link #MAX_BLOCK_BYTES}
  */
 public record ChainParameters(
     @Field(1) long blockIntervalMillis,
@@ -34,10 +42,22 @@ public record ChainParameters(
     @Field(7) long transferFee,
     @Field(8) long minBlockIntervalMillis,
     @Field(9) long memoByteFee,
-    @Field(10) long newAccountFee)
+    @Field(10) long newAccountFee,
+    @Field(11) int rulesVersion,
+    @Field(12) int maxBlockBytes)
     implements Canonical {
+  public static final int FIRST_VERSION = 1;
+
+  /** The lowest limit for a block's transactions. The largest governance transaction fits. */
+  public static final int MIN_BLOCK_BYTES = 64 * 1024;
+
+  /** The highest limit for a block's transactions. A node's memory budget is sized for it. */
+  public static final int MAX_BLOCK_BYTES = 2 * 1024 * 1024;
+
   public static final Codec<ChainParameters> CODEC =
-      Codec.of(ChainParameters.class, "chain parameters", Codec.SMALL_BYTES);
+      Codec.of(ChainParameters.class, "chain parameters", Codec.SMALL_BYTES)
+          .with(11, omitting(FIRST_VERSION))
+          .with(12, omitting(MAX_BLOCK_BYTES));
 
   public ChainParameters {
     if (blockIntervalMillis < 1
@@ -81,6 +101,53 @@ public record ChainParameters(
               + newAccountFee
               + " per new account");
     }
+    checkArgument(
+        rulesVersion >= FIRST_VERSION,
+        "the version of the rules must be at least 1, found %s",
+        rulesVersion);
+    checkArgument(
+        maxBlockBytes >= MIN_BLOCK_BYTES && maxBlockBytes <= MAX_BLOCK_BYTES,
+        "the size limit of a block must be from %s to %s bytes, found %s",
+        MIN_BLOCK_BYTES,
+        MAX_BLOCK_BYTES,
+        maxBlockBytes);
+  }
+
+  /** Creates parameters with the first version of the rules and the largest blocks. */
+  public ChainParameters(
+      long blockIntervalMillis,
+      long votingPeriod,
+      long notice,
+      long freeze,
+      long horizon,
+      long resubmissionPause,
+      long transferFee,
+      long minBlockIntervalMillis,
+      long memoByteFee,
+      long newAccountFee) {
+    this(
+        blockIntervalMillis,
+        votingPeriod,
+        notice,
+        freeze,
+        horizon,
+        resubmissionPause,
+        transferFee,
+        minBlockIntervalMillis,
+        memoByteFee,
+        newAccountFee,
+        FIRST_VERSION,
+        MAX_BLOCK_BYTES);
+  }
+
+  /** Encodes a positive number whose usual value is written as an absent field, and only so. */
+  private static FieldType<Integer> omitting(int usual) {
+    return FieldType.UINT32.as(
+        found -> {
+          checkArgument(found != usual, "the default value %s must be omitted", usual);
+          return found == 0 ? usual : found;
+        },
+        value -> value == usual ? 0 : value);
   }
 
   /**

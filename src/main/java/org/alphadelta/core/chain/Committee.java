@@ -22,8 +22,13 @@ import org.alphadelta.core.codec.Field;
  * The validator set of a chain at some height, sorted by key. Every member has voting weight 1. If
  * all validators leave a chain in an upgrade, its committee becomes empty and it produces no more
  * blocks.
+ *
+ * @param parameters the parameters of the heights that this committee signs, if the governors have
+ *     replaced those of the genesis. Every proof of a committee thus proves them too (ADR 165).
  */
-public record Committee(@Field(value = 1, max = MAX_MEMBERS) List<Member> members)
+public record Committee(
+    @Field(value = 1, max = MAX_MEMBERS) List<Member> members,
+    @Field(2) Optional<ChainParameters> parameters)
     implements Canonical {
   /** The maximum committee size. A genesis or an upgrade proposal with more members is rejected. */
   public static final int MAX_MEMBERS = 200;
@@ -33,7 +38,7 @@ public record Committee(@Field(value = 1, max = MAX_MEMBERS) List<Member> member
 
   public static final Codec<Committee> CODEC = Codec.of(Committee.class, "committee", MAX_BYTES);
 
-  public static final Committee EMPTY = new Committee(List.of());
+  public static final Committee EMPTY = new Committee(List.of(), Optional.empty());
 
   public Committee {
     Ascending.require("a committee names each key once", members, Member::key);
@@ -60,13 +65,25 @@ public record Committee(@Field(value = 1, max = MAX_MEMBERS) List<Member> member
   }
 
   /**
-   * Creates a committee from members in any order.
+   * Creates a committee without parameters from members in any order.
    *
    * @throws IllegalArgumentException if a key occurs twice, two names look alike, or there are too
    *     many members
    */
   public static Committee of(Collection<Member> members) {
-    return new Committee(Ascending.sorted(members, Member::key));
+    return new Committee(Ascending.sorted(members, Member::key), Optional.empty());
+  }
+
+  /** Returns the same members under other parameters. */
+  public Committee with(ChainParameters voted) {
+    return new Committee(members, Optional.of(voted));
+  }
+
+  /**
+   * Returns the parameters of the heights that this committee signs on a chain with this genesis.
+   */
+  public ChainParameters parametersOr(ChainParameters genesis) {
+    return parameters.orElse(genesis);
   }
 
   public int size() {
@@ -131,9 +148,13 @@ public record Committee(@Field(value = 1, max = MAX_MEMBERS) List<Member> member
     return keys;
   }
 
-  /** Returns this committee without the given keys. Keys of non-members are ignored. */
+  /**
+   * Returns this committee without the given keys. Keys of non-members are ignored. The parameters
+   * stay, unless the result is {@link #EMPTY}.
+   */
   public Committee without(Set<PublicKey> leaving) {
-    return new Committee(members.stream().filter(m -> !leaving.contains(m.key())).toList());
+    List<Member> rest = members.stream().filter(m -> !leaving.contains(m.key())).toList();
+    return rest.isEmpty() ? EMPTY : new Committee(rest, parameters);
   }
 
   /**

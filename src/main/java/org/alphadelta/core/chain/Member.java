@@ -66,7 +66,7 @@ public record Member(PublicKey key, Role role, ValidatorId id, Optional<DisplayN
   /** Returns this member as {@link ValidatorNames#of} shows it. */
   public String label(NetworkId network) {
     return ValidatorNames.NONE
-        .following(List.of(new Committee(List.of(this))))
+        .following(List.of(Committee.of(List.of(this))))
         .of(new Address(network, key));
   }
 

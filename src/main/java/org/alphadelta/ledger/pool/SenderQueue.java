@@ -48,6 +48,12 @@ final class SenderQueue {
     governing += last.governs() ? 1 : 0;
   }
 
+  /** Replaces a transfer with the same transfer at another cost. */
+  void replace(PooledTransaction old, PooledTransaction priced) {
+    waiting.put(old.sequence(), priced);
+    reserved += priced.cost() - old.cost();
+  }
+
   /**
    * Updates this sender's queue after a new block. Removes and returns the transactions whose
    * sequence numbers are now used, and those that the account's balance no longer covers.

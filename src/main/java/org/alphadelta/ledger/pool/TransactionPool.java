@@ -39,7 +39,8 @@ import org.alphadelta.ledger.TransactionRules;
  * transfers of that block's senders are checked again. This suffices because a sender's balance
  * must cover all its pending transfers, and incoming credits count only once they are in a block.
  * The few governance transactions are all validated again after each block. Transfers that have
- * expired, or whose nonce the block has used, are found through an index.
+ * expired, or whose nonce the block has used, are found through an index. Only new parameters make
+ * the mempool check all transfers again.
  */
 public final class TransactionPool {
   /**
@@ -226,7 +227,7 @@ public final class TransactionPool {
   /**
    * Returns the most that a transfer can cost in fees. A pending transfer may create the
    * recipient's account first, but that one may never be included. Accounts are never deleted, so
-   * the fee can only fall while the transfer waits.
+   * the fee can only fall while the parameters stay.
    */
   private long fee(Payload.TransferPublic transfer) {
     boolean newAccount = state.existing(transfer.recipient()).isEmpty();
@@ -336,6 +337,7 @@ public final class TransactionPool {
    * those that are no longer valid.
    */
   public void advance(ChainState after, BlockContext context, List<SignedTransaction> included) {
+    boolean hasNewParameters = !context.parameters().equals(next.parameters());
     state = after;
     next = context;
     for (SignedTransaction signed : included) {
@@ -350,7 +352,31 @@ public final class TransactionPool {
     for (SignedTransaction late : conditional.expiredAt(next.height())) {
       dropFrom(late, LedgerRejections.expired(late.transaction().lastValidHeight()));
     }
+    if (hasNewParameters) {
+      List.copyOf(queues.keySet()).forEach(this::reprice);
+    }
     replayGovernance();
+  }
+
+  /** Reserves the new fees for a sender's transfers, and drops them from the first that fails. */
+  private void reprice(PublicKey sender) {
+    Account left = state.account(sender);
+    for (PooledTransaction one : List.copyOf(queue(sender).waiting())) {
+      if (one.signed().transaction().payload() instanceof Payload.TransferPublic transfer) {
+        long fee = fee(transfer);
+        Optional<Rejection> refused = TransactionRules.checkCovered(left, transfer, fee);
+        if (refused.isPresent()) {
+          dropFrom(one.signed(), refused.get());
+          return;
+        }
+        var priced =
+            new PooledTransaction(one.signed(), one.size(), transfer.amount() + fee, one.source());
+        queue(sender).replace(one, priced);
+        capacity.removed(one);
+        capacity.added(priced);
+        left = new Account(left.balance() - priced.cost(), left.nextSequence());
+      }
+    }
   }
 
   /** Drops the pending transfer, if any, that the receipt of an executed transfer rules out. */
@@ -412,7 +438,7 @@ public final class TransactionPool {
       Optional<Rejection> overflow = checkRecipient(one.signed().transaction());
       if (overflow.isPresent()) {
         doomed.put(one.signed(), overflow.get());
-      } else if (bytes + one.size() <= BlockLimits.MAX_TRANSACTION_BYTES_TOTAL) {
+      } else if (bytes + one.size() <= next.parameters().maxBlockBytes()) {
         bytes += one.size();
         chosen.add(one.signed());
         if (own.hasNext()) {

@@ -96,7 +96,7 @@ class ConsensusTest extends ActorSystemTest {
     Engine engine =
         new Engine(
             new EngineConfig(
-                PAIR.id().chain(ChainKind.ALPHA), timeouts, Proposers.ROTATING, 0, timeouts),
+                PAIR.id().chain(ChainKind.ALPHA), any -> timeouts, Proposers.ROTATING, 0, timeouts),
             new Engine.Storage(
                 FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA)),
                 signState,

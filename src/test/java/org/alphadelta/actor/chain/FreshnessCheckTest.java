@@ -27,7 +27,7 @@ class FreshnessCheckTest {
   })
   void judgesTheNewestBlock(
       String story, long first, long earlier, long height, long ageMillis, State expected) {
-    FreshnessCheck check = new FreshnessCheck(9_000, first);
+    FreshnessCheck check = new FreshnessCheck(() -> 9_000, first);
     check.sample(earlier);
     check.sample(height);
     assertThat(check.of(height, ageMillis).state()).as(story).isEqualTo(expected);

@@ -102,7 +102,7 @@ public final class EngineStage {
     EngineConfig config =
         new EngineConfig(
             CHAIN,
-            timeouts,
+            any -> timeouts,
             (h, r, c) -> c.keys().get(r % c.size()),
             quickBlocks,
             Timeouts.STANDARD);

@@ -11,11 +11,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
@@ -93,6 +95,21 @@ class TransactionPoolTest {
   private void block(SignedTransaction... transactions) {
     chains.alphaBlock(transactions);
     pool.advance(chains.alpha.state(), next(), List.of(transactions));
+  }
+
+  @Test
+  void newFeesAreReservedForWaitingTransfersAndDropThoseThatAreNoLongerCovered() {
+    List<SignedTransaction> sent = List.of(pay(1, 0, 400), pay(1, 1, 400), pay(1, 2, 1));
+    sent.forEach(one -> assertThat(add(one)).isEqualTo("applies"));
+    ChainParameters dear = Records.with(TestChains.PARAMETERS, "transferFee", 101L);
+
+    pool.advance(chains.alpha.state(), Records.with(next(), "parameters", dear), List.of());
+    assertThat(pool.candidates()).containsExactly(sent.getFirst());
+    assertThat(pool.available(v(1)).balance()).isEqualTo(499);
+
+    pool.advance(chains.alpha.state(), next(), List.of());
+    assertThat(pool.available(v(1)).balance()).isEqualTo(599);
+    assertThat(pool.size()).isEqualTo(1);
   }
 
   private Hash proposal() {

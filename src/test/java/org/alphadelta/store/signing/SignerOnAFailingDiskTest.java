@@ -100,7 +100,8 @@ class SignerOnAFailingDiskTest {
       log = FileConsensusLog.open(disk, LOG);
       engine =
           new Engine(
-              new EngineConfig(CHAIN, Timeouts.STANDARD, Proposers.ROTATING, 0, Timeouts.STANDARD),
+              new EngineConfig(
+                  CHAIN, any -> Timeouts.STANDARD, Proposers.ROTATING, 0, Timeouts.STANDARD),
               new Engine.Storage(
                   log,
                   new FileSignState(disk, HOME, CHAIN, new ValidatorId(KEY.publicKey())),

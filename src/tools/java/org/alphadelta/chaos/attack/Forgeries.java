@@ -72,7 +72,9 @@ final class Forgeries {
             c.transferFee() ^ (1L + variant),
             c.minBlockIntervalMillis(),
             c.memoByteFee(),
-            c.newAccountFee()));
+            c.newAccountFee(),
+            c.rulesVersion(),
+            c.maxBlockBytes()));
   }
 
   private static GenesisParameters with(

@@ -260,6 +260,7 @@ final class CommitteeModel extends NamedProperty {
       case ValidatorChange.Rotate rotate -> roles.put(incoming.orElseThrow(), had.orElseThrow());
       case ValidatorChange.Remove remove -> {}
       case ValidatorChange.Leave leave -> {}
+      case ValidatorChange.SetParameters set -> {}
     }
     List<Member> members = new ArrayList<>();
     roles.forEach((key, role) -> members.add(memberAfter(key, role, member, change)));

@@ -74,7 +74,7 @@ final class SimVoter {
         world.engines.create(
             new EngineConfig(
                 chain.head().chain(),
-                world.timeouts(chain.name()),
+                any -> world.timeouts(chain.name()),
                 Proposers.ROTATING,
                 0,
                 Timeouts.STANDARD),

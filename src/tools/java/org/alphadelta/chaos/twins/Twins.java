@@ -116,7 +116,7 @@ final class Twins {
     this.checker =
         new SingleHeightChecker(world.chain, world.committee, world.honest, proposers, world.cache);
     EngineConfig config =
-        new EngineConfig(world.chain, Timeouts.STANDARD, proposers, 0, Timeouts.STANDARD);
+        new EngineConfig(world.chain, any -> Timeouts.STANDARD, proposers, 0, Timeouts.STANDARD);
     for (int i = 0; i < TwinSchedule.NODES; i++) {
       Signer signer = world.signers.get(i);
       MemoryPorts ports = new MemoryPorts(world.chain, signer.publicKey());

@@ -12,6 +12,7 @@ import org.alphadelta.cli.genesis.AccountsFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.Directories;
@@ -124,6 +125,16 @@ public final class HomeState implements AutoCloseable {
     StateFiles files =
         new StateFiles(new FileDisk(), genesis.toAbsolutePath().resolve(AccountsFile.STATE));
     return BalanceCopy.write(state(kind), funded, files, room::check);
+  }
+
+  /** Returns a chain's parameters, with the newest that a vote has set. */
+  public ChainParameters parameters(ChainKind kind) {
+    return state(ChainKind.ALPHA)
+        .governance()
+        .changes()
+        .committees(pair.committee())
+        .current()
+        .parametersOr(pair.of(kind).parameters().chain());
   }
 
   public long height(ChainKind kind) {

@@ -118,7 +118,10 @@ public final class Rehearsal {
       copies.put(kind, state.copy(kind, plan.senders(), genesis));
       heights.put(kind, state.height(kind));
     }
-    StandIns.write(genesis, Optional.empty(), kind -> plan.source(kind, copy(kind).stored()));
+    StandIns.write(
+        genesis,
+        Optional.empty(),
+        kind -> plan.source(kind, state.parameters(kind), copy(kind).stored()));
     LiveNetwork.install(genesis, nodes, terminal.setup());
     return plan;
   }

@@ -25,7 +25,7 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
    * Returns the parameters of a source chain. Alpha makes blocks only on demand, so no vote can be
    * late. It charges no fees, so the transfers that drive it change no balance.
    */
-  GenesisParameters source(ChainKind kind, AccountsRoot accounts) {
+  GenesisParameters source(ChainKind kind, ChainParameters real, AccountsRoot accounts) {
     ChainParameters chain =
         kind == ChainKind.ALPHA
             ? new ChainParameters(
@@ -38,8 +38,10 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
                 0,
                 0,
                 0,
-                0)
-            : standIns.fitted(realSource.delta().parameters().chain(), MAX_INTERVAL_MILLIS);
+                0,
+                real.rulesVersion(),
+                real.maxBlockBytes())
+            : standIns.fitted(real, MAX_INTERVAL_MILLIS);
     return standIns.first(realSource.id().network(), kind, chain, List.of()).with(accounts);
   }
 

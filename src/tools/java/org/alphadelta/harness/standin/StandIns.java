@@ -85,7 +85,9 @@ public record StandIns(Committee committee) {
         real.transferFee(),
         Math.min(real.minBlockIntervalMillis(), maxIntervalMillis),
         real.memoByteFee(),
-        real.newAccountFee());
+        real.newAccountFee(),
+        real.rulesVersion(),
+        real.maxBlockBytes());
   }
 
   /** Generates a genesis, and writes it into a directory as {@code adn genesis create} does. */
