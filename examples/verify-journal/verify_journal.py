@@ -675,7 +675,7 @@ Leave validator:key
 ValidatorChange | add:Add | remove:Remove | replace:Replace | set_role:SetRole | rotate:Rotate | leave:Leave
 CommitteeChange header:BlockHeader certificate:CommitCertificate next:Committee
 
-TransferPublic recipient:key amount:u64 memo:bytes nonce:bytes last_valid_height:u64 idempotent:0-1
+TransferPublic recipient:key amount:u64 memo:bytes nonce:bytes last_valid_height:u64 idempotent:0-1 max_fee:u64
 SubmitProposal terms:ProposalTerms
 WithdrawProposal proposal:hash
 CastVote proposal:hash ballot:1-3

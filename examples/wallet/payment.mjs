@@ -2,7 +2,7 @@
 import { createPublicKey, sign } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { check } from "adn-verifier/encoding.js";
-import { MAX_MEMO_BYTES, SignedTransaction, Transaction, signingBytes, termsOf, transactionId } from "adn-verifier/messages.js";
+import { MAX_MEMO_BYTES, SignedTransaction, Transaction, feeOf, signingBytes, termsOf, transactionId } from "adn-verifier/messages.js";
 import { nameOf } from "adn-verifier/pins.js";
 import { UNDECIDED, request } from "adn-verifier/verify.js";
 
@@ -10,7 +10,7 @@ export const POLL_MILLIS = 250;
 
 export const publicKey = (key) => Buffer.from(createPublicKey(key).export({ format: "jwk" }).x, "base64url").toString("hex");
 
-/** Signs a transfer: {recipient, amount, memo, nonce, lastValidHeight, idempotent}. Returns its id and the bytes to broadcast. */
+/** Signs a transfer: {recipient, amount, memo, nonce, lastValidHeight, idempotent, maxFee}. Returns its id and the bytes to broadcast. */
 export function signTransfer(chain, key, sequence, transfer) {
   check(transfer.amount >= 1n, "usage", "The amount must be at least 1 credit.");
   check(transfer.memo.length <= 2 * MAX_MEMO_BYTES, "usage", `The memo may have at most ${MAX_MEMO_BYTES} bytes.`);
@@ -22,22 +22,25 @@ export function signTransfer(chain, key, sequence, transfer) {
 
 /**
  * Pays through a VerifiedChain. Returns the {chain, height} of the block, but only after proof that a transfer with this nonce
- * is final and counts. It never signs a second time. `onSigned` gets {id, sequence, fee} before anything is sent.
+ * is final and counts. It never signs a second time. `onSigned` gets {id, sequence, maxFee} before anything is sent.
+ * Without a `maxFee`, the transfer accepts only the present fee.
  */
 export async function pay(chain, key, transfer, { sequence, timeoutMillis, onSigned }) {
   const sender = publicKey(key);
   const earlier = await receiptOf(chain, sender, transfer);
   if (earlier) return earlier;
   if (transfer.idempotent || sequence !== undefined) checkInherited(chain.genesis);
-  const { account, isLeft } = await chain.state(sender);
+  const { header, account, isLeft } = await chain.state(sender);
   check(!isLeft, "after-split", "An upgrade has replaced this chain. Use a node of the new chains.");
-  const [balance, fee] = [account?.balance ?? 0n, await feeOf(chain, transfer)];
+  const fee = feeOf(await chain.pricesAt(header.height + 1n), transfer, !(await chain.state(transfer.recipient)).account);
+  const [balance, maxFee] = [account?.balance ?? 0n, transfer.maxFee ?? fee];
+  check(fee <= maxFee, "fee-above-limit", `The fee is ${fee}, but --max-fee is ${maxFee}.`);
   check(transfer.amount + fee <= balance, "usage", `${balance} credits do not cover ${transfer.amount} and a fee of ${fee}.`);
   const next = account?.nextSequence ?? 0n;
   sequence ??= next;
   check(sequence >= next, "sequence-used", `Sequence ${sequence} is used. Check in the account's history whether it made this payment.`);
-  const { id, signed } = signTransfer(chain.id, key, sequence, transfer);
-  onSigned({ id, sequence, fee });
+  const { id, signed } = signTransfer(chain.id, key, sequence, { ...transfer, maxFee });
+  onSigned({ id, sequence, maxFee });
   try {
     await broadcast(chain, signed);
     return await poll(timeoutMillis, async () => (await receiptOf(chain, sender, transfer)) ?? blockOf(chain, id));
@@ -59,13 +62,6 @@ async function receiptOf(chain, sender, transfer) {
   const { receipt } = await chain.state(sender, transfer.nonce);
   check(!receipt || receipt.terms === termsOf(transfer), "other-terms", "The idempotency key has paid another recipient, amount or memo.");
   return receipt;
-}
-
-/** The prices are the node's word. A lie cannot change what the chain takes. */
-async function feeOf(chain, { recipient, memo, idempotent }) {
-  const { parameters: prices } = await request(chain.node, `network/genesis?chain=${chain.kind}`);
-  const newEntries = BigInt(!(await chain.state(recipient)).account) + BigInt(idempotent);
-  return BigInt(prices.transfer_fee) + BigInt(prices.memo_byte_fee) * BigInt(memo.length / 2) + BigInt(prices.new_account_fee) * newEntries;
 }
 
 async function broadcast(chain, signed) {

@@ -37,6 +37,7 @@ const transferOf = (vector) => ({
   nonce: vector.idempotent ? m.nonceOf(vector.idempotency_key) : null,
   lastValidHeight: BigInt(vector.last_valid_height ?? 0),
   idempotent: vector.idempotent ?? false,
+  maxFee: BigInt(vector.max_fee),
 });
 
 test("addresses", () => {

@@ -17,9 +17,9 @@ const USAGE = `Usage: node wallet.mjs COMMAND --pins FILE [--node URL] [--chain 
   address KEY_FILE [--passphrase-file FILE]
   balance ADDRESS
   transfer KEY_FILE ADDRESS CREDITS [--passphrase-file FILE] [--memo TEXT] [--idempotency-key TEXT]
-           [--last-valid-height N] [--sequence N] [--timeout SECONDS]
+           [--max-fee CREDITS] [--last-valid-height N] [--sequence N] [--timeout-seconds N]
   follow FIRST_HEIGHT [LAST_HEIGHT]`;
-const OPTIONS = ["pins", "node", "chain", "passphrase-file", "memo", "idempotency-key", "last-valid-height", "sequence", "timeout"];
+const OPTIONS = ["pins", "node", "chain", "passphrase-file", "memo", "idempotency-key", "max-fee", "last-valid-height", "sequence", "timeout-seconds"];
 const RETRIES = 10;
 
 function whole(name, text) {
@@ -67,7 +67,7 @@ async function balance(options, owner) {
 }
 
 async function transfer(options, file, to, credits) {
-  const { memo = "", "idempotency-key": name, timeout = "120" } = options;
+  const { memo = "", "idempotency-key": name, "timeout-seconds": timeout = "120" } = options;
   check(name?.trim() !== "", "usage", "The idempotency key must not be empty.");
   const chain = await open(options);
   const payment = {
@@ -77,11 +77,12 @@ async function transfer(options, file, to, credits) {
     nonce: name ? nonceOf(name) : randomBytes(NONCE_BYTES).toString("hex"),
     lastValidHeight: whole("--last-valid-height", options["last-valid-height"]) ?? 0n,
     idempotent: Boolean(name),
+    maxFee: whole("--max-fee", options["max-fee"]),
   };
   const block = await pay(chain, readKey(file, options), payment, {
     sequence: whole("--sequence", options.sequence),
-    timeoutMillis: 1000 * Number(whole("--timeout", timeout)),
-    onSigned: ({ id, sequence, fee }) => console.log(`sending ${id} with sequence ${sequence} and a fee of ${fee}`),
+    timeoutMillis: 1000 * Number(whole("--timeout-seconds", timeout)),
+    onSigned: ({ id, sequence, maxFee }) => console.log(`sending ${id} with sequence ${sequence} and a fee of at most ${maxFee}`),
   });
   console.log(`final in block ${block.height} of ${nameOf(block.chain)}`);
 }

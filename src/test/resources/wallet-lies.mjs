@@ -4,7 +4,7 @@ import { createPrivateKey } from "node:crypto";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 import { checkInclusion } from "adn-verifier/chain.js";
-import { CommittedBlock, Header, SignedTransaction } from "adn-verifier/messages.js";
+import { CommittedBlock, GenesisPair, GenesisParameters, Header, SignedTransaction } from "adn-verifier/messages.js";
 import { keyOf, parsePins } from "adn-verifier/pins.js";
 import { Trust } from "adn-verifier/trust.js";
 import { VerifiedChain } from "adn-verifier/verified-chain.js";
@@ -146,7 +146,19 @@ test("a receipt proves only the payment that it records", async () => {
   await refuses("other-terms", ":", send(statuses.keyed, { amount: 1n }));
   assert.ok(!asked.includes(BROADCAST));
   serve(nodes.early, nodes.paid);
-  assert.equal(await send(statuses.keyed, { lastValidHeight: 99n }), statuses.keyed.height);
+  assert.equal(await send(statuses.keyed, { lastValidHeight: 99n, maxFee: 600n }), statuses.keyed.height);
+});
+
+test("a node cannot raise the highest fee", async () => {
+  const path = "/network/genesis?canonical=true";
+  const pair = GenesisPair.decode(nodes.early[path]);
+  const real = GenesisParameters.decode(pair.alpha.parameters);
+  const parameters = GenesisParameters.encode({ ...real, chain: { ...real.chain, transferFee: 99n } });
+  serve({ ...nodes.early, [path]: GenesisPair.encode({ ...pair, alpha: { ...pair.alpha, parameters } }) });
+  await refuses("wrong-genesis", "/genesis", send(statuses.plain, { maxFee: undefined }));
+  serve(nodes.early);
+  await refuses("fee-above-limit", "/genesis", send(statuses.plain, { maxFee: 0n }));
+  assert.ok(!asked.includes(BROADCAST));
 });
 
 test("a key is not used again after an upgrade has dropped the receipts", async () => {

@@ -45,6 +45,17 @@ final class ReceiptDefences {
               "signer.serve.SigningPolicyTest#anApprovalFixesEverythingThatDecidesWhatATransferPays",
               edit("signer.serve.SigningPolicy", "transfer.lastValidHeight(),", "0,")),
           row(
+              "HIGHEST_FEE",
+              "ledger.FeesTest#noTransferPaysMoreThanItsHighestFee",
+              edit("ledger.TransactionRules", "fee > transfer.maxFee()", "false")),
+          row(
+              "HIGHEST_FEE_APPROVED_AT_THE_SIGNER",
+              "signer.serve.SigningPolicyTest#anApprovalFixesEverythingThatDecidesWhatATransferPays",
+              edit(
+                  "signer.serve.SigningPolicy",
+                  "tx.sequence(), approved)",
+                  "tx.sequence(), approved.withMaxFee(0))")),
+          row(
               "LAST_HEIGHT_IN_A_BLOCK",
               "ledger.PaidOnceTest#aTransferIsValidUpToItsLastHeight",
               edit("ledger.WorkingState", "transfer.isExpiredAt(context.height())", "false")),

@@ -15,6 +15,7 @@ import org.alphadelta.core.chain.ChainId;
 public final class LedgerRejections {
   public static final String WRONG_SEQUENCE = "wrong-sequence";
   public static final String INSUFFICIENT_BALANCE = "insufficient-balance";
+  public static final String FEE_ABOVE_LIMIT = "fee-above-limit";
   public static final String SEQUENCE_EXHAUSTED = "sequence-exhausted";
   public static final String SEQUENCE_TAKEN = "sequence-taken";
   public static final String MEMPOOL_FULL = "mempool-full";
@@ -67,6 +68,14 @@ public final class LedgerRejections {
             "The sender's available balance %s does not cover amount %s plus fee %s. Send less, or"
                 + " fund the account first.",
             balance, amount, fee));
+  }
+
+  static Rejection feeAboveLimit(long fee, long maxFee) {
+    return Rejection.of(
+        FEE_ABOVE_LIMIT,
+        lenientFormat(
+            "The fee is %s, but the transfer accepts at most %s. Sign it with the same sequence number and a higher max_fee.",
+            fee, maxFee));
   }
 
   static Rejection balanceOverflow(long balance, long amount) {

@@ -40,6 +40,8 @@ public sealed interface Payload extends Canonical {
    * @param lastValidHeight the height of the last block that may hold the transfer; 0 for no limit
    * @param idempotent whether the chain stores a {@link Receipt}, and refuses the sender's later
    *     idempotent transfers with this nonce
+   * @param maxFee the highest fee that the sender accepts, in credits. A vote can raise the fees
+   *     after the transfer was signed. 0 accepts only a free transfer.
    */
   record TransferPublic(
       @Field(1) PublicKey recipient,
@@ -47,7 +49,8 @@ public sealed interface Payload extends Canonical {
       @Field(3) Bytes memo,
       @Field(4) Bytes nonce,
       @Field(5) long lastValidHeight,
-      @Field(6) boolean idempotent)
+      @Field(6) boolean idempotent,
+      @Field(7) long maxFee)
       implements Payload {
     public static final int NONCE_BYTES = 16;
 
@@ -76,14 +79,21 @@ public sealed interface Payload extends Canonical {
           lastValidHeight >= 0,
           "a last valid height must not be negative, found %s",
           lastValidHeight);
+      checkArgument(maxFee >= 0, "a highest fee must not be negative, found %s", maxFee);
     }
 
+    /** Creates a transfer that accepts any fee. A wallet must not sign such a transfer. */
     public TransferPublic(PublicKey recipient, long amount, Bytes memo) {
-      this(recipient, amount, memo, Bytes.EMPTY, 0, false);
+      this(recipient, amount, memo, Bytes.EMPTY, 0, false, Long.MAX_VALUE);
     }
 
     public TransferPublic(PublicKey recipient, long amount) {
       this(recipient, amount, Bytes.EMPTY);
+    }
+
+    public TransferPublic withMaxFee(long credits) {
+      return new TransferPublic(
+          recipient, amount, memo, nonce, lastValidHeight, idempotent, credits);
     }
 
     /** Returns whether a block at this height is too late to hold the transfer. */

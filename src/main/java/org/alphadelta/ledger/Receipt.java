@@ -56,9 +56,10 @@ public record Receipt(
         .slice(0, TransferPublic.NONCE_BYTES);
   }
 
-  /** Returns the hash of a transfer's recipient, amount and memo. */
+  /** Returns the hash of a transfer's recipient, amount and memo, which all its attempts share. */
   public static Hash termsOf(TransferPublic transfer) {
-    var terms = new TransferPublic(transfer.recipient(), transfer.amount(), transfer.memo());
+    var terms =
+        new TransferPublic(transfer.recipient(), transfer.amount(), transfer.memo()).withMaxFee(0);
     return Sha256.tagged("adn/transfer-terms", terms.canonical());
   }
 

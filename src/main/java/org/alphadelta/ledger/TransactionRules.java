@@ -50,9 +50,12 @@ public final class TransactionRules {
         : Optional.empty();
   }
 
-  /** Checks that the sender can pay the amount and the fee. */
+  /** Checks that the sender accepts the fee, and can pay it and the amount. */
   public static Optional<Rejection> checkCovered(
       Account sender, Payload.TransferPublic transfer, long fee) {
+    if (fee > transfer.maxFee()) {
+      return Optional.of(LedgerRejections.feeAboveLimit(fee, transfer.maxFee()));
+    }
     return sender.balance() < fee || sender.balance() - fee < transfer.amount()
         ? Optional.of(
             LedgerRejections.insufficientBalance(sender.balance(), transfer.amount(), fee))

@@ -92,6 +92,13 @@ class AdminServerTest {
   }
 
   @Test
+  void aTransferWithoutAHighestFeeAcceptsOnlyThePresentOne() {
+    isAccepted("/v1/admin/transfers", transfer("alpha", world.key(6).publicKey().hex(), "7"));
+    assertThat(((Payload.TransferPublic) servers.node.lastDraft.payload()).maxFee())
+        .isEqualTo(world.pair.alpha().parameters().chain().transferFee());
+  }
+
+  @Test
   void transfersFromANamedKey() {
     var key = world.key(6).publicKey();
     isAccepted(
@@ -112,7 +119,8 @@ class AdminServerTest {
             Bytes.of(new byte[Payload.TransferPublic.MAX_MEMO_BYTES]),
             Receipt.nonceOf("a"),
             9,
-            true);
+            true,
+            0);
     isAccepted(
         "/v1/admin/transfers",
         Json.write(RequestApi.TransferRequestJson.of(chain, key, 0, payload)).utf8());
@@ -127,6 +135,7 @@ class AdminServerTest {
     "amount, 9, malformed-body",
     "idempotent, true, malformed-nonce",
     "sequence, -1, malformed-sequence",
+    "max_fee, -1, malformed-max-fee",
     "last_valid_height, 1.5, malformed-last-valid-height"
   })
   void signsNoTransferWithAFieldThatItCannotHonour(String field, String value, String code) {

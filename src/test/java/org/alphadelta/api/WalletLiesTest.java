@@ -22,7 +22,6 @@ import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.FeedApi.InclusionProofJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
-import org.alphadelta.api.json.GenesisApi.GenesisJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
@@ -183,7 +182,8 @@ class WalletLiesTest {
   }
 
   private static TransferPublic payment(String name, boolean idempotent) {
-    return new TransferPublic(Actors.v(2), 25, Bytes.EMPTY, Receipt.nonceOf(name), 0, idempotent);
+    return new TransferPublic(
+        Actors.v(2), 25, Bytes.EMPTY, Receipt.nonceOf(name), 0, idempotent, 500);
   }
 
   private static TransactionStatusJson status(CertifiedBlock certified, int index) {
@@ -209,7 +209,7 @@ class WalletLiesTest {
             Json.list(upgrades, UpgradeCertificateJson::of));
     all.put("/network/genesis/certificate", Json.write(certificates).utf8());
     all.put("/network/genesis", Json.write(GenesisPairJson.of(pair)).utf8());
-    all.put("/network/genesis?chain=alpha", Json.write(GenesisJson.of(pair.alpha())).utf8());
+    all.put("/network/genesis?canonical=true", pair.canonical().hex());
     addHead(all, of.alpha, of.alphaBlocks.getLast());
     addHead(all, of.delta, of.deltaBlocks.getLast());
     return all;

@@ -113,12 +113,15 @@ class WalletVectorsTest {
     }
     ChainId mainnet = new ChainId(NetworkId.MAINNET, 0, ChainKind.DELTA, PAIR.delta().hash());
     all.putArray("transfers")
-        .add(transfer(PAIR.alpha().header().chain(), 0, new TransferPublic(v(2), 250)))
+        .add(
+            transfer(
+                PAIR.alpha().header().chain(), 0, new TransferPublic(v(2), 250).withMaxFee(101)))
         .add(
             transfer(
                 mainnet,
                 300,
-                new TransferPublic(v(2), Long.MAX_VALUE - 1, Bytes.utf8("invoice 42"))));
+                new TransferPublic(v(2), Long.MAX_VALUE - 1, Bytes.utf8("invoice 42"))
+                    .withMaxFee(0)));
     all.set("idempotent", idempotent());
     all.set("chains", Json.tree(GenesisApi.PairJson.of(PAIR.id())));
     ObjectNode genesis = all.putObject("genesis");
@@ -146,7 +149,7 @@ class WalletVectorsTest {
   private static ObjectNode idempotent() {
     String key = "Müller 17";
     var payload =
-        new TransferPublic(v(2), 250, Bytes.utf8("rent"), Receipt.nonceOf(key), 1200, true);
+        new TransferPublic(v(2), 250, Bytes.utf8("rent"), Receipt.nonceOf(key), 1200, true, 205);
     TestChains chains = Pairs.chains(PAIR);
     Pairs.include(chains, 1, TestChains.pay(KEY.publicKey(), 500));
     chains.alphaBlock(TestChains.sign(chains.alpha, KEY, payload));
@@ -179,6 +182,7 @@ class WalletVectorsTest {
         .put("recipient", new Address(chain.network(), v(2)).toString())
         .put("amount", Long.toString(payload.amount()))
         .put("memo", payload.memo().hex())
+        .put("max_fee", Long.toString(payload.maxFee()))
         .put("transaction", signed.transaction().canonical().hex())
         .put("signing_bytes", signed.transaction().signingBytes().hex())
         .put("signature", signed.signature().bytes().hex())

@@ -105,7 +105,7 @@ final class ConsoleScene {
   private void sendHostileMemo() {
     var payload =
         new Payload.TransferPublic(
-            stayer().key(), AMOUNT, Bytes.utf8(HOSTILE_MEMO), NONCE, 4321, true);
+            stayer().key(), AMOUNT, Bytes.utf8(HOSTILE_MEMO), NONCE, 4321, true, 5000);
     var unsigned = new Transaction(network.pair().chain(ChainKind.ALPHA), node().key(), 0, payload);
     SignedTransaction signed = SignedTransaction.sign(unsigned, node().validatorKeys());
     node()

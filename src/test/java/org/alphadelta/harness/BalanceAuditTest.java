@@ -160,6 +160,7 @@ class BalanceAuditTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     Hash id = Fixture.hash(sequence + " " + payload);
     return Fixture.of(

@@ -59,7 +59,9 @@ public final class TransferLoad implements AutoCloseable {
     try {
       JsonNode admin = from.admin();
       NodeHttpClient.admin(admin.path("port").asInt(), admin.path("token").asText())
-          .post("/v1/admin/transfers", Map.of("chain", kind, "to", to.address(), "amount", "1"));
+          .post(
+              "/v1/admin/transfers",
+              Map.of("chain", kind, "to", to.address(), "amount", "1", "max_fee", "1000000"));
       return true;
     } catch (UncheckedIOException | OperatorError down) {
       return false;

@@ -43,6 +43,18 @@ class FeesTest {
     assertThat(balance(1)).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, 1", "9, 101"})
+  void noTransferPaysMoreThanItsHighestFee(int to, long fee) {
+    assertThat(refusalInPool(pool(), limited(to, fee - 1))).contains("fee-above-limit");
+    assertThat(refusalInBlock(limited(to, fee - 1))).contains("fee-above-limit");
+    assertThat(refusalInPool(pool(), limited(to, fee))).isEmpty();
+    assertThat(refusalInBlock(limited(to, fee))).isEmpty();
+
+    chains.alphaBlock(limited(to, fee + 50));
+    assertThat(balance(1)).isEqualTo(999 - fee);
+  }
+
   @Test
   void onlyTheTransferThatCreatesAnAccountPaysForIt() {
     chains.alphaBlock(pay(1, 0, 9, 1, 0), pay(2, 0, 9, 1, 0));
@@ -80,6 +92,11 @@ class FeesTest {
   private SignedTransaction pay(int from, long sequence, int to, long amount, int memoBytes) {
     Payload transfer = new Payload.TransferPublic(v(to), amount, Bytes.of(new byte[memoBytes]));
     return TestChains.sign(chains.alpha.chain(), Actors.pair(from), sequence, transfer);
+  }
+
+  private SignedTransaction limited(int to, long maxFee) {
+    Payload transfer = new Payload.TransferPublic(v(to), 1).withMaxFee(maxFee);
+    return TestChains.sign(chains.alpha.chain(), Actors.pair(1), 0, transfer);
   }
 
   private long balance(int owner) {

@@ -305,11 +305,12 @@ public final class TestChains {
   /** Returns an idempotent transfer. */
   public static Payload.TransferPublic payOnce(PublicKey to, long amount, String idempotencyKey) {
     return new Payload.TransferPublic(
-        to, amount, Bytes.EMPTY, Receipt.nonceOf(idempotencyKey), 0, true);
+        to, amount, Bytes.EMPTY, Receipt.nonceOf(idempotencyKey), 0, true, Long.MAX_VALUE);
   }
 
   public static Payload.TransferPublic payUntil(PublicKey to, long amount, long lastValidHeight) {
-    return new Payload.TransferPublic(to, amount, Bytes.EMPTY, Bytes.EMPTY, lastValidHeight, false);
+    return new Payload.TransferPublic(
+        to, amount, Bytes.EMPTY, Bytes.EMPTY, lastValidHeight, false, Long.MAX_VALUE);
   }
 
   /** Returns valid terms for an upgrade to {@link Actors#TARGET}. */

@@ -205,7 +205,13 @@ public final class Samples {
     return amount == 0
         ? transfer()
         : new Payload.TransferPublic(
-            to, amount, memo, nonce, form >= 2 ? amount / 2 : 0, form == 3);
+            to,
+            amount,
+            memo,
+            nonce,
+            form >= 2 ? amount / 2 : 0,
+            form == 3,
+            form == 1 ? 0 : amount / 3);
   }
 
   private Manifest manifest() {

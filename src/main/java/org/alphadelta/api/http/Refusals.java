@@ -43,6 +43,7 @@ public final class Refusals {
           ChangeVoterState.STILL_SENDING,
           LedgerRejections.WRONG_SEQUENCE,
           LedgerRejections.INSUFFICIENT_BALANCE,
+          LedgerRejections.FEE_ABOVE_LIMIT,
           LedgerRejections.SEQUENCE_EXHAUSTED,
           LedgerRejections.SEQUENCE_TAKEN,
           LedgerRejections.NONCE_USED,

@@ -429,14 +429,15 @@ public interface ChainApi {
     }
   }
 
-  /** A transfer. Fields that it does not use are left out, and so is a false {@code idempotent}. */
+  /** A transfer. Fields that are empty, zero or false are left out. */
   record TransferJson(
       Address recipient,
       long amount,
       @JsonInclude(NON_ABSENT) Optional<Bytes> memo,
       @JsonInclude(NON_ABSENT) Optional<Bytes> nonce,
       @JsonInclude(NON_ABSENT) Optional<Long> lastValidHeight,
-      @JsonInclude(NON_ABSENT) Optional<Boolean> idempotent)
+      @JsonInclude(NON_ABSENT) Optional<Boolean> idempotent,
+      @JsonInclude(NON_ABSENT) Optional<Long> maxFee)
       implements PayloadJson {
     public static TransferJson of(NetworkId network, Payload.TransferPublic transfer) {
       return new TransferJson(
@@ -445,7 +446,8 @@ public interface ChainApi {
           Optional.of(transfer.memo()).filter(memo -> !memo.isEmpty()),
           Optional.of(transfer.nonce()).filter(nonce -> !nonce.isEmpty()),
           Optional.of(transfer.lastValidHeight()).filter(height -> height != 0),
-          Json.flag(transfer.idempotent()));
+          Json.flag(transfer.idempotent()),
+          Optional.of(transfer.maxFee()).filter(credits -> credits != 0));
     }
   }
 

@@ -43,6 +43,7 @@ public interface RequestApi {
    * Asks the node to sign and submit a transfer. {@code to} is an address or a hexadecimal key. So
    * is {@code from}, which chooses another of the validator's keys than the current one.
    *
+   * @param maxFee the highest fee to accept, in credits; by default, the fee at the next height
    * @param sequence by default, the number after the sender's pending transactions
    * @param genesisHash if given, the node signs only for the chain with this genesis
    */
@@ -55,6 +56,7 @@ public interface RequestApi {
       Optional<Bytes> nonce,
       Optional<Long> lastValidHeight,
       Optional<Boolean> idempotent,
+      Optional<Long> maxFee,
       Optional<Long> sequence,
       Optional<Hash> genesisHash) {
     /** Asks for exactly one transaction, however often it is sent. */
@@ -70,6 +72,7 @@ public interface RequestApi {
           json.nonce(),
           json.lastValidHeight(),
           json.idempotent(),
+          Optional.of(transfer.maxFee()),
           Optional.of(sequence),
           Optional.of(chain.genesis()));
     }

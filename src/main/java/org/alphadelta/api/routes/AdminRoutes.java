@@ -2,11 +2,14 @@ package org.alphadelta.api.routes;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -148,11 +151,21 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
     Optional<PublicKey> sender =
         transfer.from().map(text -> Call.key("from", node.network(), text));
     Optional<Long> sequence = transfer.sequence().map(number -> atLeast(0, "sequence", number));
-    return validator
-        .submit(
-            transfer.chain(),
-            new Draft(transfer.genesisHash(), sender, sequence, payload(transfer)))
+    TransferPublic terms = payload(transfer);
+    CompletionStage<Optional<Long>> maxFee =
+        transfer.maxFee().isPresent()
+            ? CompletableFuture.completedFuture(transfer.maxFee())
+            : node.read(PairSelector.RUNNING, transfer.chain(), view -> fee(terms, view));
+    return maxFee
+        .thenApply(credits -> credits.map(terms::withMaxFee).orElse(terms))
+        .thenApply(payload -> new Draft(transfer.genesisHash(), sender, sequence, payload))
+        .thenCompose(draft -> validator.submit(transfer.chain(), draft))
         .thenApply(result -> ChainRoutes.verdict(result, id -> missedSplit(transfer.chain(), id)));
+  }
+
+  private static long fee(TransferPublic transfer, LedgerView view) {
+    return transfer.fee(
+        view.genesis().parameters().chain(), view.state().existing(transfer.recipient()).isEmpty());
   }
 
   /** Asks no actor, because the answer to an accepted transfer must not fail. */
@@ -182,7 +195,8 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
           .exception();
     }
     long lastValidHeight = atLeast(0, "last_valid_height", transfer.lastValidHeight().orElse(0L));
-    return new TransferPublic(recipient, amount, memo, nonce, lastValidHeight, idempotent);
+    long maxFee = atLeast(0, "max_fee", transfer.maxFee().orElse(0L));
+    return new TransferPublic(recipient, amount, memo, nonce, lastValidHeight, idempotent, maxFee);
   }
 
   private static long atLeast(long least, String name, long value) {

@@ -28,7 +28,13 @@ public record ProvenChain(
     return reader.id();
   }
 
+  /** Returns the parameters of the block after the newest one. */
   public ChainParameters prices() {
+    return prices(head.height() + 1);
+  }
+
+  /** Returns the parameters of a block, up to the one after the newest. */
+  public ChainParameters prices(long height) {
     return client.pair().of(id().kind()).parameters().chain();
   }
 

@@ -10,7 +10,9 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.ledger.LedgerRejections;
+import org.alphadelta.ledger.Payload.TransferPublic;
 import org.alphadelta.ledger.Transaction;
 
 /** Offers one transaction to a node until its fate is proven. It never signs another. */
@@ -27,6 +29,7 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
           LedgerRejections.NONCE_USED,
           LedgerRejections.TRANSACTION_EXPIRED,
           LedgerRejections.EXPIRES_TOO_SOON,
+          LedgerRejections.FEE_ABOVE_LIMIT,
           LedgerRejections.MEMPOOL_FULL,
           "overloaded",
           "wrong-chain",
@@ -74,7 +77,8 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
    * Returns the fate of an offered transaction. A command that does not wait gets empty once the
    * node holds it.
    *
-   * @throws OperatorError with exit code 4 if nothing is proven in time
+   * @throws OperatorError with exit code 4 if nothing is proven in time, or the fee has risen too
+   *     far
    */
   Optional<Fate> follow(Transaction sent, Offer first) throws InterruptedException {
     if (!waits && first == Offer.ACCEPTED) {
@@ -82,8 +86,12 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
     }
     shell.say(
         lenientFormat(
-            "sent transaction %s with sequence %s; waiting for its block",
-            sent.id(), sent.sequence()));
+            "sent transaction %s with sequence %s%s; waiting for its block",
+            sent.id(),
+            sent.sequence(),
+            sent.payload() instanceof TransferPublic transfer
+                ? " and a fee of at most " + Quantities.credits(transfer.maxFee())
+                : ""));
     int polls = 0;
     do {
       try {
@@ -99,9 +107,28 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
         }
       } catch (OperatorError failure) {
         fates.deadline().note(failure);
+        if (NodeHttpClient.isRefusal(failure, LedgerRejections.FEE_ABOVE_LIMIT)) {
+          requireFeeAccepted(sent);
+        }
       }
     } while (fates.deadline().pause());
     throw undecided(fates, sent);
+  }
+
+  /** Ends the wait once the proven prices exclude a transfer. A later vote can lower them again. */
+  private void requireFeeAccepted(Transaction sent) {
+    Optional<String> excess =
+        fates
+            .deadline()
+            .attempt(() -> Fee.expected(fates.chains().prove(sent.chain()), sent))
+            .flatMap(fee -> fee.excess(sent));
+    if (excess.isPresent()) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          lenientFormat(
+              "Transaction %s is held up, and can still be paid if the fee falls. %s At most one of the two is paid.",
+              sent.id(), excess.get()));
+    }
   }
 
   /**

@@ -1,13 +1,14 @@
 package org.alphadelta.cli.wallet;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.cli.client.ChainReader;
-import org.alphadelta.cli.client.ProvenChains;
+import org.alphadelta.cli.client.ProvenChain;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
@@ -15,7 +16,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The fee of a transfer. The chain computes it at execution, so it is not part of the signed bytes.
+ * The fee of a transfer. The chain computes it at execution, and the sender signs only a limit.
  *
  * @param credits the most that the transfer can cost
  * @param forNewAccount the part that is due only if the transfer creates the recipient's account
@@ -29,27 +30,23 @@ record Fee(long credits, long forNewAccount, boolean isExact) {
     return new Fee(most, forNewAccount, forNewAccount == 0);
   }
 
-  /** Estimates the fee of a transfer that is not in a block yet. */
-  static Fee expected(ChainReader chain, ChainParameters prices, Payload.TransferPublic transfer) {
-    try {
-      return of(
-          prices,
-          transfer,
-          chain.node().find(chain.path(chain.account(transfer.recipient()))).isEmpty());
-    } catch (OperatorError unavailable) {
-      return of(prices, transfer, true);
-    }
+  /**
+   * Estimates the fee in the next block. The prices are proven, and the node says whether the
+   * recipient has an account.
+   */
+  static Fee expected(ProvenChain chain, Payload.TransferPublic transfer) {
+    ChainReader reader = chain.reader();
+    return of(
+        chain.prices(),
+        transfer,
+        reader.node().find(reader.path(reader.account(transfer.recipient()))).isEmpty());
   }
 
-  /** Estimates the fee of a transaction, if it is a transfer on a running chain. */
-  static Optional<Fee> expected(ProvenChains chains, Transaction transaction) {
-    ChainId chain = transaction.chain();
-    return chains.runs(chain) && transaction.payload() instanceof Payload.TransferPublic transfer
-        ? Optional.of(
-            expected(
-                chains.reader(chain),
-                chains.pair().of(chain.kind()).parameters().chain(),
-                transfer))
+  /** Estimates the fee of a transaction, if it is a transfer on this chain. */
+  static Optional<Fee> expected(ProvenChain chain, Transaction transaction) {
+    return chain.id().equals(transaction.chain())
+            && transaction.payload() instanceof Payload.TransferPublic transfer
+        ? Optional.of(expected(chain, transfer))
         : Optional.empty();
   }
 
@@ -57,11 +54,12 @@ record Fee(long credits, long forNewAccount, boolean isExact) {
    * Returns the fee that a transfer has paid, proven from its block. Without the state before that
    * block, it is not exact.
    */
-  static Optional<Fee> paid(
-      ChainReader chain, ChainParameters prices, Block block, Transaction transaction) {
+  static Optional<Fee> paid(ProvenChain proven, Block block, Transaction transaction) {
     if (!(transaction.payload() instanceof Payload.TransferPublic transfer)) {
       return Optional.empty();
     }
+    ChainReader chain = proven.reader();
+    ChainParameters prices = proven.prices(block.height());
     Fee most = of(prices, transfer, true);
     PublicKey to = transfer.recipient();
     try {
@@ -86,6 +84,25 @@ record Fee(long credits, long forNewAccount, boolean isExact) {
                 earlier.sender().equals(account)
                     || (earlier.payload() instanceof Payload.TransferPublic paid
                         && paid.recipient().equals(account)));
+  }
+
+  /**
+   * Returns sentences for the user if a transfer does not accept this fee. That transfer stays
+   * valid in case the fee falls, so its replacement must exclude it.
+   */
+  Optional<String> excess(Transaction transaction) {
+    return transaction.payload() instanceof Payload.TransferPublic transfer
+            && credits > transfer.maxFee()
+        ? Optional.of(
+            lenientFormat(
+                "The fee is %s, but the transfer accepts at most %s. To pay that fee, sign it with --max-fee %s and %s.",
+                Quantities.credits(credits),
+                Quantities.number(transfer.maxFee()),
+                credits,
+                transfer.idempotent()
+                    ? "the same --idempotency-key"
+                    : "--sequence " + transaction.sequence()))
+        : Optional.empty();
   }
 
   boolean isCovered(Payload.TransferPublic transfer, AccountJson sender) {

@@ -32,6 +32,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Genesis;
@@ -264,8 +265,9 @@ final class FeedCheck {
     SignedTransaction signed = block.transactions().get(entry.index());
     requireTrue(AccountIndex.parties(signed).contains(scope.owner()));
     var transfer = (Payload.TransferPublic) signed.transaction().payload();
-    boolean newAccount = entry.fee() == transfer.fee(chain.prices(), true);
-    long fee = transfer.fee(chain.prices(), newAccount);
+    ChainParameters prices = chain.prices(entry.height());
+    boolean newAccount = entry.fee() == transfer.fee(prices, true);
+    long fee = transfer.fee(prices, newAccount);
     Function<String, FeedEntryJson> rebuilt =
         cursor ->
             TransferEntryJson.of(

@@ -26,7 +26,11 @@ final class Payment {
 
   private record Attempt(Transaction transaction, Fee fee, Delivery.Offer offer) {}
 
-  private record Lost(Transaction transaction, Fate fate) {}
+  private record Lost(Transaction transaction, Fate fate) {
+    long maxFee() {
+      return ((TransferPublic) transaction.payload()).maxFee();
+    }
+  }
 
   /** {@code lock} keeps the commands of one machine from choosing the same sequence number. */
   Payment(
@@ -46,7 +50,8 @@ final class Payment {
   TransactionReport pay(long sequence) throws InterruptedException {
     ProvenChain chain = preflight.read(() -> preflight.prove(options.chain()));
     options.requireNetwork(chain.id(), chains.node());
-    return preflight.sendOnly(draft(chain, sequence));
+    Fee fee = preflight.read(() -> Fee.expected(chain, terms));
+    return preflight.sendOnly(draft(chain, sequence, options.maxFee().orElse(fee.credits())));
   }
 
   /** Pays with the first sequence number that it can get. */
@@ -58,7 +63,8 @@ final class Payment {
       look = preflight.look(options.chain(), terms);
       ProvenChain chain = look.chain();
       if (look.receipt().isPresent()) {
-        TransactionReport first = Verdicts.report(draft(chain, 0), look.receipt().get());
+        TransactionReport first =
+            Verdicts.report(draft(chain, 0, terms.maxFee()), look.receipt().get());
         delivery.shell().say("note: this idempotency key has already paid. This is that payment.");
         return first;
       }
@@ -105,18 +111,19 @@ final class Payment {
     options.requireNetwork(chain.id(), chains.node());
     Closeable held = lock.get();
     try (held) {
-      Fee fee = Fee.expected(chain.reader(), chain.prices(), terms);
+      Deadline deadline = delivery.fates().deadline();
+      Optional<Fee> expected = deadline.attempt(() -> Optional.of(Fee.expected(chain, terms)));
       Optional<AccountJson> sender =
-          delivery
-              .fates()
-              .deadline()
-              .attempt(() -> Optional.of(chain.reader().available(chain.owner())));
-      if (sender.isEmpty()) {
+          deadline.attempt(() -> Optional.of(chain.reader().available(chain.owner())));
+      if (expected.isEmpty() || sender.isEmpty()) {
         return Optional.empty();
       }
+      Fee fee = expected.get();
+      // The user has seen the limit of the first attempt, so no later one raises it.
+      long maxFee = lost.map(Lost::maxFee).or(options::maxFee).orElse(fee.credits());
       long next = Math.max(0, sender.get().nextSequence());
       long sequence = lost.map(last -> sequenceAfter(last, next)).orElse(next);
-      Transaction transaction = draft(chain, sequence);
+      Transaction transaction = draft(chain, sequence, maxFee);
       PaymentChecks.requireUnexpired(chain, terms);
       // The transfer that has taken the credits may be a pending one with the same idempotency key.
       if (sequence > next
@@ -146,7 +153,7 @@ final class Payment {
     return lost.fate() instanceof Fate.Replaced ? Math.max(next, number + 1) : number;
   }
 
-  private Transaction draft(ProvenChain chain, long sequence) {
+  private Transaction draft(ProvenChain chain, long sequence, long maxFee) {
     // An approval names the height, so a default that moves with the chain would never fit it.
     long last =
         delivery.payer().needsApproval()
@@ -162,6 +169,7 @@ final class Payment {
             terms.memo(),
             terms.nonce(),
             last,
-            terms.idempotent()));
+            terms.idempotent(),
+            maxFee));
   }
 }

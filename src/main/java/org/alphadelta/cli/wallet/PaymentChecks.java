@@ -87,7 +87,7 @@ record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit) {
       return Verdicts.report(transaction, fate.get());
     }
     requireOpen(chain);
-    Optional<Fee> fee = Fee.expected(chains(), transaction);
+    Optional<Fee> fee = read(() -> Fee.expected(chain, transaction));
     Delivery.Offer offer =
         read(() -> delivery.isPending(transaction))
             ? Delivery.Offer.ACCEPTED
@@ -147,9 +147,16 @@ record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit) {
     }
   }
 
-  /** The own node checks the balance itself, after it has checked that the key is its own. */
+  /**
+   * Checks the highest fee and the balance. The own node checks the balance itself, after it has
+   * checked that the key is its own.
+   */
   void requireCovered(
       Transaction transaction, TransferPublic transfer, AccountJson sender, Fee fee) {
+    Optional<String> excess = fee.excess(transaction);
+    if (excess.isPresent()) {
+      throw OperatorError.no("Nothing was sent. " + excess.get());
+    }
     if (delivery.payer() instanceof Payer.Local && !fee.isCovered(transfer, sender)) {
       long most = Math.max(0, sender.balance()) - fee.credits();
       throw OperatorError.no(

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.HistoryApi;
 import org.alphadelta.cli.HashPrefix;
-import org.alphadelta.cli.client.ChainReader;
+import org.alphadelta.cli.client.ProvenChain;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.core.ExitCode;
@@ -30,9 +30,7 @@ record TransactionLookup(ProvenChains chains) {
   }
 
   private Found of(Transaction transaction, Optional<TransactionStatusJson> status) {
-    Optional<Long> height = status.flatMap(TransactionStatusJson::height);
-    Optional<Fee> fee =
-        height.isPresent() ? paid(transaction, height.get()) : Fee.expected(chains, transaction);
+    Optional<Fee> fee = fee(transaction, status.flatMap(TransactionStatusJson::height));
     return new Found(
         transaction.chain(),
         new TransactionReport(
@@ -114,17 +112,16 @@ record TransactionLookup(ProvenChains chains) {
     return of(signed.transaction(), Optional.of(status));
   }
 
-  private Optional<Fee> paid(Transaction transaction, long height) {
-    ChainReader chain = chains.reader(transaction.chain());
+  private Optional<Fee> fee(Transaction transaction, Optional<Long> height) {
+    if (!chains.runs(transaction.chain())) {
+      return Optional.empty();
+    }
     try {
-      return chains.runs(chain.id())
-          ? Fee.paid(
-              chain,
-              chains.pair().of(chain.id().kind()).parameters().chain(),
-              chain.block(height).block(),
-              transaction)
-          : Optional.empty();
-    } catch (OperatorError pruned) {
+      ProvenChain chain = chains.prove(transaction.chain());
+      return height.isPresent()
+          ? Fee.paid(chain, chain.reader().block(height.get()).block(), transaction)
+          : Fee.expected(chain, transaction);
+    } catch (OperatorError unavailable) {
       return Optional.empty();
     }
   }

@@ -22,7 +22,7 @@ import org.alphadelta.ledger.Transaction;
  * What the commands of {@code adn tx} print about a transaction.
  *
  * @param content empty if the node no longer has it. If it comes from a receipt, it lacks the last
- *     valid height.
+ *     valid height and the highest fee.
  * @param status empty if no node was asked, or the node has no record
  * @param fee empty if it is unknown, or the transaction is not a transfer
  */
@@ -134,6 +134,7 @@ record TransactionReport(
                                 ? ", from an idempotency key"
                                 : "")));
         transfer.lastValidHeight().ifPresent(last -> lines.add("valid        up to block " + last));
+        transfer.maxFee().ifPresent(most -> lines.add("highest fee  " + Quantities.credits(most)));
       } else {
         lines.addAll(AdnCommand.fieldLines(payload(transaction), "%-12s %s"));
       }

@@ -67,6 +67,17 @@ final class TransferOptions {
           "Last block that may hold the transfer, or 0 for no limit (default: about an hour ahead, but no limit offline or with a remote signer).")
   private Optional<Long> lastValidHeight = Optional.empty();
 
+  @Option(
+      names = "--max-fee",
+      paramLabel = "CREDITS",
+      description =
+          "Highest fee to accept, in case a vote raises the fees before a block holds the transfer (default: the present fee, or offline that of the genesis).")
+  private Optional<Long> maxFee = Optional.empty();
+
+  Optional<Long> maxFee() {
+    return maxFee;
+  }
+
   /** Returns the user's last valid height, or the default for a chain at this height. */
   long lastValidHeight(long height, ChainParameters chain) {
     return lastValidHeight.orElse(
@@ -82,7 +93,10 @@ final class TransferOptions {
     return to.orElseThrow();
   }
 
-  /** Returns the transfer with its nonce. Fails with exit code 2 if no chain could accept it. */
+  /**
+   * Returns the transfer with its nonce, but without the defaults that depend on a chain. Fails
+   * with exit code 2 if no chain could accept it.
+   */
   Payload.TransferPublic payload(SecureRandom random) {
     if (amount < 1) {
       throw OperatorError.usage("--amount must be at least 1 credit.");
@@ -107,7 +121,8 @@ final class TransferOptions {
         bytes,
         nonce,
         lastValidHeight.orElse(0L),
-        idempotencyKey.isPresent());
+        idempotencyKey.isPresent(),
+        maxFee.orElse(0L));
   }
 
   /**

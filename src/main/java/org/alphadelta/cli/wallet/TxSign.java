@@ -62,19 +62,25 @@ final class TxSign extends AdnCommand {
 
   @Override
   protected int run() throws IOException, KeyFileException {
-    Payload.TransferPublic payload = transfer.payload(shell().random());
+    Payload.TransferPublic terms = transfer.payload(shell().random());
     GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
     Failures.requireValid(genesis, GenesisGenerator.check(pair));
     ChainId chain = pair.id().chain(transfer.chain());
     transfer.requireNetwork(chain, genesis);
+    Fee fee = Fee.of(pair.of(transfer.chain()).parameters().chain(), terms, true);
+    Payload payload = terms.withMaxFee(transfer.maxFee().orElse(fee.credits()));
     KeyPair sender = key.read();
     SignedTransaction signed =
         SignedTransaction.sign(
             new Transaction(chain, sender.publicKey(), sequence, payload), sender);
     SignedFile.write(file, signed);
-    Fee fee = Fee.of(pair.of(transfer.chain()).parameters().chain(), payload, true);
-    TransactionReport report = TransactionReport.of(signed.transaction(), Optional.of(fee));
+    TransactionReport report = TransactionReport.of(signed.transaction(), Optional.empty());
     print(report.lines(false), report.json(false));
+    if (transfer.maxFee().isEmpty()) {
+      shell()
+          .say(
+              "note: the highest fee follows from the genesis. If a vote has changed the fees since, give --max-fee.");
+    }
     shell().say("signed, but not sent. Send it with 'adn tx send " + file + " --node URL'.");
     return ExitCode.DONE;
   }

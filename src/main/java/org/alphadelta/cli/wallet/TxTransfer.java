@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     description = {
       "Transfer credits from the account of a key file, or from a validator's account.",
       "With --key, any node will do. Without it, the running node in --home signs with its "
-          + "validator key. The sender also pays the chain's fee, which is printed.",
+          + "validator key. The sender also pays the chain's fee, which is printed. It signs a limit for that fee.",
       "Each run is a new payment, unless it repeats an --idempotency-key."
     },
     footer = {

@@ -65,9 +65,7 @@ final class Verdicts {
   static TransactionReport report(Fate.Included found) {
     Block block = found.block();
     ProvenChain chain = found.chain();
-    return TransactionReport.of(
-            found.transaction(),
-            Fee.paid(chain.reader(), chain.prices(), block, found.transaction()))
+    return TransactionReport.of(found.transaction(), Fee.paid(chain, block, found.transaction()))
         .with(
             new TransactionReport.Status(
                 chain.isAfterSplit(block.height())
@@ -131,7 +129,8 @@ final class Verdicts {
   private static TransactionReport withoutBlock(TransferPublic terms, Fate.KeyUsed used) {
     Receipt receipt = used.receipt();
     var known =
-        new TransferPublic(terms.recipient(), terms.amount(), terms.memo(), terms.nonce(), 0, true);
+        new TransferPublic(
+            terms.recipient(), terms.amount(), terms.memo(), terms.nonce(), 0, true, 0);
     var status =
         new TransactionReport.Status(
             TransactionStatus.INCLUDED,

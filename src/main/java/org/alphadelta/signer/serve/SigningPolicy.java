@@ -186,15 +186,17 @@ record SigningPolicy(
             transfer.memo(),
             nonce,
             transfer.lastValidHeight(),
-            transfer.idempotent());
+            transfer.idempotent(),
+            transfer.maxFee());
     return once(
         new Transaction(tx.chain(), tx.sender(), tx.sequence(), approved),
         lenientFormat(
-            "Transfer %s credits to %s%s%s, %s",
+            "Transfer %s credits to %s%s%s, for a fee of at most %s credits, %s",
             transfer.amount(),
             new Address(tx.chain().network(), transfer.recipient()),
             transfer.memo().isEmpty() ? "" : " with " + memo(transfer.memo()),
             transfer.idempotent() ? ", with a receipt for the nonce " + nonce.hex() : "",
+            transfer.maxFee(),
             transfer.lastValidHeight() == 0
                 ? "valid at any height"
                 : "valid up to height " + transfer.lastValidHeight()));

@@ -89,6 +89,7 @@ function details(transaction) {
     payload.idempotent && ['Idempotent', 'The sender can pay only once with this nonce.'],
     payload.recipient && ['Last valid height',
       payload.last_valid_height ? format.number(payload.last_valid_height) : 'No limit'],
+    payload.recipient && ['Highest fee', format.count(payload.max_fee ?? 0, 'credit')],
     ['Size', format.count(transaction.canonical.length / 2, 'byte')],
     ['Signature', whole(transaction.signature)],
   ];

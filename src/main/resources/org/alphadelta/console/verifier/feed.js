@@ -3,12 +3,10 @@
 // then shows a missing deposit.
 import { checkTrees, verifyAccount } from './chain.js';
 import { check, hash, utf8 } from './encoding.js';
-import {
-  GenesisPair, GenesisParameters, NETWORKS, StateProof, keysOf, transactionId,
-} from './messages.js';
+import { NETWORKS, StateProof, feeOf, keysOf, transactionId } from './messages.js';
 import { addressOf } from './pins.js';
 import { VerifiedChain } from './verified-chain.js';
-import { findGenesis, parseNode, request, requestBytes } from './verify.js';
+import { findGenesis, parseNode, request } from './verify.js';
 
 const NO_ACCOUNT = { balance: 0n, nextSequence: 0n };
 /** The position of the balance in a genesis, as in FeedCursor. */
@@ -71,7 +69,7 @@ class Feed {
   async read(place, last) {
     let [height, index, block] = [BigInt(place.height), Infinity, null];
     check(height <= last, 'no-block', 'The node is behind this place. Ask another node.');
-    const parameters = await this.#parameters(place);
+    const parameters = await this.chain.genesisParameters();
     let { balance, nextSequence } = height === 0n && !parameters.inherits
       ? await this.#opening(parameters)
       : { balance: BigInt(place.balance), nextSequence: BigInt(place.nextSequence) };
@@ -84,7 +82,7 @@ class Feed {
       // An audit path does not prove the index that prevents a repeat.
       if (at > height) block = await this.chain.block(at);
       [height, index] = [at, entry.index];
-      const transfer = await this.#transfer(entry, block, parameters.chain);
+      const transfer = await this.#transfer(entry, block, await this.chain.pricesAt(at));
       this.transfers.push(transfer);
       balance += transfer.credit - transfer.debit;
       if (transfer.debit > 0n) nextSequence++;
@@ -101,15 +99,6 @@ class Feed {
     check(this.chain.kind === 'alpha' && validators.includes(this.owner), 'incomplete',
       'The feed lacks a transaction that the account has sent.');
     this.doubts.add('votes');
-  }
-
-  async #parameters({ network, generation }) {
-    const { node, kind, id } = this.chain;
-    const query = new URLSearchParams({ network, generation, canonical: true });
-    const pair = GenesisPair.decode(await requestBytes(node, `network/genesis?${query}`));
-    check(hash(pair[kind].parameters) === id.parameters, 'wrong-genesis',
-      'The node names other parameters than its genesis does.');
-    return GenesisParameters.decode(pair[kind].parameters);
   }
 
   async #opening({ accounts, stored }) {
@@ -137,13 +126,11 @@ class Feed {
   async #transfer(entry, block, prices) {
     const transaction = block.transactions[entry.index];
     checkTrue(transaction?.transfer);
-    const { sender, transfer: { recipient, amount, memo, idempotent } } = transaction;
+    const { sender, transfer, transfer: { recipient, amount } } = transaction;
     checkTrue([sender, recipient].includes(this.owner));
-    const least = prices.transferFee + prices.memoByteFee * BigInt(memo.length / 2)
-      + (idempotent ? prices.newAccountFee : 0n);
     const fee = BigInt(entry.fee);
-    if (fee !== least + prices.newAccountFee) {
-      checkTrue(fee === least);
+    if (fee !== feeOf(prices, transfer, true)) {
+      checkTrue(fee === feeOf(prices, transfer, false));
       if (recipient !== this.owner) await this.#checkHadAccount(recipient, block, entry.index);
     }
     return {

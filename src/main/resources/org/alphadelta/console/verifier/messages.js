@@ -98,7 +98,7 @@ const Terms = message({
 });
 const Transfer = message({
   recipient: key, amount: uint64, memo: bytes(), nonce: optional(bytes(NONCE_BYTES)),
-  lastValidHeight: uint64, idempotent: flag,
+  lastValidHeight: uint64, idempotent: flag, maxFee: uint64,
 });
 const governance = optional(opaque);
 /** Any transaction. Its `transfer` is null unless it is one. */
@@ -134,8 +134,13 @@ export const transactionId = (body) => tagged('adn/transaction', Transaction.enc
 export const nonceOf = (text) => tagged('adn/idempotency-key', utf8(text)).slice(0, 2 * NONCE_BYTES);
 
 /** Returns the `terms` that the receipt of a transfer has. */
-export const termsOf = ({ recipient, amount, memo }) =>
-  tagged('adn/transfer-terms', Transfer.encode({ recipient, amount, memo, lastValidHeight: 0n }));
+export const termsOf = ({ recipient, amount, memo }) => tagged('adn/transfer-terms',
+  Transfer.encode({ recipient, amount, memo, lastValidHeight: 0n, maxFee: 0n }));
+
+/** Returns a transfer's fee in credits. `prices` are the parameters of its block. */
+export const feeOf = (prices, { memo, idempotent }, newAccount) => prices.transferFee
+  + prices.memoByteFee * BigInt(memo.length / 2)
+  + prices.newAccountFee * (BigInt(newAccount) + BigInt(Boolean(idempotent)));
 
 /** Returns the id of the proposal that an upgrade certificate describes. */
 export function proposalId(chain, certificate) {

@@ -2,16 +2,18 @@
 // and receipts to what verify.js proves. Every method throws a Refusal instead of returning data
 // that is unproven, or that comes after the split of an upgrade and so does not count.
 import {
-  checkAncestor, checkInclusion, checkTransactions, checkTrees, verifyAccount, verifyHeader,
+  checkAncestor, checkInclusion, checkTransactions, checkTrees, committeeAt, verifyAccount,
+  verifyHeader,
 } from './chain.js';
-import { check } from './encoding.js';
+import { check, hash } from './encoding.js';
 import {
-  AncestorProof, Commit, CommittedBlock, Header, SignedTransaction, StateProof, blockHash,
-  transactionId,
+  AncestorProof, Commit, CommittedBlock, GenesisPair, GenesisParameters, Header, NETWORKS,
+  SignedTransaction, StateProof, blockHash, transactionId,
 } from './messages.js';
 import { addressOf } from './pins.js';
 import {
   KINDS, UNDECIDED, chainRoute, fetchBlock, findChains, findGenesis, parseNode, request,
+  requestBytes,
 } from './verify.js';
 
 export class VerifiedChain {
@@ -19,6 +21,7 @@ export class VerifiedChain {
   #retries;
   /** The newest verified {header, history}, or null. */
   #latest = null;
+  #genesisParameters = null;
 
   /**
    * Verifies the genesis that a node runs. `kind` is 'alpha' or 'delta'. Use one `trust` for all
@@ -53,6 +56,24 @@ export class VerifiedChain {
   /** Returns the header of the newest block that counts. */
   async head() {
     return (await this.#newest({ owner: this.#trust.pins.governors[0] })).lastCounting;
+  }
+
+  /** Returns the genesis's parameter file. Its `chain` holds only until a vote changes it. */
+  async genesisParameters() {
+    if (this.#genesisParameters) return this.#genesisParameters;
+    const { node, kind, id, genesis: { pair: { network, generation } } } = this;
+    const query = new URLSearchParams({ network: NETWORKS[network], generation, canonical: true });
+    const pair = GenesisPair.decode(await requestBytes(node, `network/genesis?${query}`));
+    check(hash(pair[kind].parameters) === id.parameters, 'wrong-genesis',
+      'The node names other parameters than its genesis does.');
+    this.#genesisParameters = GenesisParameters.decode(pair[kind].parameters);
+    return this.#genesisParameters;
+  }
+
+  /** Returns the parameters of a block, up to the one after the newest verified block. */
+  async pricesAt(height) {
+    const { parameters } = committeeAt(this.genesis.claims[this.kind], height);
+    return parameters ?? (await this.genesisParameters()).chain;
   }
 
   /** Returns the account of a key after a verified header, or null. Nodes prune old states. */

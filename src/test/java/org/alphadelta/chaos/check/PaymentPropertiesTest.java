@@ -100,7 +100,7 @@ class PaymentPropertiesTest {
   @Test
   void commandsWithOneKeyShareOnePayment() {
     Payload keyed =
-        new Payload.TransferPublic(key("v4"), 10, Bytes.EMPTY, Receipt.nonceOf("k"), 0, true);
+        new Payload.TransferPublic(key("v4"), 10, Bytes.EMPTY, Receipt.nonceOf("k"), 0, true, 1000);
     Optional<Hash> paid = Optional.of(include(keyed));
     run.add(new Event.PaymentEnded(start("v1", Optional.of("k")), 0, paid));
     run.add(new Event.PaymentEnded(start("v1", Optional.of("k")), 0, paid));

@@ -13,6 +13,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Tag;
@@ -47,6 +48,7 @@ class TxCommandsTest extends WalletFixture {
 
     assertThat(sent.path("sender").asText()).isEqualTo(FROM.toString());
     assertThat(sent.path("fee").asLong()).isEqualTo(114);
+    assertThat(sent.at("/payload/max_fee").asLong()).isEqualTo(114);
     assertThat(sent.path("new_account_fee").asLong()).isEqualTo(100);
     assertThat(sent.at("/payload/last_valid_height").asLong()).isEqualTo(4 + 9000);
     assertThat(node.offered).hasSize(1);
@@ -59,6 +61,8 @@ class TxCommandsTest extends WalletFixture {
     "--to TO --amount 9223372036854775807, 3, 890",
     "--to TO --amount 9223372036854775808, 2, 9223372036854775807",
     "--to TO --amount 0, 2, --amount",
+    "--to TO --amount 1 --max-fee 109, 3, --max-fee 110",
+    "--to TO --amount 1 --max-fee 109 --sequence 3, 3, --max-fee 110",
     "--to TO --amount 1 --sequence 2, 3, is 3",
     "--to TO --amount 1 --sequence 4, 3, is 3",
     "--to TO --amount 1 --last-valid-height 4, 3, --last-valid-height",
@@ -108,6 +112,8 @@ class TxCommandsTest extends WalletFixture {
         .isRefused(2, "devnet");
     cli.type(sign, file, node.key, genesis, TO).exitsWith(0);
     cli.type(sign, directory.resolve("next.tx"), node.key, genesis, TO).exitsWith(0);
+    assertThat(((Payload.TransferPublic) SignedFile.read(file).transaction().payload()).maxFee())
+        .isEqualTo(110);
     assertThat(SignedFile.read(file).id())
         .isNotEqualTo(SignedFile.read(directory.resolve("next.tx")).id());
     assertThat(cli.run("tx", "show", file).exitsWith(0).out()).contains(TO.toString());

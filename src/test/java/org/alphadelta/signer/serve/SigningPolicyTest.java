@@ -270,6 +270,7 @@ class SigningPolicyTest {
                 permission(0, Records.with(plain, "lastValidHeight", 5L)),
                 permission(0, Records.with(plain, "lastValidHeight", 6L)),
                 permission(0, Records.with(plain, "amount", 2L)),
+                permission(0, plain.withMaxFee(7)),
                 permission(0, Records.with(plain, "recipient", KEY.publicKey())),
                 permission(0, Records.with(plain, "memo", other)),
                 permission(0, once),

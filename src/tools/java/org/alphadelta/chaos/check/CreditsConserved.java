@@ -76,6 +76,18 @@ final class CreditsConserved extends NamedProperty {
       if (signed.transaction().payload() instanceof Payload.TransferPublic transfer) {
         checkConditions(block, sender, transfer, run, findings);
         long fee = fee(genesis.chain(), transfer, !books.containsKey(transfer.recipient()));
+        if (fee > transfer.maxFee()) {
+          findings.violation(
+              block.chain(),
+              block.height(),
+              "A transfer of %s paid a fee of %s at %s, although it accepts at most %s."
+                  .formatted(
+                      run.nameOf(sender),
+                      fee,
+                      FindingPhrases.at(block.chain(), block.height()),
+                      transfer.maxFee()),
+              block.node());
+        }
         books.merge(sender, -transfer.amount() - fee, Long::sum);
         books.merge(transfer.recipient(), transfer.amount(), Long::sum);
         touched.add(transfer.recipient());
