@@ -130,6 +130,14 @@ final class WalletDefences {
               PAYMENT + "onlyARivalChangesTheNumber",
               edit("cli.wallet.Payment", "if (terms.idempotent())", "if (true)")),
           row(
+              "HIGHEST_FEE_IS_KEPT",
+              PAYMENT + "aLaterAttemptDoesNotRaiseTheHighestFee",
+              edit("cli.wallet.Payment", "lost.map(Lost::maxFee)", "Optional.<Long>empty()")),
+          row(
+              "PRICES_IN_FORCE",
+              PAYMENT + "aTransferPaysTheFeeInForceAndAnOldOneShowsTheFeeOfItsBlock",
+              edit("cli.client.ProvenChain", ".at(height)", ".at(0)")),
+          row(
               "WALLET_HEIR_ONLY",
               PAYMENT + "aTransferBeforeTheSplitIsNeverSignedAgain",
               edit("cli.wallet.Fates", "!chains.inherits(sent.chain())", "false")),

@@ -164,8 +164,7 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
   }
 
   private static long fee(TransferPublic transfer, LedgerView view) {
-    return transfer.fee(
-        view.genesis().parameters().chain(), view.state().existing(transfer.recipient()).isEmpty());
+    return transfer.fee(view.parameters(), view.state().existing(transfer.recipient()).isEmpty());
   }
 
   /** Asks no actor, because the answer to an accepted transfer must not fail. */

@@ -35,7 +35,10 @@ public record ProvenChain(
 
   /** Returns the parameters of a block, up to the one after the newest. */
   public ChainParameters prices(long height) {
-    return client.pair().of(id().kind()).parameters().chain();
+    return head.trust()
+        .committees()
+        .at(height)
+        .parametersOr(client.pair().of(id().kind()).parameters().chain());
   }
 
   /** Returns the last block that counts after an upgrade, if the chain has reached it. */

@@ -212,6 +212,56 @@ class PaymentTest extends WalletFixture {
   }
 
   @Test
+  void aTransferPaysTheFeeInForceAndAnOldOneShowsTheFeeOfItsBlock() throws IOException {
+    String first = node.pay("key", PAY).json().path("transaction").asText();
+    node.voteFee(30);
+
+    JsonNode second = node.pay("key", PAY + " --pins " + node.pins).json();
+
+    assertThat(second.path("fee").asLong()).isEqualTo(30);
+    assertThat(second.at("/payload/max_fee").asLong()).isEqualTo(30);
+    assertThat(node.type("tx show -o json " + first).json().path("fee").asLong()).isEqualTo(110);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"key, --sequence 0", "home, --sequence 0", "key, --idempotency-key a"})
+  void aRiseOfTheFeeIsNoProvenDropAndTheReplacementExcludesTheFirstAttempt(
+      String signer, String same) {
+    node.onOffer(waiting -> node.voteFee(30));
+    String first = same.contains("key") ? PAY + " " + same : PAY;
+    assertThat(node.pay(signer, first).exitsWith(4).err())
+        .contains("--max-fee", same.replace(" a", ""));
+
+    node.pay(signer, PAY + " --max-fee 300 " + same).exitsWith(0);
+    node.voteFee(10);
+
+    node.type("tx show --wait " + node.offered.getFirst().transaction().canonical().hex())
+        .exitsWith(same.contains("key") ? 0 : 3);
+    assertThat(node.received()).isEqualTo(250);
+  }
+
+  @Test
+  void aLaterAttemptDoesNotRaiseTheHighestFee() {
+    node.onOffer(
+        lost -> {
+          node.chains().alphaBlock(rival());
+          node.voteFee(30);
+        });
+
+    assertThat(node.pay("key", PAY).exitsWith(3).err()).contains("--max-fee 130");
+    assertThat(node.offered).hasSize(1);
+  }
+
+  @Test
+  void anIdempotencyKeyThatHasPaidIsFoundWithAnyHighestFee() throws IOException {
+    JsonNode first = node.pay("key", ONCE).json();
+    node.voteFee(30);
+
+    assertThat(node.pay("key", ONCE + " --max-fee 500").json()).isEqualTo(first);
+    assertThat(node.offered).hasSize(1);
+  }
+
+  @Test
   void withARemoteSignerOnlyTheUserSetsALastValidHeight() throws IOException {
     Files.writeString(
         new HomeLayout(node.home).config(),

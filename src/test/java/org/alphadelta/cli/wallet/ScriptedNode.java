@@ -56,6 +56,8 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
@@ -63,7 +65,9 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Draft;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TestChains;
@@ -257,6 +261,26 @@ final class ScriptedNode implements AutoCloseable {
     return new Generation(next, heir);
   }
 
+  /** Changes the transfer fee by a vote, and makes blocks until it is in force. */
+  void voteFee(long credits) {
+    TestChains chains = chains();
+    ChainParameters before = chains.alpha.parameters();
+    var change =
+        new ValidatorChange.SetParameters(
+            before, Records.with(before, "transferFee", credits), Optional.empty());
+    SignedTransaction proposal =
+        TestChains.sign(chains.alpha, Actors.pair(1), new Payload.ProposeChange(change));
+    chains.alphaBlock(proposal);
+    Hash id = change.id(chains.alpha.chain(), Actors.v(1), proposal.transaction().sequence());
+    for (int voter : List.of(1, 2, 3)) {
+      chains.alphaBlock(
+          TestChains.sign(
+              chains.alpha, Actors.pair(voter), new Payload.VoteOnChange(id, Ballot.YES)));
+    }
+    chains.alphaTo(chains.alpha.height() + 25);
+    assertThat(chains.alpha.parameters().transferFee()).isEqualTo(credits);
+  }
+
   void upgrade(boolean inherits) {
     stored.add(split(inherits));
   }
@@ -377,6 +401,24 @@ final class ScriptedNode implements AutoCloseable {
     @Override
     public Committee nextCommittee() {
       return heads.getLast().committee();
+    }
+
+    @Override
+    public List<CommitteeChange> changes(long from, int most) {
+      return blocks.stream()
+          .flatMap(
+              one ->
+                  head(one.block().height())
+                      .flatMap(after -> CommitteeChange.of(one, after.committee()))
+                      .stream())
+          .skip(from)
+          .limit(most)
+          .toList();
+    }
+
+    @Override
+    public int changeCount(long height) {
+      return committees().successors().headMap(height, true).size();
     }
 
     @Override
