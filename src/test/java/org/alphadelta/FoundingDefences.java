@@ -9,6 +9,8 @@ import java.util.List;
 final class FoundingDefences {
   private static final String TEST = "cli.genesis.GenesisFoundTest#";
 
+  private static final String RESTART = "cli.genesis.RestartTest#";
+
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
@@ -21,7 +23,10 @@ final class FoundingDefences {
           row(
               "FOUNDING_TERMS",
               TEST + "everyValueIsSigned",
-              edit("cli.genesis.FoundingFile", ", terms.toBytes()", "")),
+              edit(
+                  "cli.genesis.FoundingFile",
+                  "\"adn/founding\", terms.toBytes()",
+                  "\"adn/founding\"")),
           row(
               "FOUNDING_OWN_KEY",
               TEST + "aFounderNoticesThatHerApplicationWasReplaced",
@@ -37,7 +42,35 @@ final class FoundingDefences {
           row(
               "FOUNDING_HIDDEN_LINE",
               TEST + "aMisleadingOrImpossibleFileIsRefusedBeforeAnybodySigns",
-              edit("cli.genesis.FoundingLines", "HIDING.matcher(line).find()", "false")));
+              edit("cli.genesis.FoundingLines", "HIDING.matcher(line).find()", "false")),
+          row(
+              "RESTART_LATER_BLOCK",
+              RESTART + "anybodysLaterBlockOverridesTheChoiceAndNamesWhoHidIt",
+              edit("cli.genesis.DeadNetwork", "chain.catchUp(alpha.asAlpha())", "chain.head()")),
+          row(
+              "RESTART_LAST_BLOCKS",
+              RESTART + "theChoiceMustBeTheEndOfTheOwnHome",
+              edit("cli.genesis.DeadNetwork", "!chosen.alpha().equals(alpha.last())", "false")),
+          row(
+              "RESTART_ANCHOR",
+              RESTART + "deltaMayNotReferToALaterAlphaBlock",
+              edit("cli.genesis.DeadChain", "one.height() > newest", "false")),
+          row(
+              "RESTART_FORGED_VOTES",
+              RESTART + "forgedVotesAndStrangersCountForNothing",
+              edit("cli.genesis.DeadChain", ".filter(this::isValid)", "")),
+          row(
+              "RESTART_OWN_REPORT",
+              RESTART + "noFoundersReportCanBeLeftOutOrReplaced",
+              edit("cli.genesis.FoundingFile", ".bytes(2, own.canonical())", "")),
+          row(
+              "RESTART_NEW_KEYS",
+              RESTART + "noOldKeyMayReturn",
+              edit("cli.genesis.GenesisFound", "old.requireNewKeys(plain.committee());", "")),
+          row(
+              "RESTART_ONLY_FIRST_GENESIS",
+              RESTART + "onlyARestartMayHaveReceipts",
+              edit("genesis.GenesisGenerator", "one.parameters().restart().isPresent()", "false")));
 
   private FoundingDefences() {}
 }

@@ -5,6 +5,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.tree.StateChunk;
 
 /**
@@ -12,10 +13,13 @@ import org.alphadelta.ledger.tree.StateChunk;
  * file. Each account must have a public key of 32 bytes and sequence number 0. The number of
  * accounts must match the {@link AccountsRoot}, and their total balance must be below 2^63. The
  * caller must first verify the hash of each chunk.
+ *
+ * <p>The accounts of a restart may have any sequence number, and the declared number of receipts.
  */
 public final class AccountsCheck {
   private final AccountsRoot expected;
   private long count;
+  private long receipts;
   private long supply;
 
   public AccountsCheck(AccountsRoot expected) {
@@ -34,6 +38,13 @@ public final class AccountsCheck {
   }
 
   private Optional<Rejection> add(StateChunk.Entry entry) {
+    boolean isRestart = expected.restart().isPresent();
+    if (isRestart && Receipt.isTreeKey(entry.key())) {
+      receipts++;
+      return Receipt.CODEC.decode(entry.value()).toOptional().isPresent()
+          ? Optional.empty()
+          : impossible("a malformed receipt " + entry.key().hex(), "a receipt");
+    }
     count++;
     if (entry.key().length() != PublicKey.LENGTH) {
       return impossible(
@@ -41,7 +52,7 @@ public final class AccountsCheck {
           "a public key of 32 bytes");
     }
     if (!(Account.CODEC.decode(entry.value()) instanceof Decoded.Ok<Account>(Account account))
-        || account.nextSequence() != 0) {
+        || (account.nextSequence() != 0 && !isRestart)) {
       return impossible(
           "account " + entry.key().hex() + " with a value of " + entry.value().length() + " bytes",
           "a balance with sequence number 0");
@@ -52,6 +63,7 @@ public final class AccountsCheck {
   /** Adds the count and the total balance of accounts that another check has found valid. */
   public Optional<Rejection> add(AccountsCheck other) {
     count += other.count;
+    receipts += other.receipts;
     return addSupply(other.supply);
   }
 
@@ -68,7 +80,7 @@ public final class AccountsCheck {
    * after the last chunk.
    */
   public Optional<Rejection> end() {
-    return count == expected.count()
+    return count == expected.count() && receipts == expected.receipts()
         ? Optional.empty()
         : impossible(count + " accounts", expected.toString());
   }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -219,6 +220,12 @@ public final class GenesisGenerator {
       return Optional.of(
           new GenesisDifference(
               ChainKind.ALPHA, "predecessor", "none", "a source chain's genesis hash"));
+    }
+    // An upgrade could otherwise forge receipts, and freeze accounts by their sequence numbers.
+    if (alpha.predecessor().isPresent()
+        && Stream.of(pair.alpha(), pair.delta())
+            .anyMatch(one -> one.parameters().restart().isPresent())) {
+      return impossible(ChainKind.ALPHA, "accounts of a restart", "none in an upgrade");
     }
     return firstDifference(alpha, alpha(pair.alpha().parameters(), alpha.predecessor()).header())
         .or(

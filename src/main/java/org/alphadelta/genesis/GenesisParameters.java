@@ -150,6 +150,11 @@ public record GenesisParameters(
     return Optional.of(at < 0 ? 0 : accounts.get(at).balance());
   }
 
+  /** Returns the old chain's last block, if this genesis restarts a network. */
+  public Optional<AccountsRoot.Restart> restart() {
+    return stored.flatMap(AccountsRoot::restart);
+  }
+
   public Cid cid() {
     return Cid.ofContent(canonical());
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.genesis;
 
+import com.google.common.math.LongMath;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -97,7 +98,7 @@ final class AccountsDownload implements StateDownload.Admission {
     }
     long count = wanted.named().count();
     // A peer can lie about the size of a part, but the part's hash shows whether it is empty.
-    if (outline.parts().stream().filter(part -> part.entries() > 0).count() > count) {
+    if (outline.parts().stream().filter(part -> part.entries() > 0).count() > maxEntries()) {
       invalid = check.tooMany();
       return false;
     }
@@ -172,7 +173,13 @@ final class AccountsDownload implements StateDownload.Admission {
   }
 
   private long allowedBytes() {
-    return ProposalBudget.bytesOf(wanted.named().count());
+    return ProposalBudget.bytesOf(maxEntries());
+  }
+
+  /** A receipt is as large as two accounts. The budget of a proposal has no room for receipts. */
+  private long maxEntries() {
+    long receipts = wanted.budgeted() ? 0 : wanted.named().receipts();
+    return LongMath.saturatedAdd(wanted.named().count(), LongMath.saturatedMultiply(2, receipts));
   }
 
   private AccountsCheck newCheck() {

@@ -102,13 +102,18 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
    * #block}.
    */
   public Optional<Bytes> value(StateKey at, Header after) {
+    return value(at, after.height(), after.stateRoot());
+  }
+
+  /** A node proves the state of its genesis only while that is the latest. */
+  Optional<Bytes> value(StateKey at, long height, Hash stateRoot) {
     JsonNode entry =
-        node.find(path(at) + "&proof=true&height=" + after.height())
-            .orElseThrow(() -> lacks("the state at height " + after.height()));
+        node.find(path(at) + "&proof=true" + (height > 0 ? "&height=" + height : ""))
+            .filter(found -> height > 0 || found.path("height").asLong() == 0)
+            .orElseThrow(() -> lacks("the state at height " + height));
     StateProof proof = ProvenEntry.canonical(entry.path("proof"), StateProof.CODEC, node);
-    if (!proof.at().equals(at) || !proof.verify(after.stateRoot())) {
-      throw lie(
-          "wrong-proof", "The answer does not prove " + at + " at height " + after.height() + ".");
+    if (!proof.at().equals(at) || !proof.verify(stateRoot)) {
+      throw lie("wrong-proof", "The answer does not prove " + at + " at height " + height + ".");
     }
     return proof.value();
   }

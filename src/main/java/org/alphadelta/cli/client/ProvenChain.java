@@ -9,6 +9,7 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Mappings;
@@ -67,13 +68,15 @@ public record ProvenChain(
     return value.map(bytes -> RemoteGenesis.decoded(bytes, Account.CODEC)).orElse(Account.EMPTY);
   }
 
-  /** Returns a sender's receipt at {@link #height}. A genesis that lists its accounts has none. */
+  /** Returns a sender's receipt at {@link #height}. Only the genesis of a restart has any. */
   public Optional<Receipt> receipt(PublicKey sender, Bytes nonce) {
     StateKey at = Mappings.receipt(id().network(), id().kind(), sender, nonce);
-    return split()
-        .or(head::header)
-        .flatMap(last -> reader.value(at, last))
-        .map(bytes -> RemoteGenesis.decoded(bytes, Receipt.CODEC));
+    Genesis genesis = client.pair().of(id().kind());
+    Optional<Bytes> value =
+        head.header().isEmpty() && genesis.parameters().restart().isPresent()
+            ? reader.value(at, 0, genesis.header().stateRoot())
+            : split().or(head::header).flatMap(last -> reader.value(at, last));
+    return value.map(bytes -> RemoteGenesis.decoded(bytes, Receipt.CODEC));
   }
 
   /**

@@ -16,6 +16,7 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.AccountTotals;
+import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
@@ -110,12 +111,14 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
   }
 
   private static Optional<AccountTotals> sum(StateChunk chunk) {
+    List<StateChunk.Entry> accounts =
+        chunk.entries().stream().filter(entry -> !Receipt.isTreeKey(entry.key())).toList();
     return Optional.of(
-            chunk.entries().stream()
+            accounts.stream()
                 .flatMap(entry -> Account.CODEC.decode(entry.value()).toOptional().stream())
                 .map(account -> AccountTotals.of(account.balance()))
                 .reduce(AccountTotals.NONE, AccountTotals::plus))
-        .filter(totals -> totals.accounts() == chunk.entries().size());
+        .filter(totals -> totals.accounts() == accounts.size());
   }
 
   private boolean hasTime(long beganNanos) {

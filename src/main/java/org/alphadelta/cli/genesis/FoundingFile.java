@@ -1,5 +1,7 @@
 package org.alphadelta.cli.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,14 +9,21 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -25,10 +34,12 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.StopReport;
 
 /**
  * What the founders of a network agree on before they know each other's keys (ADR 144). All
@@ -36,6 +47,8 @@ import org.alphadelta.genesis.GenesisParameters;
  *
  * @param founders sorted by name
  * @param others the accounts of everybody else, sorted by owner
+ * @param restart if present, {@code chain} and {@code deltaMinAlphaBlocks} mean nothing until
+ *     {@link #after}
  */
 public record FoundingFile(
     Path path,
@@ -43,13 +56,56 @@ public record FoundingFile(
     List<Founder> founders,
     List<GenesisAccount> others,
     ChainParameters chain,
-    long deltaMinAlphaBlocks) {
+    long deltaMinAlphaBlocks,
+    Optional<Restart> restart) {
   private static final String CREDITS_OF = "credits.";
 
   /** A first validator, with its balance on each chain. */
   public record Founder(DisplayName name, Role role, long credits) {
     Member member(PublicKey key) {
       return new Member(key, role).named(Optional.of(name));
+    }
+  }
+
+  /**
+   * The last certified blocks of a network that has lost its quorum (ADR 167).
+   *
+   * @param given the parameters that replace those of that network
+   * @param values all keys and values of the file, because the blocks determine its defaults
+   */
+  public record Restart(Anchor alpha, Anchor delta, ChainParameterOptions given, Bytes values) {
+    private static final Pattern BLOCK = Pattern.compile("([0-9]{1,18}) +([0-9a-f]{64})");
+
+    /** Returns the line of a founding file that names a chain's last block. */
+    public static String line(ChainKind kind, Anchor block) {
+      return "restart." + kind.label() + " = " + block.height() + " " + block.hash().hex();
+    }
+
+    private static Optional<Restart> of(FoundingLines lines, ChainParameterOptions given) {
+      Optional<Anchor> alpha = block(lines, ChainKind.ALPHA);
+      Optional<Anchor> delta = block(lines, ChainKind.DELTA);
+      checkArgument(
+          alpha.isPresent() == delta.isPresent(), "give both restart.alpha and restart.delta.");
+      checkArgument(
+          alpha.isEmpty() || lines.keys().stream().noneMatch(key -> key.startsWith("credits")),
+          "a restart keeps every balance as it is. Remove the lines with credits.");
+      return alpha.map(first -> new Restart(first, delta.orElseThrow(), given, lines.canonical()));
+    }
+
+    private static Optional<Anchor> block(FoundingLines lines, ChainKind kind) {
+      return lines.value(
+          "restart." + kind.label(),
+          text ->
+              Optional.of(BLOCK.matcher(text))
+                  .filter(Matcher::matches)
+                  .map(
+                      found ->
+                          new Anchor(Digits.toLong(found.group(1)), Hash.ofHex(found.group(2)))),
+          "a height and a block hash, as 'adn signer stop' prints them");
+    }
+
+    Anchor block(ChainKind kind) {
+      return kind == ChainKind.ALPHA ? alpha : delta;
     }
   }
 
@@ -69,23 +125,43 @@ public record FoundingFile(
               .toList();
       List<GenesisAccount> others = accounts(lines, network);
       ChainParameterOptions given = ChainParameterOptions.of(lines);
+      Optional<Restart> restart = Restart.of(lines, given);
       lines.requireAllRead();
       if (founders.isEmpty()) {
         throw OperatorError.usage(
             path + " needs a line such as 'governors = alice, bob, carol, dave'.");
       }
+      ChainParameterOptions known = restart.isPresent() ? new ChainParameterOptions() : given;
       FoundingFile file =
           new FoundingFile(
               path,
               network,
               founders,
               others,
-              given.parameters(Optional.empty()),
-              given.deltaMinAlphaBlocks(Optional.empty()));
+              known.parameters(Optional.empty()),
+              known.deltaMinAlphaBlocks(Optional.empty()),
+              restart);
       // A trial with throwaway keys finds every mistake before anybody signs.
       SecureRandom random = new SecureRandom();
-      var unused = file.genesis(name -> KeyPair.generate(random).publicKey());
+      var unused = file.genesis(name -> KeyPair.generate(random).publicKey(), Map.of());
       return file;
+    } catch (IllegalArgumentException e) {
+      throw OperatorError.usage(path + ": " + e.getMessage());
+    }
+  }
+
+  /** Returns the file of a restart with the old network's parameters as its defaults. */
+  FoundingFile after(GenesisParameters old) {
+    ChainParameterOptions given = restart.orElseThrow().given();
+    try {
+      return new FoundingFile(
+          path,
+          network,
+          founders,
+          others,
+          given.parameters(Optional.of(old)),
+          given.deltaMinAlphaBlocks(Optional.of(old)),
+          restart);
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage(path + ": " + e.getMessage());
     }
@@ -137,12 +213,23 @@ public record FoundingFile(
     return new ChainId(network, 0, ChainKind.ALPHA, Sha256.tagged("adn/founding", terms.toBytes()));
   }
 
+  /** Like {@link #id()}, for a restart. The founder also signs for their own stop report. */
+  public ChainId id(StopReport own) {
+    CanonicalWriter terms =
+        new CanonicalWriter().bytes(1, restart.orElseThrow().values()).bytes(2, own.canonical());
+    return new ChainId(network, 0, ChainKind.ALPHA, Sha256.tagged("adn/restart", terms.toBytes()));
+  }
+
   public List<DisplayName> names() {
     return founders.stream().map(Founder::name).toList();
   }
 
-  /** Builds the genesis with these keys. Fails with exit code 2 if it could not start a chain. */
-  GenesisPair genesis(Function<DisplayName, PublicKey> keys) {
+  /**
+   * Builds the genesis with these keys. Fails with exit code 2 if it could not start a chain.
+   *
+   * @param stored the accounts of a restart
+   */
+  GenesisPair genesis(Function<DisplayName, PublicKey> keys, Map<ChainKind, AccountsRoot> stored) {
     List<Member> members = new ArrayList<>();
     List<GenesisAccount> accounts = new ArrayList<>(others);
     for (Founder founder : founders) {
@@ -161,8 +248,12 @@ public record FoundingFile(
     }
     Committee committee = Committee.of(members);
     Function<ChainKind, GenesisParameters> parameters =
-        kind ->
-            GenesisParameters.of(network, 0, kind, chain, deltaMinAlphaBlocks, committee, accounts);
+        kind -> {
+          GenesisParameters listed =
+              GenesisParameters.of(
+                  network, 0, kind, chain, deltaMinAlphaBlocks, committee, accounts);
+          return Optional.ofNullable(stored.get(kind)).map(listed::with).orElse(listed);
+        };
     GenesisPair pair =
         GenesisGenerator.pair(
             parameters.apply(ChainKind.ALPHA), parameters.apply(ChainKind.DELTA), Optional.empty());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -18,7 +19,9 @@ import org.alphadelta.cli.BlockPeriod;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.config.NearestKey;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
  * The {@code key = value} lines of a founding file. Its author is not trusted, so the file must
@@ -99,6 +102,13 @@ final class FoundingLines {
 
   Optional<Long> millis(String key) {
     return value(key, TimeInput::parse, "a time such as 500ms or 2s").map(Duration::toMillis);
+  }
+
+  /** Returns all keys and values, whatever their order and layout. */
+  Bytes canonical() {
+    CanonicalWriter all = new CanonicalWriter();
+    new TreeMap<>(lines).forEach((key, line) -> all.element(1, Bytes.utf8(key + "=" + line.value)));
+    return all.toBytes();
   }
 
   Set<String> keys() {

@@ -73,7 +73,7 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
           copy.ifPresent(to -> to.write(part, chunk));
         }
         done += part.entries();
-        progress.count(done, "of " + accounts.count() + " accounts checked");
+        progress.count(done, "of " + outline.entries() + " accounts checked");
       }
     }
     require(check.end());

@@ -128,6 +128,14 @@ final class GenesisFields {
               fields.put(prefix + "accounts_count", String.valueOf(accounts.count()));
             });
     parameters
+        .restart()
+        .ifPresent(
+            old -> {
+              fields.put(prefix + "restart_genesis", old.chain().genesis().hex());
+              fields.put(prefix + "restart_block", old.block().height() + " " + old.block().hash());
+              fields.put(prefix + "receipts_count", String.valueOf(old.receipts()));
+            });
+    parameters
         .accounts()
         .forEach(
             a ->

@@ -3,26 +3,32 @@ package org.alphadelta.cli.genesis;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Joiner;
+import com.google.common.io.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.InputFile;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -31,10 +37,14 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.StopReport;
 import org.alphadelta.governance.Application;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -49,7 +59,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Build the genesis of a new network from its founders' applications. Every founder runs this with the same files, and all compare one hash. Exits with 3 if an application is missing or wrong.",
       "The founding file has lines of the form KEY = VALUE. It needs 'network', and the names of the 'governors', separated by commas. It may name 'public' validators. 'credits' is each founder's balance, and 'credits.NAME' or 'credits.ADDRESS' that of one account.",
-      "The other keys are like the options of 'adn genesis create': block-interval, min-block-interval, voting-period, notice, freeze, horizon, resubmission-pause, delta-min-alpha-blocks, transfer-fee, memo-byte-fee and new-account-fee."
+      "The other keys are like the options of 'adn genesis create': block-interval, min-block-interval, voting-period, notice, freeze, horizon, resubmission-pause, delta-min-alpha-blocks, transfer-fee, memo-byte-fee and new-account-fee.",
+      "To restart a network that has lost its quorum, add 'restart.alpha' and 'restart.delta', and follow docs/runbooks/lost-quorum.md. Exits with 3 if a later block is certified, and with 4 if the old home is behind."
     },
     footer =
         "  adn genesis found founding.txt alice.json bob.json carol.json dave.json --home node1 --out genesis0")
@@ -79,12 +90,26 @@ final class GenesisFound extends ContextCommand {
       description = "Directory for the genesis and its pin file. Must be new or empty.")
   private Path out = Path.of("");
 
+  @Option(
+      names = "--old-home",
+      paramLabel = "DIR",
+      description = "For a restart: your node's home on the old network. It is not changed.")
+  private Optional<Path> oldHome = Optional.empty();
+
+  @Option(
+      names = "--stopped",
+      paramLabel = "FILE",
+      description =
+          "For a restart: a report from 'adn signer stop'. Give that of every founder, and any other that you get.")
+  private List<Path> stopped = new ArrayList<>();
+
   private record Report(
       String directory,
       NetworkId network,
       Optional<DisplayName> founder,
       Hash alphaHash,
-      Hash deltaHash) {}
+      Hash deltaHash,
+      List<DeadChain.End> restart) {}
 
   GenesisFound(CliContext context) {
     super(context);
@@ -99,22 +124,62 @@ final class GenesisFound extends ContextCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeFiles.requireFree(out);
     FoundingFile founding = FoundingFile.read(file);
-    Map<DisplayName, PublicKey> keys = keys(founding);
-    GenesisPair pair = founding.genesis(name -> Objects.requireNonNull(keys.get(name)));
-    Member own = own(pair.committee());
-    HomeFiles.directory(out);
-    GenesisFolder.write(
-        out, pair.alpha().parameters(), pair.delta().parameters(), Optional.of(pair));
-    report(pair, own);
+    if (founding.restart().isPresent()
+        ? oldHome.isEmpty()
+        : oldHome.isPresent() || !stopped.isEmpty()) {
+      throw OperatorError.usage(
+          "Give --old-home and --stopped exactly if "
+              + file
+              + " has restart.alpha and restart.delta.");
+    }
+    Map<Path, StopReport> reports = new LinkedHashMap<>();
+    for (Path path : stopped) {
+      reports.put(path, InputFile.read(path, StopReport.CODEC));
+    }
+    Map<DisplayName, PublicKey> proven =
+        keys(
+            founding,
+            oldHome.isPresent()
+                ? reports.values().stream().map(founding::id).toList()
+                : List.of(founding.id()));
+    Function<DisplayName, PublicKey> keys = name -> Objects.requireNonNull(proven.get(name));
+    GenesisPair plain = founding.genesis(keys, Map.of());
+    Optional<Member> own = own(plain.committee());
+    if (oldHome.isEmpty()) {
+      write(plain, own, Optional.empty());
+      return ExitCode.DONE;
+    }
+    try (Closer closer = Closer.create()) {
+      progress().busy("Reading the old chains");
+      HomeLayout layout = HomeFiles.layout(HomeFiles.existing(oldHome.get()));
+      DeadNetwork old = DeadNetwork.open(layout, founding.network(), out, closer);
+      reports.forEach(old::show);
+      old.requireEndAt(founding.restart().orElseThrow(), shell());
+      old.requireNewKeys(plain.committee());
+      FoundingFile filled = founding.after(old.inForce());
+      var unused = filled.genesis(keys, Map.of()); // finds a mistake before anything is written
+      StateFiles files = GenesisAccounts.beside(out.resolve(GenesisFolder.PAIR));
+      Map<ChainKind, AccountsRoot> accounts = new EnumMap<>(ChainKind.class);
+      old.chains().forEach(chain -> accounts.put(chain.head().kind(), chain.write(files)));
+      write(filled.genesis(keys, accounts), own, Optional.of(old));
+    }
     return ExitCode.DONE;
   }
 
+  private void write(GenesisPair pair, Optional<Member> own, Optional<DeadNetwork> old)
+      throws IOException {
+    HomeFiles.directory(out);
+    GenesisFolder.write(
+        out, pair.alpha().parameters(), pair.delta().parameters(), Optional.of(pair));
+    report(pair, own, old);
+  }
+
   /** Returns the proven key of every founder, and of nobody else. */
-  private Map<DisplayName, PublicKey> keys(FoundingFile founding) throws IOException {
+  private Map<DisplayName, PublicKey> keys(FoundingFile founding, List<ChainId> ids)
+      throws IOException {
     Map<DisplayName, PublicKey> keys = new LinkedHashMap<>();
-    ChainId id = founding.id();
     for (Path path : applications) {
-      Application application = verified(path, id);
+      Application application = verified(path, ids);
       DisplayName name =
           application
               .name()
@@ -145,14 +210,22 @@ final class GenesisFound extends ContextCommand {
     return keys;
   }
 
-  private Application verified(Path path, ChainId founding) throws IOException {
+  private Application verified(Path path, List<ChainId> ids) throws IOException {
     ApplicationJson json = ApplicationFile.read(path);
-    if (!json.chain().equals(ChainIdJson.of(founding))) {
-      throw OperatorError.no(
-          lenientFormat(
-              "%s was not signed for the values in %s. Agree on one founding file and one version of adn, and have its sender apply again.",
-              path, file));
-    }
+    ChainId founding =
+        ids.stream()
+            .filter(id -> json.chain().equals(ChainIdJson.of(id)))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    OperatorError.no(
+                        lenientFormat(
+                            "%s was not signed for the values in %s%s. Agree on one founding file and one version of adn, and have its sender apply again.",
+                            path,
+                            file,
+                            oldHome.isPresent()
+                                ? ", or its sender's report is not among --stopped"
+                                : "")));
     Application application = json.application();
     if (!application.verify(founding, Ed25519.verifier())) {
       throw OperatorError.no(path + " has an invalid signature. Ask its founder for the original.");
@@ -160,9 +233,18 @@ final class GenesisFound extends ContextCommand {
     return application;
   }
 
-  /** Anybody can apply under any name. Only its bearer can tell that the key is another one. */
-  private Member own(Committee founders) throws ConfigException, KeyFileException {
+  /**
+   * Anybody can apply under any name. Only its bearer can tell that the key is another one. An
+   * observer may check a restart, and has no key.
+   */
+  private Optional<Member> own(Committee founders) throws ConfigException, KeyFileException {
     SignerHome signer = SignerHome.of(home);
+    if (oldHome.isPresent()
+        && !signer.exists()
+        && HomeFiles.config(HomeFiles.existing(home), context).role()
+            == NodeConfig.NodeRole.OBSERVER) {
+      return Optional.empty();
+    }
     ValidatorId id =
         signer.exists()
             ? signer.settings().identity()
@@ -170,6 +252,7 @@ final class GenesisFound extends ContextCommand {
     return founders.members().stream()
         .filter(member -> member.id().equals(id))
         .findFirst()
+        .map(Optional::of)
         .orElseThrow(
             () ->
                 OperatorError.no(
@@ -178,15 +261,23 @@ final class GenesisFound extends ContextCommand {
                         + ". If you applied with that key, somebody has replaced your application: warn the other founders."));
   }
 
-  private void report(GenesisPair pair, Member own) {
+  private void report(GenesisPair pair, Optional<Member> own, Optional<DeadNetwork> old) {
     GenesisPairId id = pair.id();
     List<GenesisParameters> chains = List.of(pair.alpha().parameters(), pair.delta().parameters());
-    AccountCounts counts = new AccountCounts(Optional.empty(), List.of(), AccountCounts.BRIEF);
+    AccountCounts counts =
+        new AccountCounts(
+            Optional.empty(), List.of(out.resolve(AccountsFile.STATE)), AccountCounts.THOROUGH);
     List<String> lines = new ArrayList<>(new GenesisText(chains, counts.of(chains)).lines());
-    lines.add(GenesisText.row("you are", own.label(id.network())));
+    old.map(DeadNetwork::lines).ifPresent(lines::addAll);
+    lines.add(
+        GenesisText.row("you are", own.map(one -> one.label(id.network())).orElse("an observer")));
     // Delta's genesis contains the hash of Alpha's, so its hash stands for both.
     lines.add(GenesisText.row("hash to compare", id.delta().hex()));
-    print(lines, new Report(out.toString(), id.network(), own.name(), id.alpha(), id.delta()));
+    List<DeadChain.End> ends = old.map(DeadNetwork::ends).orElse(List.of());
+    print(
+        lines,
+        new Report(
+            out.toString(), id.network(), own.flatMap(Member::name), id.alpha(), id.delta(), ends));
     FewGovernors.note(pair.committee().keys(Role.GOVERNOR).size()).ifPresent(shell()::say);
     shell().say("Ask every other founder directly for their hash. If all are equal to yours, run:");
     Path written = out.resolve(GenesisFolder.PAIR);

@@ -70,6 +70,7 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
             value("fee of a transfer", one -> Quantities.credits(one.chain().transferFee())),
             value("fee of a memo byte", one -> Quantities.credits(one.chain().memoByteFee())),
             value("fee of a new account", one -> Quantities.credits(one.chain().newAccountFee())),
+            once(GenesisText::restart),
             value("accounts", this::accounts),
             once(GenesisText::balances))
         .flatMap(List::stream)
@@ -98,6 +99,17 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
         .warning(committee.size())
         .ifPresent(why -> lines.add(row("warning", why)));
     return lines;
+  }
+
+  private static List<String> restart(GenesisParameters chain) {
+    return chain.restart().stream()
+        .flatMap(
+            old ->
+                Stream.of(
+                    row("restarts", old.chain() + " after block " + old.block().height()),
+                    row("  block hash", old.block().hash().hex()),
+                    row("  receipts", Quantities.number(old.receipts()))))
+        .toList();
   }
 
   private String accounts(GenesisParameters chain) {

@@ -3,12 +3,14 @@ package org.alphadelta.cli.validator;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Joiner;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.genesis.FoundingFile;
 import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.config.ConfigException;
@@ -20,6 +22,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.genesis.StopReport;
 import org.alphadelta.governance.Application;
 import org.alphadelta.signer.serve.SignerHome;
 
@@ -31,17 +34,39 @@ import org.alphadelta.signer.serve.SignerHome;
  */
 record FounderApplication(FoundingFile founding, Path home, CliContext context) {
   /** Fails with exit code 2 unless the name is a founder's, and the home is new and has its key. */
-  ApplicationJson sign(Optional<DisplayName> name) throws ConfigException, KeyFileException {
+  ApplicationJson sign(Optional<DisplayName> name, Optional<Path> stopped)
+      throws IOException, ConfigException, KeyFileException {
     if (name.filter(founding.names()::contains).isEmpty()) {
       throw OperatorError.usage(
           lenientFormat(
               "Give --name with your name in %s: one of %s.",
               founding.path(), Joiner.on(", ").join(founding.names())));
     }
+    ChainId id = id(stopped);
     SignerHome signer = SignerHome.of(home);
     Signer key = signer.exists() ? keyOf(signer) : keyOf(HomeFiles.existing(home));
-    ChainId id = founding.id();
+
     return ApplicationJson.of(id, Application.sign(id, key, Optional.empty(), name));
+  }
+
+  /** A stop report exists only once its validator has stopped signing. */
+  private ChainId id(Optional<Path> stopped) throws IOException {
+    if (founding.restart().isPresent() != stopped.isPresent()) {
+      throw OperatorError.usage(
+          stopped.isPresent()
+              ? founding.path() + " names no blocks to restart from. Leave out --stopped."
+              : "This is a restart. Run 'adn signer stop' on your old home first, and name its report with --stopped; see docs/runbooks/lost-quorum.md.");
+    }
+    if (stopped.isEmpty()) {
+      return founding.id();
+    }
+    StopReport report = InputFile.read(stopped.get(), StopReport.CODEC);
+    if (report.awaitsSigner()) {
+      throw OperatorError.no(
+          stopped.get()
+              + " is from a node with a remote signer. Run 'adn signer stop' on the signer's directory too, and give that report.");
+    }
+    return founding.id(report);
   }
 
   private Signer keyOf(SignerHome signer) throws KeyFileException {

@@ -48,6 +48,12 @@ final class ValidatorApply extends ContextCommand {
   private Optional<Path> founding = Optional.empty();
 
   @Option(
+      names = "--stopped",
+      paramLabel = "FILE",
+      description = "If the founding file is for a restart: your report from 'adn signer stop'.")
+  private Optional<Path> stopped = Optional.empty();
+
+  @Option(
       names = "--name",
       paramLabel = "NAME",
       description =
@@ -73,7 +79,8 @@ final class ValidatorApply extends ContextCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     ApplicationJson application =
         founding.isPresent()
-            ? new FounderApplication(FoundingFile.read(founding.get()), home, context).sign(name)
+            ? new FounderApplication(FoundingFile.read(founding.get()), home, context)
+                .sign(name, stopped)
             : AdminFile.node(HomeFiles.existing(home))
                 .post(
                     ChangeCommand.ADMIN

@@ -17,7 +17,8 @@ public enum Purpose {
   ATTESTATION("adn/sign/attestation"),
   HANDSHAKE("adn/sign/handshake"),
   ENDPOINT("adn/sign/endpoint"),
-  APPLICATION("adn/sign/application");
+  APPLICATION("adn/sign/application"),
+  STOP("adn/sign/stop");
 
   private final String tag;
 

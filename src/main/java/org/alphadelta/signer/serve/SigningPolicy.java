@@ -104,6 +104,7 @@ record SigningPolicy(
               : Optional.empty();
       case APPLICATION ->
           application(chain, content, request).map(ruling -> ifServed(chain, ruling));
+      case STOP -> Optional.empty(); // Only the signer's operator can stop it.
     };
   }
 

@@ -212,7 +212,8 @@ public final class StateFiles {
   }
 
   private static Bytes checkedAs(AccountsRoot accounts) {
-    return Bytes.utf8(Long.toString(accounts.count()));
+    return Bytes.utf8(
+        accounts.count() + accounts.restart().map(old -> " and " + old.receipts()).orElse(""));
   }
 
   private AtomicFile checkedFile(Hash root) {

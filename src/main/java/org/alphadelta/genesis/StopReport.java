@@ -1,0 +1,98 @@
+package org.alphadelta.genesis;
+
+import java.util.List;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.CanonicalWriter;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.ledger.Block;
+
+/**
+ * What a node or a signer knows about the end of a network that has lost its quorum (ADR 167).
+ * {@code adn signer stop} writes it. It holds no secret, and a reader believes only its signatures.
+ *
+ * @param awaitsSigner whether this comes from a node whose remote signer must be stopped too
+ */
+public record StopReport(
+    @Field(value = 1, max = MAX_CHAINS) List<ChainEnd> chains, @Field(2) boolean awaitsSigner)
+    implements Canonical {
+  public static final int MAX_CHAINS = 16;
+  public static final int MAX_BYTES = 64 << 20;
+  public static final Codec<StopReport> CODEC =
+      Codec.of(StopReport.class, "stop report", MAX_BYTES);
+
+  public StopReport {
+    chains = List.copyOf(chains);
+  }
+
+  /**
+   * The end of one chain.
+   *
+   * @param blocks the newest certified block, and the blocks for which {@code votes} are
+   * @param votes the precommits that certify that block, every later precommit for a block, and the
+   *     prevotes that have locked this validator
+   * @param stopped signatures by which keys declare that they sign nothing more on this chain, and
+   *     that {@code votes} has all their later precommits for blocks
+   */
+  public record ChainEnd(
+      @Field(1) ChainId chain,
+      @Field(value = 2, max = MAX_BLOCKS) List<Block> blocks,
+      @Field(value = 3, max = MAX_VOTES) List<SignedVote> votes,
+      @Field(value = 4, max = MAX_KEYS) List<VoteSignature> stopped)
+      implements Canonical {
+    public static final int MAX_BLOCKS = 12;
+    public static final int MAX_VOTES = 10_000;
+    public static final int MAX_KEYS = 1_000;
+    public static final Codec<ChainEnd> CODEC = Codec.of(ChainEnd.class, "chain end", MAX_BYTES);
+
+    public ChainEnd {
+      blocks = List.copyOf(blocks);
+      votes = List.copyOf(votes);
+      stopped = List.copyOf(stopped);
+    }
+
+    /** Signs with each key. The keys must have stopped signing durably. */
+    public static ChainEnd of(
+        ChainId chain, List<Block> blocks, List<SignedVote> votes, List<? extends Signer> keys) {
+      Bytes text = signingBytes(chain, votes);
+      return new ChainEnd(
+          chain,
+          blocks,
+          votes,
+          keys.stream().map(key -> new VoteSignature(key.publicKey(), key.sign(text))).toList());
+    }
+
+    /** Returns the keys whose signatures in {@link #stopped} are valid. */
+    public List<PublicKey> stoppedKeys(SignatureVerifier verifier) {
+      Bytes text = signingBytes(chain, votes);
+      return stopped.stream()
+          .filter(one -> verifier.verify(one.validator(), text, one.signature()))
+          .map(VoteSignature::validator)
+          .toList();
+    }
+
+    private static Bytes signingBytes(ChainId chain, List<SignedVote> votes) {
+      CanonicalWriter content = new CanonicalWriter();
+      votes.forEach(vote -> content.element(1, vote.canonical()));
+      return Purpose.STOP.signingBytes(chain, content.toBytes());
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}
