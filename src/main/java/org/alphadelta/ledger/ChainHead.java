@@ -155,11 +155,6 @@ public record ChainHead(
     return lastBeforeSplit().parametersOr(origin.parameters());
   }
 
-  /** Returns the parameters of the block at a height, up to the next one. */
-  public ChainParameters parametersAt(long height) {
-    return committees.at(height).parametersOr(origin.parameters());
-  }
-
   public long nextHeight() {
     return height + 1;
   }

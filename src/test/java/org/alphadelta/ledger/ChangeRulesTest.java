@@ -108,13 +108,13 @@ class ChangeRulesTest {
     SetParameters fee = setting("transferFee", 7L);
     settle(won(1, fee));
     assertThat(refusal(1, setting("memoByteFee", 2L))).isEqualTo("parameters-outdated");
-    settle(propose(5, rotation(5, 6)));
+    settle(won(1, new SetRole(v(4), Role.PUBLIC, Optional.empty())));
     assertThat(chains.alpha.parameters()).isEqualTo(fee.after());
 
-    chains.upgrade(chains.terms(chains.alpha.height() + 20), List.of(1, 2, 3, 6));
+    chains.upgrade(chains.terms(chains.alpha.height() + 20), List.of(1, 2, 3, 5));
 
     assertThat(chains.alpha.committee())
-        .isEqualTo(Committee.of(List.of(new Member(v(4), Role.GOVERNOR))).with(fee.after()));
+        .isEqualTo(Committee.of(List.of(new Member(v(4), Role.PUBLIC))).with(fee.after()));
   }
 
   @Test
