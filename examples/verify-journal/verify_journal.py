@@ -663,7 +663,7 @@ Evidence | first_vote:SignedVote second_vote:SignedVote
     | first_proposal:SignedProposal second_proposal:SignedProposal
     | departed_chain:ChainId departed_vote:SignedVote last_height:u64
     | departed_proposal_chain:ChainId departed_proposal:SignedProposal last_proposal_height:u64
-Offence chain:ChainId? evidence:Evidence
+Offence chain:ChainId evidence:Evidence
 
 Application key:key rotates:key? signature:signature name:text
 Add application:Application role:1-2 rationale:Rationale?
@@ -737,7 +737,7 @@ genesis.attested.1 pair:GenesisPairId attestation:SignedAttestation
 genesis.attested-twice.1 evidence:DoubleAttestation
 genesis.cache-quarantined.1 pair:GenesisPairId reason:text
 
-evidence.found.1 chain:ChainId? evidence:Evidence
+evidence.found.1 chain:ChainId evidence:Evidence
 
 node.journal-began.1 before:StreamPosition*
 node.started.1 build:text version:text configuration:hash last_end:text recovered:text* changed_settings:text*
@@ -768,11 +768,6 @@ succession.resumed.1 proposal:hash obstacle:Obstacle occasion:1-3
 succession.dropped.1 proposal:hash
 succession.handed-over.1 proposal:hash target:GenesisPairId
 """
-_SAME_LAYOUT = {
-    "evidence.double-vote.1": "Evidence",
-    "evidence.double-proposal.1": "Evidence",
-    "evidence.departed-signature.1": "Evidence",
-}
 _LENGTHS = {"hash": 32, "key": 32, "cid": 32, "signature": 64}
 _GREATEST = {"u32": (1 << 31) - 1, "u64": (1 << 63) - 1}
 
@@ -806,7 +801,6 @@ def _layouts() -> dict[str, list[Field]]:
     for line in filter(None, _LAYOUTS.replace("\n    ", " ").splitlines()):
         name, _, fields = line.partition(" ")
         layouts[name] = [_field(text, part) for part, texts in enumerate(fields.split("|")) for text in texts.split()]
-    layouts.update({name: layouts[other] for name, other in _SAME_LAYOUT.items()})
     return layouts
 
 

@@ -3,7 +3,6 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.Evidence.DepartedProposal;
 import org.alphadelta.consensus.message.Evidence.DepartedSignature;
@@ -13,35 +12,25 @@ import org.alphadelta.consensus.message.Offence;
 
 /**
  * The codecs for journal events that record evidence of a validator's misbehavior, such as double
- * signing. They do not verify signatures. They also read the older format, which had one event type
- * per kind of evidence and did not name the chain.
+ * signing. They do not verify signatures.
  */
 final class EvidenceCodecs {
-  private static final EventCodec<Offence> FOUND =
-      new EventCodec<>("evidence.found.1", Offence.class, Offence.CODEC, EvidenceCodecs::sentence);
-
   static final List<EventCodec<?>> ALL =
-      Stream.concat(
-              Stream.of(FOUND),
-              Stream.of(
-                      "evidence.double-vote.1",
-                      "evidence.double-proposal.1",
-                      "evidence.departed-signature.1")
-                  .map(manifest -> FOUND.earlier(manifest, Offence.withoutChain())))
-          .<EventCodec<?>>map(codec -> codec)
-          .toList();
+      List.of(
+          new EventCodec<>(
+              "evidence.found.1", Offence.class, Offence.CODEC, EvidenceCodecs::sentence));
 
   private EvidenceCodecs() {}
 
   private static String sentence(Offence offence, Names names) {
     Evidence evidence = offence.evidence();
     return lenientFormat(
-        "Validator %s %s at height %s, round %s%s.",
+        "Validator %s %s at height %s, round %s of %s.",
         names.of(evidence.offender()),
         action(evidence),
         evidence.height(),
         evidence.round(),
-        offence.chain().map(chain -> " of " + chain).orElse(""));
+        offence.chain());
   }
 
   private static String action(Evidence evidence) {

@@ -175,8 +175,7 @@ public final class Histories {
   }
 
   public static Offence offence(SignedVote one, SignedVote other) {
-    return new Offence(
-        Optional.of(PAIR.chain(ChainKind.ALPHA)), new Evidence.DoubleVote(one, other));
+    return new Offence(PAIR.chain(ChainKind.ALPHA), new Evidence.DoubleVote(one, other));
   }
 
   public static GovernorEvent.VoteRecorded vote(int voter, Role role, Ballot ballot, long height) {

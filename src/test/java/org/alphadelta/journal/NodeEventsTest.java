@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.ChangeEvent;
@@ -48,7 +46,7 @@ class NodeEventsTest {
   void everyEventComesBackFromItsRecordWithASentence(Class<?> kind) {
     Samples samples = new Samples(3);
     for (int i = 0; i < 30; i++) {
-      Canonical event = event(samples, kind);
+      Canonical event = (Canonical) samples.of(kind);
       JournalRecord record = LinkChain.start("s").next(event, CODECS, i).record();
       EventReading reading = CODECS.read(record);
       assertThat(reading).isInstanceOf(EventReading.Known.class);
@@ -61,7 +59,7 @@ class NodeEventsTest {
   @ParameterizedTest
   @MethodSource("kinds")
   void bytesThatNoEventWritesAreMalformed(Class<?> kind) {
-    Canonical event = event(new Samples(4), kind);
+    Canonical event = (Canonical) new Samples(4).of(kind);
     JournalRecord record = LinkChain.start("s").next(event, CODECS, 1).record();
     Bytes payload = record.payload();
     List<Bytes> bad = new ArrayList<>();
@@ -81,13 +79,5 @@ class NodeEventsTest {
     JournalRecord known = Histories.decisions(1).getFirst();
     JournalRecord record = Records.with(known, "manifest", "elsewhere.happened.1").linked();
     assertThat(CODECS.read(record)).isEqualTo(new EventReading.Unknown("elsewhere.happened.1"));
-  }
-
-  /** Offences without their chain are read and never written. */
-  private static Canonical event(Samples samples, Class<?> kind) {
-    Object event = samples.of(kind);
-    return event instanceof Offence offence
-        ? new Offence(Optional.of(samples.of(ChainId.class)), offence.evidence())
-        : (Canonical) event;
   }
 }

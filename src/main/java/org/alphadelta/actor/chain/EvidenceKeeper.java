@@ -121,7 +121,7 @@ public final class EvidenceKeeper
           journal.state().wants(found, retired)
                   && chain.kind() == kind
                   && found.proves(chain, verifier)
-              ? persist(journal, List.of(new Offence(Optional.of(chain), bare(found))), this::tell)
+              ? persist(journal, List.of(new Offence(chain, bare(found))), this::tell)
               : Effect().none();
     };
   }

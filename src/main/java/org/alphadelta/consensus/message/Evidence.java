@@ -52,6 +52,14 @@ public sealed interface Evidence extends Canonical {
    */
   boolean proves(ChainId chain, SignatureVerifier verifier);
 
+  /**
+   * Returns whether the signatures alone prove the offence. A key's last height is only the claim
+   * of whoever made the evidence, and is not true in a history in which the key has stayed.
+   */
+  default boolean isDoubleSigning() {
+    return this instanceof DoubleVote || this instanceof DoubleProposal;
+  }
+
   record DoubleVote(
       @Field(value = 1, name = "first_vote") SignedVote first,
       @Field(value = 2, name = "second_vote") SignedVote second)

@@ -147,12 +147,7 @@ public final class NodeStories {
         (record, event) -> {
           if (event instanceof Offence offence) {
             offenders.computeIfAbsent(
-                offence.evidence().offender(),
-                key ->
-                    offence
-                        .chain()
-                        .map(chain -> codecs.name(chain.genesis(), key))
-                        .orElseGet(key::brief));
+                offence.evidence().offender(), key -> codecs.name(offence.chain().genesis(), key));
           } else if (event instanceof GenesisEvent.AttestedTwice twice) {
             offenders.computeIfAbsent(
                 twice.evidence().first().attestation().governor(),

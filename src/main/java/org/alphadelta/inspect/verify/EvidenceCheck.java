@@ -1,29 +1,27 @@
 package org.alphadelta.inspect.verify;
 
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.Offence;
-import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.inspect.verify.SemanticCheck.Objections;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks the evidence of misbehavior that a journal has recorded. Each entry must hold either two
- * conflicting consensus messages signed by one key, or a message signed after the key left the
- * committee. Each offence may appear only once.
- *
- * <p>Signatures can be verified only if the entry names its chain. Entries written by earlier
- * versions of adn do not name it.
+ * Checks the signatures of the evidence that a journal has recorded. Each offence may appear only
+ * once. That a key had left is only the journal's claim: anybody can attach it to an honest vote.
  */
 final class EvidenceCheck implements SemanticCheck {
   private final SignatureVerifier verifier;
   private final Set<String> seen = new TreeSet<>();
+  private final List<EventId> departures = new ArrayList<>();
 
   EvidenceCheck(SignatureVerifier verifier) {
     this.verifier = verifier;
@@ -31,17 +29,11 @@ final class EvidenceCheck implements SemanticCheck {
 
   @Override
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
-    if (event instanceof Offence(Optional<ChainId> chain, Evidence evidence)) {
-      if (chain.filter(signedFor -> !evidence.proves(signedFor, verifier)).isPresent()) {
+    if (event instanceof Offence(ChainId chain, Evidence evidence)) {
+      if (!evidence.proves(chain, verifier)) {
         wrong.accept("the evidence does not prove misbehaviour by " + evidence.offender());
-      }
-      switch (evidence) {
-        case Evidence.DoubleVote e ->
-            contradict(conflict(e.first().vote(), e.second().vote()), wrong);
-        case Evidence.DoubleProposal e ->
-            contradict(conflict(e.first().proposal(), e.second().proposal()), wrong);
-        case Evidence.DepartedSignature e -> departed(e.height(), e.lastHeight(), wrong);
-        case Evidence.DepartedProposal e -> departed(e.height(), e.lastHeight(), wrong);
+      } else if (!evidence.isDoubleSigning()) {
+        departures.add(record.id());
       }
       if (!seen.add(record.stream() + " " + evidence.essence().hex())) {
         wrong.accept("the same evidence is recorded twice");
@@ -49,33 +41,12 @@ final class EvidenceCheck implements SemanticCheck {
     }
   }
 
-  private static void contradict(boolean conflicts, Consumer<String> wrong) {
-    if (!conflicts) {
-      wrong.accept("the two messages in the evidence do not contradict each other");
-    }
-  }
-
-  private static boolean conflict(Vote first, Vote second) {
-    return first.type() == second.type()
-        && first.height() == second.height()
-        && first.round() == second.round()
-        && first.validator().equals(second.validator())
-        && !first.value().equals(second.value());
-  }
-
-  private static boolean conflict(BlockProposal first, BlockProposal second) {
-    return first.height() == second.height()
-        && first.round() == second.round()
-        && first.proposer().equals(second.proposer())
-        && !first.equals(second);
-  }
-
-  private static void departed(long height, long lastHeight, Consumer<String> wrong) {
-    if (height <= lastHeight) {
-      wrong.accept(
-          "the evidence shows a signature at height "
-              + height
-              + ", where the key was still allowed to sign");
-    }
+  @Override
+  public void end(Objections objections) {
+    departures.forEach(
+        event ->
+            objections.unchecked(
+                event,
+                "the signature is genuine, but only this journal says that the key had left; compare with your own node"));
   }
 }

@@ -111,7 +111,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
     }
     node.expectNoMessage(ActorSystemRun.SILENCE);
     assertThat(life.journal(Streams.evidence(ChainKind.ALPHA)))
-        .isEqualTo(all.stream().map(found -> new Offence(Optional.of(ALPHA), found)).toList());
+        .isEqualTo(all.stream().map(found -> new Offence(ALPHA, found)).toList());
   }
 
   @Test
@@ -207,7 +207,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
     for (int i = 0; i < EvidenceKeeper.State.MAX_TOTAL; i++) {
       Evidence found = unsigned(i);
       assertThat(state.wants(found, false)).isTrue();
-      state = state.after(new Offence(Optional.of(ALPHA), found));
+      state = state.after(new Offence(ALPHA, found));
     }
     assertThat(state.wants(unsigned(EvidenceKeeper.State.MAX_TOTAL), false)).isFalse();
   }

@@ -18,10 +18,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
@@ -172,7 +177,7 @@ class JournalVerifierTest {
             "genesis",
             twice(attestation(1, Histories.OTHER_PAIR), attestation(1))),
         replaced(
-            "do not contradict each other",
+            "does not prove misbehaviour",
             "evidence-alpha",
             0,
             Histories.offence(Histories.signed("one"), Histories.signed("one"))),
@@ -180,6 +185,18 @@ class JournalVerifierTest {
             "the same evidence is recorded twice",
             "evidence-alpha",
             h -> h.evidence.add(h.evidence.get(0))));
+  }
+
+  @Test
+  void thatAKeyHadLeftIsOnlyTheJournalsClaim() {
+    History history = new History();
+    ChainId chain = PAIR.chain(ChainKind.ALPHA);
+    history.evidence.add(
+        new Offence(chain, new Evidence.DepartedSignature(chain, Histories.signed("one"), 1)));
+    assertThat(VERIFIER.verify(RecordSource.of(history.records())).findings())
+        .filteredOn(finding -> finding.kind() == Finding.Kind.UNCHECKED)
+        .map(Finding::event)
+        .contains(Optional.of(new EventId("evidence-alpha", 2)));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -53,9 +53,8 @@ record JournalFacts(Homes homes, NodeHome node) {
     String name = node.name();
     return switch (journaled) {
       case Offence offence ->
-          offence
-              .chain()
-              .flatMap(id -> homes.chain(id.genesis()))
+          homes
+              .chain(offence.chain().genesis())
               .map(chain -> new Event.EvidenceRecorded(name, chain, offence.evidence()));
       case NodeEvent.SignStateEnded ended ->
           homes
