@@ -22,6 +22,7 @@ import org.alphadelta.core.condition.Severity;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.Correlation;
+import org.alphadelta.ledger.Fork;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 import org.alphadelta.wire.RefusalCode;
@@ -52,6 +53,7 @@ class LabelsTest {
             "closing",
             "stopped",
             "archived");
+    assertThat(labels(Fork.Misconduct.values())).containsExactly("signed-twice", "false-header");
     assertThat(labels(Severity.values())).containsExactly("critical", "warning", "info");
     assertThat(labels(ConditionCode.values()))
         .containsExactly(

@@ -218,6 +218,28 @@ final class ProofDefences {
                   "fault(contradicted.reason(), !stopsAt(contradicted))",
                   "fault(contradicted.reason(), false)")),
           row(
+              "FORK_ROUNDS_DIFFER",
+              "ledger.ForkProofTest#commitsOfDifferentRoundsProveAForkAndNameNobody",
+              edit("ledger.ForkProof", "commit.height(), commit.round())", "commit.height(), 0)")),
+          row(
+              "FORK_EACH_SIGNATURE",
+              "ledger.ForkProofTest#aCopiedSignatureNeitherFramesItsSignerNorHidesAnother",
+              edit(
+                  "ledger.ForkProof",
+                  "if (verifier.verify(key,",
+                  "if (true || verifier.verify(key,")),
+          row(
+              "FORK_DEPARTURE_UNPROVEN",
+              "ledger.ForkProofTest#inventedEvidenceFramesNobody",
+              edit("ledger.ForkProof", "held.isDoubleSigning() &&", "")),
+          row(
+              "FORK_CERTIFIED",
+              "ledger.ForkProofTest#aMinorityOrStrangersProveNoForkAndStrangersAreNeverNamed",
+              edit(
+                  "ledger.ForkProof",
+                  "branch.checkHeader(header, commit, Optional.empty()).isEmpty()",
+                  "true")),
+          row(
               "RETIRED_EVIDENCE_SHARE",
               "actor.chain.EvidenceKeeperTest#evidenceOfARetiredChainLeavesRoomForTheCurrentOne",
               edit("actor.chain.EvidenceKeeper", "retired ? 2 : 1", "1")));

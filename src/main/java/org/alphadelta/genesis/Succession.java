@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Fork;
 
 /**
  * A verified sequence of consecutive network upgrades, with one certificate each. The first
@@ -75,14 +77,21 @@ public record Succession(Pins pinned, List<UpgradeCertificate> certificates) {
    * must stop and keep both certificates as evidence.
    */
   public record Contradiction(UpgradeCertificate one, UpgradeCertificate other) {
-    /**
-     * Describes the two conflicting upgrade certificates for the operator. The text names the
-     * upgraded chains and the activation block that each certificate claims.
-     */
+    /** Names the upgraded chains and both activation blocks. */
     public String sentence() {
       return lenientFormat(
           "two valid upgrade certificates of %s contradict each other: blocks %s and %s",
           UpgradeCertificates.source(one), one.activation().hash(), other.activation().hash());
+    }
+
+    /** Says which keys the signatures of both histories prove guilty, like {@link Fork#blame}. */
+    public String blame(SignatureVerifier verifier) {
+      return one.signedHistory()
+          .and(other.signedHistory())
+          .judge(one.source().chain(), one.founders(), verifier)
+          .map(Fork::blame)
+          .orElse(
+              "They begin with different geneses, so their blocks prove nothing against a key.");
     }
   }
 

@@ -16,6 +16,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.ForkProof;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -70,6 +71,11 @@ public record UpgradeCertificate(
   /** Returns the history that this certificate claims for the source Alpha. */
   public History history() {
     return History.of(source.chain(), changes, Optional.of(activation));
+  }
+
+  /** Returns the changes and the split of {@link #history} with their signatures. */
+  public ForkProof signedHistory() {
+    return ForkProof.of(changes, Optional.of(new CommitteeChange(activation, commit, stayers)));
   }
 
   @Override

@@ -108,6 +108,10 @@ public enum LogCode {
       WARN,
       FEW,
       "The pin file or the node's chains rule out a validly signed upgrade certificate."),
+  GENESIS_RIVAL_HISTORY(
+      WARN,
+      FEW,
+      "Peers have proven two histories of a chain. The node has saved their signatures."),
 
   // Governance
   GOVERNANCE_PROPOSAL_RECORDED(INFO, ALL, "A block holds a new upgrade proposal."),

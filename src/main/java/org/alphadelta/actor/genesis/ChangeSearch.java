@@ -19,10 +19,14 @@ import org.alphadelta.genesis.Trust;
 import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.ForkProof;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.sync.ChangePage;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChangeFiles;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.wire.StateMessage;
 import org.pcollections.PVector;
@@ -54,9 +58,15 @@ final class ChangeSearch {
   private final Set<PeerConnection> asked = new HashSet<>();
   private Proofs longest;
 
+  /** The split that ends the longest history, once a peer has shown it. */
+  private Optional<SplitProof> split = Optional.empty();
+
+  private final AtomicFile forkFile;
+
   ChangeSearch(NodeEnvironment environment, ChainId chain, Committee founders) {
     this.trust = environment.trust();
     this.chain = chain;
+    this.forkFile = new AtomicFile(environment.disk(), environment.home().forkProof(chain));
     List<CommitteeChange> stored =
         new ChangeFiles(environment.disk(), environment.home()).read(chain);
     List<CommitteeChange> executed =
@@ -163,11 +173,17 @@ final class ChangeSearch {
     History shown = proofs.trust().history(page.split());
     Trust now = trust.update(known -> known.shown(shown));
     Optional<History> trusted = now.history(chain);
+    if (shown.contradicts(longest.trust().history(split))) {
+      keepFork(proofs, page.split());
+    }
     if (trusted.filter(shown::contradicts).isPresent()) {
       return now.rulesOut(shown);
     }
     if (trusted.isPresent() && proofs.changes().size() > longest.changes().size()) {
       longest = proofs;
+    }
+    if (trusted.isPresent() && page.split().isPresent()) {
+      split = page.split();
     }
     readings.put(from, proofs);
     if (trusted.isEmpty()) {
@@ -177,6 +193,27 @@ final class ChangeSearch {
       ask(from);
     }
     return Optional.empty();
+  }
+
+  /** {@link Trust} keeps only hashes, and a liar will not show its signatures a second time. */
+  private void keepFork(Proofs rival, Optional<SplitProof> rivalSplit) {
+    if (rival.bytes() > ForkProof.MAX_BYTES / 4 || forkFile.disk().exists(forkFile.path())) {
+      return;
+    }
+    List<CommitteeChange> known =
+        longest.changes().stream().limit(rival.changes().size() + 1L).toList();
+    try {
+      forkFile.replace(
+          ForkProof.of(known, split.map(SplitProof::asChange))
+              .and(ForkProof.of(rival.changes(), rivalSplit.map(SplitProof::asChange)))
+              .canonical());
+      LogCode.GENESIS_RIVAL_HISTORY.log(
+          "peers have proven two histories of {}; to name the guilty keys, run 'adn proof verify --fork {} --genesis FILE'",
+          chain,
+          forkFile.path());
+    } catch (DiskFailure failure) {
+      LogCode.STORAGE_WRITE_FAILED.log("cannot keep a rival history: {}", failure.getMessage());
+    }
   }
 
   /** Old keys can invent any number of changes below the pin. Configured peers give way last. */

@@ -151,7 +151,10 @@ final class HeldCertificates {
         .map(
             both ->
                 lenientFormat(
-                    "%s; both are kept, in %s and %s; run 'adn genesis pin' against a node that you trust, and restart with that pin file",
-                    both.sentence(), files.path(both.one()), files.path(both.other())));
+                    "%s; both are kept, in %s and %s; run 'adn genesis pin' against a node that you trust, and restart with that pin file. %s",
+                    both.sentence(),
+                    files.path(both.one()),
+                    files.path(both.other()),
+                    both.blame(environment.verifier())));
   }
 }

@@ -58,9 +58,17 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
    * @throws OperatorError with exit code 4 if the node lacks it, or 3 if it sends another
    */
   public CommittedBlock block(long height) {
-    Bytes bytes =
-        node.findBytes(path("/" + id.kind() + "/block/" + height) + "&canonical=true")
-            .orElseThrow(() -> lacks("block " + height));
+    return find(height).orElseThrow(() -> lacks("block " + height));
+  }
+
+  /** Like {@link #block}, but returns empty if the node lacks it. */
+  public Optional<CommittedBlock> find(long height) {
+    return node.findBytes(path("/" + id.kind() + "/block/" + height) + "&canonical=true")
+        .map(bytes -> checked(bytes, height));
+  }
+
+  private CommittedBlock checked(Bytes bytes, long height) {
+
     CommittedBlock committed = RemoteGenesis.decoded(bytes, CommittedBlock.CODEC);
     if (committed.block().height() != height || !committed.block().matchesHeader()) {
       throw lie("wrong-block", "The answer is not block " + height + " with its transactions.");

@@ -15,6 +15,10 @@ public final class MinHeightOption {
               + "give a recent height that you know from elsewhere.")
   private long least;
 
+  public boolean isGiven() {
+    return least > 0;
+  }
+
   /** Fails with exit code 3 if a proven height is too low. {@code source} supplied the proof. */
   public void require(long height, Object source) {
 

@@ -23,6 +23,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
@@ -158,18 +159,18 @@ public final class CertificateCommand extends CommandGroup {
       for (Path file : files) {
         certificates.add(read(file));
       }
-      Trust trust =
-          Trust.of(pinned)
-              .withCertificates(certificates, new VerifiedSignatures(Ed25519.verifier()));
+      SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
+      Trust trust = Trust.of(pinned).withCertificates(certificates, verifier);
       if (trust.contradiction().isPresent()) {
         Succession.Contradiction both = trust.contradiction().get();
         throw new OperatorError(
             ExitCode.SAFETY_STOP,
             lenientFormat(
-                "%s, in %s and %s. Run 'adn genesis pin' on a node that you trust to decide between them.",
+                "%s, in %s and %s. %s Run 'adn genesis pin' on a node that you trust to decide between them.",
                 both.sentence(),
                 files.get(certificates.indexOf(both.one())),
-                files.get(certificates.indexOf(both.other()))));
+                files.get(certificates.indexOf(both.other())),
+                both.blame(verifier)));
       }
       LightClient.require(trust.dispute(), pins);
       return follow(certificates, trust);

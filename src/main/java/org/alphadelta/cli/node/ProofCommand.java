@@ -14,12 +14,12 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.ProofJson;
 import org.alphadelta.api.json.StateApi.StateValueJson;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.MinHeightOption;
@@ -30,10 +30,18 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.ledger.Fork;
 import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -50,7 +58,7 @@ public final class ProofCommand extends CommandGroup {
   private ProofCommand() {}
 
   public static CommandLine tree(CliContext context) {
-    return new CommandLine(new ProofCommand()).addSubcommand(new Verify(context.shell()));
+    return new CommandLine(new ProofCommand()).addSubcommand(new Verify(context));
   }
 
   /**
@@ -65,12 +73,30 @@ public final class ProofCommand extends CommandGroup {
               + "responses from any node: the key, requested with ?proof=true, and the block at "
               + "the proof's height. If the validators have changed, add the pages of "
               + "committee-changes. Exits with 3 if any field in FILE is not proven.",
-      footer = "  adn proof verify answers.json --genesis genesis.pair --min-height 1200")
-  static final class Verify extends AdnCommand {
+      footer = {
+        "  adn proof verify answers.json --genesis genesis.pair --min-height 1200",
+        "  adn proof verify --fork node1 http://10.0.0.2:4180 --genesis genesis.pair --save both.fork"
+      })
+  static final class Verify extends ContextCommand {
     @Parameters(
         paramLabel = "FILE",
-        description = "File with the node's responses, or - for standard input.")
-    private Path file = Path.of("");
+        arity = "1..2",
+        description =
+            "File with the node's responses, or - for standard input. With --fork, one or two sources: a node's URL, a home, such a file, an upgrade certificate or a saved fork.")
+    private List<String> sources = List.of();
+
+    @Option(
+        names = "--fork",
+        description =
+            "Instead, look for certified histories that contradict each other, and name the keys whose signatures prove misconduct. Exits with 10 for a fork, 0 if two nodes or homes agree, and otherwise 4.")
+    private boolean isFork;
+
+    @Option(
+        names = "--save",
+        paramLabel = "FILE",
+        description =
+            "With --fork: write the proof of a fork to a new file, which anybody can verify.")
+    private Optional<Path> save = Optional.empty();
 
     @Option(
         names = "--genesis",
@@ -97,15 +123,25 @@ public final class ProofCommand extends CommandGroup {
 
     @Mixin private final MinHeightOption minHeight = new MinHeightOption();
 
-    Verify(Shell shell) {
-      super(shell);
+    Verify(CliContext context) {
+      super(context);
     }
 
     @Override
     protected int run() throws IOException, ConfigException {
+      if (isFork
+          ? key.isPresent() || pins.isPresent() || minHeight.isGiven()
+          : sources.size() > 1 || save.isPresent()) {
+        throw OperatorError.usage(
+            "A second source and --save need --fork, which takes no --key, --pins or --min-height.");
+      }
       Optional<StateKey> expected = key.map(Verify::stateKey);
       GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
       Failures.requireValid(genesis, GenesisGenerator.check(pair));
+      if (isFork) {
+        return compare(pair);
+      }
+      Path file = Path.of(sources.getFirst());
       Optional<Pins> pinned = PinFile.read(pins);
       pinned.ifPresent(all -> WrongPins.requireMatch(genesis, pair, all, pins.orElseThrow()));
       ProvenEntry proven = SavedResponses.read(file).verify(LightClient.of(pair, pinned));
@@ -113,6 +149,73 @@ public final class ProofCommand extends CommandGroup {
       minHeight.require(proven.height(), file);
       printResult(proven);
       return ExitCode.DONE;
+    }
+
+    private int compare(GenesisPair pair) throws IOException {
+      progress().busy("Comparing the histories");
+      ForkSearch.Result found = ForkSearch.of(pair, sources, context);
+      SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
+      List<Fork> forks =
+          Stream.of(ChainKind.values())
+              .flatMap(
+                  kind ->
+                      found
+                          .proof()
+                          .judge(pair.id().chain(kind), pair.committee(), verifier)
+                          .stream())
+              .toList();
+      if (forks.isEmpty() && !found.agree()) {
+        throw new OperatorError(
+            ExitCode.CANNOT_TELL,
+            "No fork of "
+                + pair.id()
+                + " is proven. Give two nodes or homes that have certified blocks of both chains at the same heights. The chains after an upgrade or a restart have another genesis, and contradict nothing.");
+      }
+      printForks(forks);
+      if (!forks.isEmpty() && save.isPresent()) {
+        HomeFiles.write(save.get(), found.proof().canonical().toArray(), false);
+      }
+      return forks.isEmpty() ? ExitCode.DONE : ExitCode.SAFETY_STOP;
+    }
+
+    private void printForks(List<Fork> forks) {
+      record Named(Address address, Fork.Misconduct misconduct, long height, int round) {}
+      record Found(
+          ChainIdJson chain, Anchor one, Anchor other, List<Named> culprits, boolean namesEnough) {}
+      record Report(List<Found> forks) {}
+      List<String> lines = new ArrayList<>();
+      List<Found> all = new ArrayList<>();
+      for (Fork fork : forks) {
+        ChainId chain = fork.one().chain();
+        Anchor one = Anchor.of(fork.one());
+        Anchor other = Anchor.of(fork.other());
+        List<Named> named =
+            Json.list(
+                fork.culprits(),
+                by ->
+                    new Named(
+                        new Address(chain.network(), by.key()),
+                        by.misconduct(),
+                        by.height(),
+                        by.round()));
+        lines.add(
+            lenientFormat(
+                "fork of %s: block %s (%s) contradicts block %s (%s)",
+                chain, one.height(), one.hash().brief(), other.height(), other.hash().brief()));
+        named.forEach(
+            by ->
+                lines.add(
+                    lenientFormat(
+                        "  %s  %s at height %s, round %s",
+                        by.address(), by.misconduct(), by.height(), by.round())));
+        lines.add(fork.conclusion());
+        all.add(new Found(ChainIdJson.of(chain), one, other, named, fork.namesEnough()));
+      }
+      print(
+          forks.isEmpty()
+              ? List.of("no fork: both show the same blocks, up to the lower height of each chain")
+              : lines,
+          new Report(all));
     }
 
     private static StateKey stateKey(String text) {

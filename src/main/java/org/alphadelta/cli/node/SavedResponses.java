@@ -34,6 +34,7 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.ForkProof;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
 
@@ -58,7 +59,10 @@ record SavedResponses(Path file, List<JsonNode> responses) {
 
   /** Reads a file, or standard input for {@code -}. Fails with exit code 3 if it is malformed. */
   static SavedResponses read(Path file) throws IOException {
-    Bytes content = InputFile.bytes(file, MAX_BYTES);
+    return of(file, InputFile.bytes(file, MAX_BYTES));
+  }
+
+  static SavedResponses of(Path file, Bytes content) {
     try {
       return new SavedResponses(file, Json.parseAll(content, MAX_RESPONSES));
     } catch (Json.MalformedException e) {
@@ -95,6 +99,22 @@ record SavedResponses(Path file, List<JsonNode> responses) {
       }
     }
     return proven;
+  }
+
+  /** Returns the changes, splits and blocks of all responses, without verifying them. */
+  ForkProof signedHistory() {
+    List<JsonNode> blocks = responses.stream().filter(one -> one.has("header")).toList();
+    return new ForkProof(
+        responses.stream()
+            .flatMap(
+                one ->
+                    Stream.concat(
+                        ProvenEntry.changes(one, file).stream(),
+                        ProvenEntry.statedSplit(one, file).map(SplitProof::asChange).stream()))
+            .toList(),
+        Json.list(blocks, this::header),
+        blocks.stream().flatMap(block -> certificate(block).stream()).toList(),
+        List.of());
   }
 
   /** Shows the client every validator change and block of one chain. */

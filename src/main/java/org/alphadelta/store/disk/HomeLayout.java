@@ -175,6 +175,11 @@ public record HomeLayout(Path home, Path records) {
     return quarantine().resolve("certificates");
   }
 
+  /** Returns the file with the first two contradicting histories of a chain that peers proved. */
+  public Path forkProof(ChainId chain) {
+    return quarantine().resolve(chain.kind().label() + "-" + chain.genesis().brief() + ".fork");
+  }
+
   /** Returns the name of the genesis file in a chain pair's directory. */
   public String genesisName() {
     return "genesis.pair";

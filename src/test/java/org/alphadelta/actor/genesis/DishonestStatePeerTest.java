@@ -28,6 +28,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
@@ -44,6 +45,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.ForkProof;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.StateSnapshot;
@@ -630,6 +632,19 @@ class DishonestStatePeerTest {
     assertThat(Pairs.observer(home, PAIR).trust().get().dispute())
         .as("after a restart")
         .isPresent();
+    ChainId alpha = PAIR.id().chain(ChainKind.ALPHA);
+    Bytes kept =
+        new FileDisk()
+            .read(new HomeLayout(home).forkProof(alpha), ForkProof.MAX_BYTES)
+            .orElseThrow();
+    assertThat(
+            ForkProof.CODEC
+                .decode(kept)
+                .orThrow()
+                .judge(alpha, PAIR.committee(), TestChains.VERIFIER)
+                .orElseThrow()
+                .culprits())
+        .hasSize(4);
 
     restartWith(
         real.pin(400), onDelta(real, signed(model, real, 500).delta().block().block()).pin(400));

@@ -18,6 +18,8 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CertificateStore;
@@ -86,6 +88,12 @@ class CertificateCommandTest {
   void contradictingCertificatesAreASafetyStop() {
     Cli.Outcome both = verify("one", "other").exitsWith(10);
     assertThat(both.err()).contains(ONE.activation().hash().hex());
+    ONE.commit()
+        .signatures()
+        .forEach(
+            signed ->
+                assertThat(both.err())
+                    .contains(new Address(NetworkId.TESTNET, signed.validator()).toString()));
   }
 
   @Test
