@@ -46,6 +46,7 @@ tests:
       - {series: 'adn_condition{code="preflight-failed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="genesis-differs", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="validator-removed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="rules-unknown", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="change-concerns-validator", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="change-vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
@@ -97,6 +98,7 @@ tests:
           - {labels: '{alertname="AdnPreflightFailed", code="preflight-failed"}', value: 1}
           - {labels: '{alertname="AdnGenesisDiffers", code="genesis-differs"}', value: 1}
           - {labels: '{alertname="AdnValidatorRemoved", code="validator-removed"}', value: 1}
+          - {labels: '{alertname="AdnRulesUnknown", code="rules-unknown"}', value: 1}
           - {labels: '{alertname="AdnChangeConcernsValidator", code="change-concerns-validator"}', value: 1}
           - {labels: '{alertname="AdnChangeVoteNeeded", code="change-vote-needed"}', value: 1}
           - {labels: '{alertname="AdnVoteNeeded", code="vote-needed"}', value: 1}

@@ -392,6 +392,14 @@ groups:
           next_step: "Keep the node running until Delta has followed in 'adn validator list'. Then stop it, or run it without the key."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/lost-key.md"
 
+      - alert: AdnRulesUnknown
+        expr: adn_condition{code="rules-unknown"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} lacks a proposed version of the rules, and will exit if that version starts."
+          next_step: "Install a release of adn that has the version, and restart the node."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/new-rules.md"
+
       - alert: AdnChangeConcernsValidator
         expr: adn_condition{code="change-concerns-validator"} == 1
         for: 15s

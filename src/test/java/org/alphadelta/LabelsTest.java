@@ -96,6 +96,7 @@ class LabelsTest {
             "genesis-differs",
             "approval-needed",
             "validator-removed",
+            "rules-unknown",
             "change-concerns-validator",
             "change-vote-needed",
             "vote-needed",

@@ -44,6 +44,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             IpfsDefences.ROWS,
             FoundingDefences.ROWS,
             ParameterDefences.ROWS,
+            VersionDefences.ROWS,
             OperationDefences.ROWS)
         .flatMap(List::stream)
         .toList();

@@ -34,7 +34,9 @@ public final class ExitCode {
   /** The node stopped to avoid unsafe signing. It must not be restarted automatically. */
   public static final int SAFETY_STOP = 10;
 
-  /** This build of adn does not support the requested network or operation. */
+  /**
+   * This build of adn does not support the requested network, version of the rules or operation.
+   */
   public static final int WRONG_BUILD = 11;
 
   /** The disk is full. Free some space, then start the node again. */

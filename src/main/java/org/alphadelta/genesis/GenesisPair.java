@@ -1,9 +1,12 @@
 package org.alphadelta.genesis;
 
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -42,5 +45,10 @@ public record GenesisPair(@Field(1) Genesis alpha, @Field(2) Genesis delta) impl
   @Override
   public Bytes canonical() {
     return CODEC.encode(this);
+  }
+
+  /** Returns why this build cannot run these chains, if it lacks their version of the rules. */
+  public Optional<Rejection> checkRulesKnown() {
+    return RulesVersion.check(alpha.parameters().chain().rulesVersion());
   }
 }

@@ -5,6 +5,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.ledger.BlockVerdict.Invalid;
 import org.alphadelta.ledger.BlockVerdict.Valid;
 import org.alphadelta.ledger.BlockVerdict.Waits;
@@ -57,12 +58,16 @@ public final class BlockRules {
     };
   }
 
-  /** Checks that a header follows {@code head}. This needs no signature check and no execution. */
+  /**
+   * Checks that a header follows {@code head}, and that this build has the rules to judge its
+   * block. This needs no signature check and no execution.
+   */
   public static Optional<Rejection> checkHeader(ChainHead head, Header header) {
     if (head.concluded()) {
       return Optional.of(LedgerRejections.concluded(head.height()));
     }
-    return same("chain", header.chain(), head.chain())
+    return RulesVersion.check(head.parameters().rulesVersion())
+        .or(() -> same("chain", header.chain(), head.chain()))
         .or(() -> same("height", header.height(), head.nextHeight()))
         .or(() -> same("previous", header.previous(), head.hash()))
         .or(() -> same("ancestor-root", header.ancestorRoot(), head.tree().root()))

@@ -18,6 +18,7 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.RulesVersion;
 
 /**
  * The state of a chain after its latest final block, against which the next block is validated.
@@ -65,13 +66,7 @@ public record ChainHead(
       return genesis(origin);
     }
     Header header = header(store, store.height());
-    ChainState state = store.state();
-    if (!state.root().equals(header.stateRoot())) {
-      throw new IllegalArgumentException(
-          lenientFormat(
-              "the block store is damaged: expected state root %s at height %s, found %s",
-              header.stateRoot(), header.height(), state.root()));
-    }
+
     CommitteeHistory committees = CommitteeHistory.of(origin.founders());
     for (CommitteeChange change : store.changes()) {
       committees = committees.after(change.header().height(), change.next());
@@ -86,6 +81,18 @@ public record ChainHead(
         committees.current().hash().equals(header.nextCommittee()),
         "the block store is damaged: its validator changes do not lead to the committee after height %s",
         header.height());
+    // A snapshot under unknown rules may have entries that this build cannot decode.
+    int version = committees.current().parametersOr(origin.parameters()).rulesVersion();
+    ChainState state =
+        RulesVersion.check(version)
+            .flatMap(unknown -> store.state(header.height()))
+            .orElseGet(store::state);
+    if (!state.root().equals(header.stateRoot())) {
+      throw new IllegalArgumentException(
+          lenientFormat(
+              "the block store is damaged: expected state root %s at height %s, found %s",
+              header.stateRoot(), header.height(), state.root()));
+    }
     BlockTree ancestors = BlockTree.read(header.height() - 1, store::subtrees);
     checkArgument(
         ancestors.precedes(header),

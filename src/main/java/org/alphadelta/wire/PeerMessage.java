@@ -242,6 +242,9 @@ public sealed interface PeerMessage extends WireMessage
     /**
      * Decodes the blocks, or returns the rejection of the first malformed block. Blocks that an
      * honest server would not have added are left out, because decoding multiplies their size.
+     *
+     * <p>After the end of an epoch, a malformed block only ends the list. It may be valid under a
+     * new version of the rules, and an old build needs the blocks before it to learn that.
      */
     public Decoded<List<CommittedBlock>> decode() {
       List<CommittedBlock> decoded = new ArrayList<>();
@@ -253,7 +256,9 @@ public sealed interface PeerMessage extends WireMessage
         bytes += block.length();
         switch (CommittedBlock.CODEC.decode(block)) {
           case Decoded.Malformed<CommittedBlock>(DecodingRejection why) -> {
-            return new Decoded.Malformed<>(why);
+            return decoded.stream().anyMatch(one -> one.block().header().endsEpoch())
+                ? new Decoded.Ok<>(List.copyOf(decoded))
+                : new Decoded.Malformed<>(why);
           }
           case Decoded.Ok<CommittedBlock>(CommittedBlock value) -> decoded.add(value);
         }

@@ -26,6 +26,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.FollowRule;
@@ -43,6 +44,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.GovernanceSnapshots;
 import org.alphadelta.ledger.Payload;
@@ -285,5 +287,23 @@ public final class Pairs {
         Optional.empty(),
         pins(pair),
         Optional.of(pair.id()));
+  }
+
+  /** Returns the change to the first version of the rules that this build lacks. */
+  public static ValidatorChange toUnknownRules(ChainParameters before) {
+    return new ValidatorChange.SetParameters(before, unknownRules(before), Optional.empty());
+  }
+
+  /** Returns a like pair whose genesis names a version of the rules that this build lacks. */
+  public static GenesisPair underUnknownRules(GenesisPair pair) {
+    ChainParameters unknown = unknownRules(pair.alpha().parameters().chain());
+    return GenesisGenerator.pair(
+        Records.with(pair.alpha().parameters(), "chain", unknown),
+        Records.with(pair.delta().parameters(), "chain", unknown),
+        pair.alpha().header().predecessor());
+  }
+
+  private static ChainParameters unknownRules(ChainParameters known) {
+    return Records.with(known, "rulesVersion", RulesVersion.newest() + 1);
   }
 }

@@ -22,6 +22,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -327,6 +328,17 @@ class GenesisCommandsTest {
     cli.type(line, pair, theirs, home).isRefused(2, own.toString());
     assertThat(own).hasSameTextualContentAs(pins);
     assertThat(cli.type("status --home %s", home).exitsWith(0).out()).contains("adn start");
+  }
+
+  @Test
+  void importRefusesRulesThatThisBuildLacks() throws Exception {
+    GenesisPair newer =
+        Pairs.underUnknownRules(
+            GenesisPair.CODEC.decode(Bytes.of(Files.readAllBytes(pair))).orThrow());
+    Files.writeString(home.resolve("config/pins.json"), PinFile.text(Pins.of(newer)));
+
+    imports(Files.write(directory.resolve("newer.pair"), newer.canonical().toArray()))
+        .isRefused(11, "new-rules.md");
   }
 
   @Test

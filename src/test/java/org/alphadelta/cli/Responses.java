@@ -61,6 +61,7 @@ public final class Responses {
         0,
         text,
         text,
+        1,
         Actors.v(9),
         Optional.of(KeyJson.of(NetworkId.TESTNET, Actors.v(1))),
         Optional.of(Actors.v(1)),

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
@@ -166,6 +167,21 @@ class PreflightTest {
     Check genesis = checks.get(2);
     assertThat(genesis.answer()).isEqualTo(Answer.FAILS);
     assertThat(genesis.detail()).startsWith("genesis-differs at alpha predecessor: found");
+  }
+
+  @Test
+  void aTargetWithRulesThatThisBuildLacksFails() throws Exception {
+    GenesisPair target = Pairs.underUnknownRules(WORLD.target);
+    WORLD.pin(environment, target.alpha().parameters());
+    WORLD.pin(environment, target.delta().parameters());
+
+    Check genesis =
+        new Preflight(environment, 1, HEAP)
+            .genesisChecks(WORLD.sourceId(), WORLD.terms(target, SwapWorld.MIN_ALPHA_BLOCKS))
+            .get(2);
+
+    assertThat(genesis.answer()).isEqualTo(Answer.FAILS);
+    assertThat(genesis.detail()).startsWith("other-build").contains("new-rules.md");
   }
 
   @Test

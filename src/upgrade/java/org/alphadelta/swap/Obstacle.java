@@ -134,6 +134,11 @@ public record Obstacle(
         : of(Kind.GENESIS_IMPOSSIBLE, rejection.code(), rejection.found(), rejection.expected());
   }
 
+  /** Creates the obstacle for new chains whose version of the rules this build lacks. */
+  static Obstacle rules(Rejection unknown) {
+    return of(Kind.OTHER_BUILD, "build", unknown.message(), "");
+  }
+
   static Obstacle differs(ChainKind chain, String field, String is, String wanted) {
     return of(Kind.GENESIS_DIFFERS, chain + " " + field, is, wanted);
   }

@@ -82,6 +82,7 @@ final class Rebuild {
         .map(Obstacle::genesis)
         .or(() -> sameHash(ChainKind.ALPHA, pair.alpha().hash(), terms.alphaExpectedHash()))
         .or(() -> sameHash(ChainKind.DELTA, pair.delta().hash(), terms.deltaExpectedHash()))
+        .or(() -> pair.checkRulesKnown().map(Obstacle::rules))
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> new RebuiltPair.Ready(pair));
   }

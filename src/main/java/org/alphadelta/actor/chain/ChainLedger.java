@@ -23,6 +23,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.AlphaBlock;
@@ -142,6 +143,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   record Contradicted(ChainKind kind, String reason, boolean isAgainstPin)
       implements Notification {}
 
+  /** This build lacks the version of the rules for the next block. The chain cannot go on. */
+  record RulesUnknown(String reason) implements Notification {}
+
   /** A reader on any thread has found damage in the block store. The node must stop. */
   record Damaged(String reason) implements Notification {}
 
@@ -213,10 +217,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.isUnproven = environment::isUnproven;
     this.executor = new BlockExecutor(alpha, verifier);
     this.own = new OwnSignatures(environment::holds);
-    this.signedHeight = own.newest(store, head.height());
-    if (isAgainstPin(pin.flatMap(pinned -> pinned.checkStore(head.chain(), store)))) {
+    if (isAgainstPin(pin.flatMap(pinned -> pinned.checkStore(head.chain(), store)))
+        || lacksRules()) {
       return; // without a head, the pair neither signs nor serves clients
     }
+    this.signedHeight = own.newest(store, head.height());
     recordHistory();
     timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
     tell(
@@ -318,11 +323,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       return;
     }
     switch (Block.CODEC.decode(decided.body())) {
-      case Decoded.Malformed<Block> malformed ->
-          contradicted(
-              head.nextHeight(),
-              "a decided block is malformed: " + malformed.rejection().sentence(),
-              false);
+      case Decoded.Malformed<Block> malformed -> invalid(head.nextHeight(), malformed.rejection());
       case Decoded.Ok<Block> ok -> {
         CertifiedBlock block = new CertifiedBlock(ok.value(), decided.certificate());
         if (trusted) {
@@ -351,7 +352,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case LedgerStep.Waits waits -> {}
       case LedgerStep.Contradicted(long height, Rejection why) -> {
         invalid = Optional.of(certificate.value());
-        contradicted(height, why.sentence(), false);
+        invalid(height, why);
       }
     }
   }
@@ -373,7 +374,19 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     if (!own.in(batch.last().certificate()).isEmpty()) {
       signedHeight = head.height();
     }
-    tell(batch.transactions(), shown, signers);
+    if (!lacksRules()) {
+      tell(batch.transactions(), shown, signers);
+    }
+  }
+
+  /**
+   * Stops the node if this build lacks the rules of the next block, and returns whether it does.
+   * The pair must not learn of such a head, or consensus would start on it.
+   */
+  private boolean lacksRules() {
+    Optional<Rejection> unknown = RulesVersion.check(head.parameters().rulesVersion());
+    unknown.ifPresent(why -> pair.tell(new RulesUnknown(at(head.nextHeight(), why.sentence()))));
+    return unknown.isPresent();
   }
 
   /** Lets this chain rule out rival histories, of itself and of the upgrades that led to it. */
@@ -429,9 +442,20 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     return head.kind();
   }
 
+  private void invalid(long height, Rejection why) {
+    contradicted(
+        height,
+        "this build finds a certified block invalid ("
+            + why.sentence()
+            + "). This release of adn or the validators' may be faulty; see docs/runbooks/faulty-release.md.",
+        false);
+  }
+
   private void contradicted(long height, String reason, boolean isAgainstPin) {
-    pair.tell(
-        new Contradicted(
-            kind(), head.chain() + " at height " + height + ": " + reason, isAgainstPin));
+    pair.tell(new Contradicted(kind(), at(height, reason), isAgainstPin));
+  }
+
+  private String at(long height, String reason) {
+    return head.chain() + " at height " + height + ": " + reason;
   }
 }

@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -162,6 +163,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       implements Notification {}
 
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
+
+  /** This build lacks the version of the rules for a chain's next block. The node must stop. */
+  public record RulesUnknown(GenesisPairId pair, String reason) implements Notification {}
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -428,6 +432,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
           chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
       case ChainLedger.Contradicted contradicted ->
           fault(contradicted.reason(), !stopsAt(contradicted));
+      case ChainLedger.RulesUnknown(String reason) -> fault(reason, isLeft(), RulesUnknown::new);
       case ChainLedger.Damaged(String reason) -> fault(reason, isLeft() && !isLeaving());
     }
   }
@@ -440,13 +445,18 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         .orElse(!isLeft());
   }
 
-  /** The keys of chains that the node has left may have leaked, so their faults only stall them. */
   private void fault(String reason, boolean isHarmless) {
+    fault(reason, isHarmless, Unsafe::new);
+  }
+
+  /** The keys of chains that the node has left may have leaked, so their faults only stall them. */
+  private void fault(
+      String reason, boolean isHarmless, BiFunction<GenesisPairId, String, Notification> stop) {
     if (isHarmless) {
       LogCode.CHAIN_OLD_FAULT.log(
           "ignoring a fault of {}, which an upgrade has replaced: {}", pair.id(), reason);
     } else {
-      links.node().tell(new Unsafe(pair.id(), reason));
+      links.node().tell(stop.apply(pair.id(), reason));
     }
   }
 

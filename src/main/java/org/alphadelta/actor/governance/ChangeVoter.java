@@ -28,7 +28,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.governance.Application;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.ChangeEvent.BallotAbandoned;
@@ -52,8 +52,9 @@ import org.alphadelta.signer.SignerChannels;
 /**
  * Takes part in validator changes for this node. It journals each step of every change once. It
  * journals the operator's proposals, votes and requests before it sends them, and resends them
- * until they are on chain or impossible. On a newcomer, it confirms that the node is in sync.
- * {@link ChangeVoterState} has the rules.
+ * until they are on chain or impossible. On a newcomer, it confirms that the node is in sync. On a
+ * validator, it confirms a proposed version of the rules if this build has it. Confirmations are
+ * not journaled, so an older build never resends one. {@link ChangeVoterState} has the rules.
  */
 public final class ChangeVoter
     extends JournaledBehavior<ChangeVoter.Command, ChangeEvent, ChangeVoterState> {
@@ -329,9 +330,11 @@ public final class ChangeVoter
         .filter(own -> own.chain().equals(alpha.chain()))
         .forEach(own -> due.add(new Payload.VoteOnChange(own.id(), own.ballot())));
     for (ChangeProposal open : alpha.state().changes().open()) {
-      if (open.awaitsConfirmation()
-          && !open.challenges().isEmpty()
-          && open.change().incoming().map(Application::key).equals(self())) {
+      if (!open.challenges().isEmpty()
+          && self()
+              .filter(key -> open.awaitsConfirmationOf(key, alpha.head().committee()))
+              .isPresent()
+          && open.change().newVersion().flatMap(RulesVersion::check).isEmpty()) {
         due.add(new Payload.ConfirmSync(open.id(), open.challenges().getLast()));
       }
     }

@@ -142,7 +142,9 @@ final class FollowUpEvents {
     if (result instanceof GenesisRebuild.Unusable(String why)) {
       refuse(proposal, GovernanceRejections.unusable(why));
     }
-    return result.pair().map(GenesisPair::id);
+    Optional<Rejection> unknown = result.pair().flatMap(GenesisPair::checkRulesKnown);
+    unknown.ifPresent(why -> refuse(proposal, why));
+    return result.pair().filter(pair -> unknown.isEmpty()).map(GenesisPair::id);
   }
 
   /** Returns the size of the running genesis and the proposal's files, without reading them. */

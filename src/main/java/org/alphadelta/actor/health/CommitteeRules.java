@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Ballot;
@@ -41,6 +42,16 @@ final class CommitteeRules {
     List<Condition> found = new ArrayList<>();
     changes.open().forEach(open -> found.add(pending(open)));
     changes.scheduled().ifPresent(scheduled -> found.addAll(scheduled(scheduled)));
+    Stream.concat(changes.open().stream(), changes.scheduled().stream())
+        .flatMap(proposal -> unknownRules(proposal).stream())
+        .forEach(
+            unknown -> {
+              found.removeIf(
+                  one ->
+                      one.code() == ConditionCode.CHANGE_PENDING
+                          && one.subject().equals(unknown.subject()));
+              found.add(unknown);
+            });
     if (!isMember()) {
       now.held().stream()
           .flatMap(key -> changes.ended(key).stream())
@@ -84,6 +95,17 @@ final class CommitteeRules {
             proposal,
             progress(proposal) + ", and this governor has not voted")
         : about(ConditionCode.CHANGE_PENDING, proposal, progress(proposal));
+  }
+
+  private Optional<Condition> unknownRules(ChangeProposal proposal) {
+    String text =
+        "needs a newer build, because this one has the rules only up to version "
+            + RulesVersion.newest();
+    return proposal
+        .change()
+        .newVersion()
+        .flatMap(RulesVersion::check)
+        .map(unknown -> about(ConditionCode.RULES_UNKNOWN, proposal, text));
   }
 
   private Condition ended(ChangeProposal end) {

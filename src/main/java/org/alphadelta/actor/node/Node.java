@@ -406,6 +406,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                   new NodeJournal.Inherited(
                       NodeEvent.AccountsInherited.of(pair, proof), journaled));
       case ChainPair.Closed closed -> pairs.close(closed.pair());
+      case ChainPair.RulesUnknown unknown ->
+          setup.stop().accept(new Stop(ExitCode.WRONG_BUILD, unknown.reason()));
       case ChainPair.Unsafe(GenesisPairId pair, String reason) ->
           setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, pair + ": " + reason));
     }

@@ -34,6 +34,7 @@ public interface NodeApi {
   /**
    * The node's overall status.
    *
+   * @param newestRulesVersion the newest version of the rules that the node's build has
    * @param pair the Alpha and Delta chains that the node runs; empty until it has accepted a
    *     genesis
    * @param stalePeers the peers that do not know of the scheduled upgrade, each named by its
@@ -47,6 +48,7 @@ public interface NodeApi {
       int generation,
       String build,
       String version,
+      int newestRulesVersion,
       PublicKey nodeKey,
       Optional<KeyJson> validator,
       Optional<PublicKey> firstKey,

@@ -44,6 +44,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.SignedAttestation;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,7 @@ final class NodeResponses {
         s.generation(),
         s.build(),
         s.version(),
+        RulesVersion.newest(),
         s.nodeKey(),
         identity(s).validator(),
         s.identity().map(ValidatorId::firstKey),

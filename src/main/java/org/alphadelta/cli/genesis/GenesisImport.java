@@ -22,6 +22,7 @@ import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -109,6 +110,10 @@ final class GenesisImport extends ContextCommand {
               file, pair.id().network(), config.network()));
     }
     WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pinFile()));
+    Optional<Rejection> unknown = pair.checkRulesKnown();
+    if (unknown.isPresent()) {
+      throw new OperatorError(ExitCode.WRONG_BUILD, file + ": " + unknown.get().message());
+    }
     Optional<ValidatorId> validator =
         config.role() == NodeConfig.NodeRole.OBSERVER
             ? Optional.empty()

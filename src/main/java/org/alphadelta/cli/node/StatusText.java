@@ -21,7 +21,12 @@ final class StatusText {
     if (text.isEmpty()) {
       line(text, "health", "ok, no conditions");
     }
-    String build = status.build() + " build " + status.version();
+    String build =
+        status.build()
+            + " build "
+            + status.version()
+            + ", rules up to version "
+            + status.newestRulesVersion();
     line(text, "network", status.network() + " g" + status.generation() + ", " + build);
     line(text, "phase", status.phase());
     line(text, "genesis", genesis(status.genesis()));

@@ -10,6 +10,7 @@ import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.RulesVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,8 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "version",
     description =
-        "Show the version of this build and its kind, which determines the networks that "
-            + "it can run.",
+        "Show the version of this build, its kind, which determines the networks that "
+            + "it can run, and its newest version of the rules.",
     footer = {"  adn version", "  adn version --verbose -o json"})
 public final class VersionCommand extends AdnCommand {
   private final BuildInfo build;
@@ -38,7 +39,13 @@ public final class VersionCommand extends AdnCommand {
 
   /** Returns the line that {@code adn version} and {@code --version} print. */
   public static String title(BuildInfo build) {
-    return "adn " + build.version() + " (" + build.kind() + " build)";
+    return "adn "
+        + build.version()
+        + " ("
+        + build.kind()
+        + " build, rules up to version "
+        + RulesVersion.newest()
+        + ")";
   }
 
   @Override
@@ -52,6 +59,7 @@ public final class VersionCommand extends AdnCommand {
     record Full(
         String version,
         String build,
+        int newestRulesVersion,
         List<String> networks,
         String java,
         Map<String, String> modules) {}
@@ -66,7 +74,12 @@ public final class VersionCommand extends AdnCommand {
     print(
         lines,
         new Full(
-            build.version(), build.kind().label(), List.of(networks.split(", ")), java, modules));
+            build.version(),
+            build.kind().label(),
+            RulesVersion.newest(),
+            List.of(networks.split(", ")),
+            java,
+            modules));
     return ExitCode.DONE;
   }
 }

@@ -296,6 +296,13 @@ public enum ConditionCode implements Labeled {
       "lost-key",
       "This node's key has left the committee, by the governors' vote or at its own request.",
       "Keep the node running until Delta has followed in 'adn validator list'. Then stop it, or run it without the key."),
+  RULES_UNKNOWN(
+      WARNING,
+      0,
+      0,
+      "new-rules",
+      "An open or scheduled change starts a version of the rules that this build lacks. The node will exit with code 11 if the change takes effect.",
+      "Install a release of adn that has the version, and restart the node."),
   CHANGE_CONCERNS_VALIDATOR(
       WARNING,
       0,

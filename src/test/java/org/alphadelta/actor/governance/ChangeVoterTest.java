@@ -152,6 +152,19 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   @Test
+  void doesNotConfirmAVersionThatThisBuildLacks() {
+    proposed(2, Pairs.toUnknownRules(chains.alpha.parameters()));
+    chains.alphaBlock();
+    ChangeProposal called = changes().open().getLast();
+    assertThat(called.challenges()).isNotEmpty();
+    assertThat(called.awaitsConfirmationOf(v(1), chains.alpha.committee())).isTrue();
+
+    observe(CAUGHT_UP);
+
+    assertSendsNothing();
+  }
+
+  @Test
   void journalsEachStepOnceHoweverManyBlocksItSkips() {
     Hash id = proposed(1, REMOVE).id();
     Pairs.include(chains, 1, new Payload.VoteOnChange(id, Ballot.YES));

@@ -465,6 +465,16 @@ class GovernorTest extends RestartedActorTest {
   }
 
   @Test
+  void refusesAYesForRulesThatThisBuildLacks() {
+    GenesisPair target = Pairs.underUnknownRules(TARGET);
+    Hash unknown = Pairs.propose(chains, 3, Pairs.terms(SOURCE, target, 41));
+    observe();
+    store(target);
+
+    assertThat(refusal(unknown, Ballot.YES).code()).isEqualTo("rules-unknown");
+  }
+
+  @Test
   void aYesLiftsTheBudgetAndAWithdrawalReleasesTheFiles() {
     prepare();
     tracked();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.Facts.Usage;
@@ -29,6 +30,7 @@ import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.FullPool;
 import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.sync.BlockSync;
@@ -155,6 +157,8 @@ public final class SampleFacts {
       case CHANGE_VOTE_NEEDED ->
           changing(
               new ValidatorChange.Remove(v(4), Optional.empty()), ChangeStatus.OPEN, List.of());
+      case RULES_UNKNOWN ->
+          changing(Pairs.toUnknownRules(TestChains.PARAMETERS), ChangeStatus.SCHEDULED, List.of());
       case CHANGE_PENDING -> changing(rotation(2, 6), ChangeStatus.OPEN, List.of());
       case SIGNER_AWAY -> signer(new Facts.Signer(false, List.of(), Optional.empty()));
       case SIGNER_REFUSES ->

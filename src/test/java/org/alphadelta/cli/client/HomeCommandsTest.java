@@ -16,6 +16,7 @@ import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -243,7 +244,11 @@ class HomeCommandsTest {
 
   @Test
   void versionSaysWhichBuildAndWhatIsAbsent() {
-    assertThat(cli.run("version").out().strip()).isEqualTo("adn 1.2.3 (network-upgrades build)");
+    assertThat(cli.run("version").out().strip())
+        .isEqualTo(
+            "adn 1.2.3 (network-upgrades build, rules up to version "
+                + RulesVersion.newest()
+                + ")");
     assertThat(new Cli().build(BuildInfo.Kind.MAINNET).run("version", "--verbose").out())
         .contains("mainnet build", "networks  mainnet", "java ", "absent");
   }
