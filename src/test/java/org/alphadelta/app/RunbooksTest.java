@@ -57,6 +57,18 @@ class RunbooksTest {
     }
   }
 
+  /** The tests that build these edits take much longer to notice. */
+  @Test
+  void theEditsThatPagesShowStillFitTheSources() throws IOException {
+    for (Path page : List.of(Path.of("CONTRIBUTING.md"), Runbook.named("faulty-release").file())) {
+      List<MatchResult> files = Release.files(Release.diffIn(page));
+      assertThat(files).as(page.toString()).hasSize(2);
+      for (MatchResult file : files) {
+        assertThat(Release.patched(file)).isNotEmpty();
+      }
+    }
+  }
+
   private static List<String> anchors(Path page) throws IOException {
     return Files.readAllLines(page).stream()
         .filter(line -> line.startsWith("#"))
