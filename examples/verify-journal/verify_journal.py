@@ -632,7 +632,10 @@ StreamPosition stream:text sequence:u64 link:hash
 JournalAnchor journal:hash? newest:StreamPosition* before:StreamPosition*
 
 Member key:key role:1-2 first_key:key? name:text
-Committee members:Member*
+ChainParameters block_interval_millis:u64 voting_period:u64 notice:u64 freeze:u64 horizon:u64 resubmission_pause:u64
+    transfer_fee:u64 min_block_interval_millis:u64 memo_byte_fee:u64 new_account_fee:u64 rules_version:u32
+    max_block_bytes:u32
+Committee members:Member* parameters:ChainParameters?
 ChainId network:0-2 generation:u32 kind:1-2 genesis:hash
 Anchor height:u64 hash:hash
 GenesisPairId network:0-2 generation:u32 alpha:hash delta:hash
@@ -672,7 +675,9 @@ Replace validator:key application:Application rationale:Rationale?
 SetRole validator:key role:1-2 rationale:Rationale?
 Rotate validator:key application:Application
 Leave validator:key
-ValidatorChange | add:Add | remove:Remove | replace:Replace | set_role:SetRole | rotate:Rotate | leave:Leave
+SetParameters before:ChainParameters after:ChainParameters rationale:Rationale?
+ValidatorChange | add:Add | remove:Remove | replace:Replace | set_role:SetRole | rotate:Rotate | leave:Leave |
+    set_parameters:SetParameters
 CommitteeChange header:BlockHeader certificate:CommitCertificate next:Committee
 
 TransferPublic recipient:key amount:u64 memo:bytes nonce:bytes last_valid_height:u64 idempotent:0-1 max_fee:u64
@@ -1091,6 +1096,7 @@ def check_terms(terms: Value, source: Value, genesis_hash: bytes) -> None:
     require(terms["delta_min_alpha_blocks"] <= MAX_ALPHA_BLOCKS_BEFORE_DELTA, "Delta's start height is too high")
     require(terms["min_governor_validators"] >= 1, "the terms must require at least one governor")
     require(all(map(is_valid_key, keys_of(terms["successor"]))), "the target committee has an invalid key")
+    require(terms["successor"]["parameters"] is None, "the target committee has voted parameters")
     for kind, name in ((ALPHA, "alpha"), (DELTA, "delta")):
         header = terms[f"{name}_header"]
         expected = {
@@ -1128,6 +1134,8 @@ def check_votes(certificate: Value, committee: Value, chain: bytes) -> list[byte
         genuine = signed("transaction", chain, transaction.raw, transaction["sender"], vote["signature"])
         require(genuine, "a Yes vote has an invalid signature")
     others = b"".join(_bytes(1, member.raw) for member in members if member["key"] not in yes)
+    if others and committee["parameters"] is not None:
+        others += _bytes(2, committee["parameters"].raw)
     require(certificate["stayers"].raw == others, "the remaining validators do not match the Yes votes")
     return yes
 

@@ -30,6 +30,7 @@ import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.RepricedUpgrade;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.KeyFault;
@@ -158,6 +159,23 @@ class SecondVerifierIT {
                     Records.with(ChangedUpgrade.CERTIFICATE, "changes", changes)
                         .canonical()
                         .hex()));
+    List<String> verdicts = verdicts(ChangedUpgrade.SOURCE, certificates);
+
+    assertThat(verdicts).hasSameSizeAs(certificates).startsWith("ok");
+    assertThat(verdicts.subList(1, verdicts.size())).containsOnly("refused");
+  }
+
+  @Test
+  void theSecondVerifierAcceptsAnUpgradeAfterAChangeOfParameters() {
+    List<String> certificates =
+        Stream.of(List.of(1, 2, 3), List.of(1, 2, 3, 4))
+            .map(yes -> RepricedUpgrade.certificate(yes).canonical().hex())
+            .toList();
+
+    assertThat(verdicts(RepricedUpgrade.SOURCE, certificates)).containsExactly("ok", "ok");
+  }
+
+  private static List<String> verdicts(GenesisPair pair, List<String> certificates) {
     String program =
         """
         from verify_journal import Malformed, check_certificate, decode
@@ -169,12 +187,8 @@ class SecondVerifierIT {
             except Malformed:
                 print("refused")
         """;
-    String source = ChangedUpgrade.SOURCE.id().canonical().hex();
-    List<String> verdicts =
-        SecondVerifier.lines(program, source + "\n" + String.join("\n", certificates));
-
-    assertThat(verdicts).hasSameSizeAs(certificates).startsWith("ok");
-    assertThat(verdicts.subList(1, verdicts.size())).containsOnly("refused");
+    String source = pair.id().canonical().hex();
+    return SecondVerifier.lines(program, source + "\n" + String.join("\n", certificates));
   }
 
   /**

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
@@ -35,6 +36,7 @@ import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
@@ -42,6 +44,7 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.CertificateSamples;
 import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.RepricedUpgrade;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -51,6 +54,7 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
@@ -172,6 +176,63 @@ class VerifierVerdictsIT {
             "bad-certificate",
             "change-out-of-order",
             "certificate-unknown-signer");
+  }
+
+  @Test
+  void onAnUpgradeAfterAChangeOfParameters() {
+    Pins first = Pairs.pins(RepricedUpgrade.SOURCE);
+    for (List<Integer> yes : List.of(List.of(1, 2, 3), List.of(1, 2, 3, 4))) {
+      assertThat(upgrades(first, RepricedUpgrade.certificate(yes).canonical().hex()))
+          .isEqualTo("1");
+    }
+  }
+
+  @Test
+  void onStepsThatChangeMembersOrParameters() {
+    Committee founders = PAIR.committee();
+    ChainParameters fees = with(PAIR.alpha().parameters().chain(), "transferFee", 2L);
+    Committee voted = founders.with(fees);
+    Set<PublicKey> one = Set.of(Actors.v(1));
+
+    assertThat(
+            follow(
+                voted, voted.without(one), voted.without(one).with(with(fees, "rulesVersion", 2))))
+        .isEqualTo(OK);
+    assertThat(
+            List.of(
+                follow(voted.without(one)),
+                follow(voted, founders),
+                follow(voted, founders.without(one))))
+        .containsOnly("change-wrong");
+  }
+
+  /** Returns the code on which the browser and {@link ChainTrust} agree for certified steps. */
+  private String follow(Committee... steps) {
+    List<CommitteeChange> changes = new ArrayList<>();
+    Committee now = PAIR.committee();
+    for (Committee next : steps) {
+      Header header = with(header(changes.size() + 1), "epoch", changes.size());
+      header = with(with(header, "committee", now.hash()), "nextCommittee", next.hash());
+      changes.add(new CommitteeChange(header, certify(header, now).certificate(), next));
+      now = next;
+    }
+    ChainId chain = header(1).chain();
+    String found =
+        call(
+            """
+            (v, chain, founders, changes) => v.follow(
+              { chain: v.ChainId.decode(chain), founders: v.Committee.decode(founders) },
+              changes.map(v.CommitteeChange.decode)) && 'ok'""",
+            chain.canonical().hex(),
+            PAIR.committee().canonical().hex(),
+            changes.stream().map(change -> change.canonical().hex()).toList());
+    ChainTrust trust = new ChainTrust(chain, PAIR.committee(), TestChains.VERIFIER);
+    assertThat(found)
+        .isEqualTo(
+            trust.follow(changes) instanceof ChainTrust.Followed.Refused(Rejection why)
+                ? why.code()
+                : OK);
+    return found;
   }
 
   private String upgrades(String... certificates) {

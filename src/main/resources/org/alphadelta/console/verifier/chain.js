@@ -3,7 +3,8 @@
 // verified `changes` of that committee. Keys that have left can sign a claim, so trust.js judges it.
 import { check, hash, isHash, merkleRoot, utf8 } from './encoding.js';
 import {
-  ALPHA, Account, ChainId, Receipt, Vote, blockHash, committeeHash, hasSigned, isSame, keysOf,
+  ALPHA, Account, ChainId, Committee, Receipt, Vote, blockHash, committeeHash, hasSigned, isSame,
+  keysOf,
 } from './messages.js';
 import { historyOf } from './trust.js';
 
@@ -64,9 +65,13 @@ export function follow(claim, changes) {
       !before.members.some((one) =>
         one.key === key && one.role === role && one.firstKey === firstKey && one.name === name));
     const removed = before.members.length + added.length - next.members.length;
+    // A step changes either one member or the parameters.
+    const isOneStep = isSame(Committee, before, { ...next, members: before.members })
+      ? Math.max(added.length, removed) === 1
+      : Math.max(added.length, removed) === 0 && next.parameters !== null;
     check(header.upgrade === null && header.nextCommittee === committeeHash(next)
-      && Math.max(added.length, removed) === 1 && !added.some(({ key }) => longer.left.has(key)),
-    'change-wrong', `Block ${header.height} does not change one validator as claimed.`);
+      && isOneStep && !added.some(({ key }) => longer.left.has(key)), 'change-wrong',
+    `Block ${header.height} does not change one validator, or the parameters, as claimed.`);
     checkEpoch(header, longer.changes.length);
     const staying = keysOf(next);
     keysOf(before).filter((key) => !staying.includes(key)).forEach((key) => longer.left.add(key));

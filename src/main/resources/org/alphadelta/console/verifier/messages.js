@@ -23,9 +23,21 @@ const trees = list(hash, 16);
 const Member = message({
   key, role: between(GOVERNOR, PUBLIC), firstKey: optional(key), name: optional(bytes()),
 });
-export const Committee = message({
-  members: list(Member, MAX_MEMBERS, (one) => one.key),
-});
+/** As ChainParameters. The last two fields are null for version 1, and for blocks of 2 MiB. */
+export const Parameters = message({
+  blockIntervalMillis: uint64, votingPeriod: uint64, notice: uint64, freeze: uint64,
+  horizon: uint64, resubmissionPause: uint64, transferFee: uint64,
+  minBlockIntervalMillis: uint64, memoByteFee: uint64, newAccountFee: uint64,
+  rulesVersion: optional(between(2n, 2n ** 31n - 1n)),
+  maxBlockBytes: optional(between(2n ** 16n, 2n ** 21n - 1n)),
+}, (all) => all.blockIntervalMillis >= 1n && all.minBlockIntervalMillis <= all.blockIntervalMillis
+  && all.votingPeriod >= 1n && all.freeze >= 1n && all.notice >= all.freeze
+  && all.horizon >= all.votingPeriod + all.notice);
+const members = list(Member, MAX_MEMBERS, (one) => one.key);
+/** Its `parameters` are null as long as those of the genesis are in force. */
+export const Committee = message({ members, parameters: optional(Parameters) });
+/** The committee of a genesis. */
+const Founders = message({ members });
 export const ChainId = message({ network, generation, kind, genesis: hash });
 export const PairId = message({ network, generation, alpha: hash, delta: hash });
 export const GenesisHeader = message({
@@ -44,12 +56,8 @@ const Genesis = message({ header: GenesisHeader, parameters: opaque });
 export const GenesisPair = message({ alpha: Genesis, delta: Genesis });
 export const GenesisParameters = message({
   network, generation, kind,
-  chain: message({
-    blockIntervalMillis: uint64, votingPeriod: uint64, notice: uint64, freeze: uint64,
-    horizon: uint64, resubmissionPause: uint64, transferFee: uint64,
-    minBlockIntervalMillis: uint64, memoByteFee: uint64, newAccountFee: uint64,
-  }),
-  deltaMinAlphaBlocks: uint64, committee: Committee,
+  chain: Parameters,
+  deltaMinAlphaBlocks: uint64, committee: Founders,
   accounts: list(message({ owner: key, balance: uint64 }), Infinity),
   stored: optional(opaque), inherits: flag,
 });
@@ -93,7 +101,7 @@ const Terms = message({
   alpha: hash, alphaParameters: hash, delta: hash, deltaParameters: hash,
   deltaMinAlphaBlocks: uint64, minGovernors: uint32, minPublics: uint32,
   readinessRequired: between(0n, 1n),
-  alphaHeader: GenesisHeader, deltaHeader: GenesisHeader, successor: Committee,
+  alphaHeader: GenesisHeader, deltaHeader: GenesisHeader, successor: Founders,
   rationale: optional(message({ title: bytes(), reason: bytes() })),
 });
 const Transfer = message({

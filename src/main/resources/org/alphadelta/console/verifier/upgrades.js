@@ -97,7 +97,8 @@ function verifyVotes({ yesVotes, proposal, stayers }, committee, chain) {
   }
   const voters = yesVotes.map((one) => one.transaction.sender);
   const members = committee.members.filter((one) => !voters.includes(one.key));
-  require(committeeHash(stayers) === committeeHash({ members }), 'names wrong stayers');
+  const parameters = members.length > 0 ? committee.parameters : null;
+  require(committeeHash(stayers) === committeeHash({ members, parameters }), 'names wrong stayers');
   return voters;
 }
 

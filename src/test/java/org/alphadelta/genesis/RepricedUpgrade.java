@@ -1,0 +1,47 @@
+package org.alphadelta.genesis;
+
+import static org.alphadelta.Records.with;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeRules;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.TestChains;
+
+/** An upgrade of chains whose four governors have first voted for other parameters. */
+public final class RepricedUpgrade {
+  public static final GenesisPair SOURCE = Pairs.testnet(4);
+
+  private RepricedUpgrade() {}
+
+  /** Returns the certificate. The validators without a Yes stay, and keep the voted parameters. */
+  public static UpgradeCertificate certificate(List<Integer> yes) {
+    TestChains chains = Pairs.chains(SOURCE);
+    ChainParameters before = SOURCE.alpha().parameters().chain();
+    ChainParameters after = with(with(before, "transferFee", 2L), "maxBlockBytes", 100_000);
+    var set = new ValidatorChange.SetParameters(before, after, Optional.empty());
+    Pairs.include(chains, 1, new Payload.ProposeChange(set));
+    Hash change = chains.alpha.state().governance().changes().open().getFirst().id();
+    List.of(1, 2, 3)
+        .forEach(i -> Pairs.include(chains, i, new Payload.VoteOnChange(change, Ballot.YES)));
+    chains.alphaTo(chains.alpha.height() + before.notice() + ChangeRules.DELAY_BLOCKS + 1);
+
+    GenesisPair target = Pairs.pair(1, SOURCE.committee(), 1, Optional.of(SOURCE.alpha().hash()));
+    ProposalTerms terms =
+        with(Pairs.terms(SOURCE, target, chains.alpha.height() + 30), "readinessRequired", false);
+    Hash id = Pairs.propose(chains, 1, terms);
+    yes.forEach(i -> Pairs.include(chains, i, new Payload.CastVote(id, Ballot.YES)));
+    chains.alphaTo(terms.activationHeight());
+    SimStore alpha = new SimStore();
+    chains.storeAlpha(alpha);
+    return UpgradeCertificates.ofChain(chains.alpha, alpha, id, Pairs.attestations(SOURCE, 1, 4))
+        .orElseThrow();
+  }
+}
