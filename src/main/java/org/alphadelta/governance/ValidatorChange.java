@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -14,6 +15,7 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
@@ -157,7 +159,16 @@ public sealed interface ValidatorChange extends Canonical {
               + " to "
               + name.apply(rotate.application().key());
       case Leave leave -> "let " + name.apply(leave.validator()) + " leave";
-      case SetParameters set -> "change the parameters";
+      case SetParameters set ->
+          Parameter.differing(set.before(), set.after()).stream()
+              .map(
+                  one ->
+                      one.key()
+                          + " from "
+                          + one.text(set.before())
+                          + " to "
+                          + one.text(set.after()))
+              .collect(Collectors.joining("; ", "change ", ""));
     };
   }
 

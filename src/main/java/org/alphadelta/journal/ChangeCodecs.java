@@ -116,7 +116,7 @@ final class ChangeCodecs {
     return switch (status) {
       case REJECTED -> "too many governors voted no";
       case WITHDRAWN -> "its proposer voted no";
-      case EXPIRED -> "the voting period ended first";
+      case EXPIRED -> "it did not get the votes or confirmations in time";
       case LAPSED -> "another change or an upgrade was approved first";
       case OPEN, SCHEDULED, EFFECTIVE -> "this status is not valid here";
     };

@@ -120,6 +120,20 @@ class ValidatorRoutesTest {
   }
 
   @Test
+  void proposesParametersUnlessTheyAreImpossible() {
+    String now = servers.getJson("/v1/validators").at("/alpha/parameters").toString();
+    String request = "{\"kind\":\"parameters\",\"parameters\":{\"old\":" + now + ",\"new\":";
+
+    LoopbackServers.problem(
+        servers.postAdmin(CHANGES, request + now.replace("2097152", "2097153") + "}}"),
+        400,
+        "malformed-parameters");
+    assertThat(servers.postAdmin(CHANGES, request + now.replace("2097152", "100000") + "}}").body())
+        .contains("2,097,152 bytes", "100,000 bytes");
+    assertThat(servers.node.commands).containsExactly("parameters");
+  }
+
+  @Test
   void acceptsOnlyAnUneditedApplicationForThisChain() {
     String application = servers.postAdmin("/v1/admin/validators/application?name=erin", "").body();
     String request = "{\"kind\":\"add\",\"role\":\"public\",\"application\":" + application + "}";

@@ -105,6 +105,7 @@ class RestExamplesIT {
             Optional.empty(),
             Optional.of(ApplicationJson.of(validator.alpha(), application)),
             Optional.of(Role.PUBLIC),
+            Optional.empty(),
             Optional.empty());
     String id =
         validator

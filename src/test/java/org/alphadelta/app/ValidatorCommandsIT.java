@@ -18,6 +18,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,51 @@ class ValidatorCommandsIT {
       new Cli().answering("governor").type(add, sole.pair(), sole.home()).exitsWith(3);
       votesOnANewcomer(sole);
     }
+  }
+
+  @Test
+  void changesParametersByVoteAndKeepsThoseThatAreNotNamed() throws IOException {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      sole.start();
+      sole.awaitAlphaBlocks(ChainTiming.DELTA_GATE + 1);
+      adn(sole, "validator propose parameters").isRefused(3, "same-parameters");
+      adn(sole, "validator propose parameters --max-block-bytes 5").exitsWith(2);
+      adn(sole, "validator propose parameters --voting-period 10m")
+          .isRefused(3, "parameter-out-of-bounds");
+
+      assertThat(voteFor(sole, "--transfer-fee 2"))
+          .containsSubsequence("transfer_fee", "1 credit", "2 credits", "notice");
+      assertThat(voteFor(sole, "--max-block-bytes 100000")).doesNotContain("transfer_fee");
+
+      assertThat(adn(sole, "validator list --parameters").exitsWith(0).out())
+          .contains("2 credits", "100,000 bytes");
+      JsonNode next =
+          new Cli()
+              .type(
+                  "genesis create --from %s --out %s -o json",
+                  sole.home(), directory.resolve("next"))
+              .json();
+      assertThat(next.at("/changes/new/delta/parameters/transfer_fee").asLong()).isEqualTo(2);
+      assertThat(next.at("/changes/differences")).isEmpty();
+
+      String id = proposeParameters(sole, "--rules-version 1000");
+      assertThat(adn(sole, "proposal show " + id).out()).containsSubsequence("unconfirmed", "v1");
+      sole.stop();
+      adn(sole, "journal verify").exitsWith(0);
+    }
+  }
+
+  /** Returns what the voter was shown. */
+  private static String voteFor(SoleValidator sole, String options) throws IOException {
+    String id = proposeParameters(sole, options);
+    return adn(sole, "proposal vote " + id + " yes --yes --wait").exitsWith(0).err();
+  }
+
+  private static String proposeParameters(SoleValidator sole, String options) throws IOException {
+    return adn(sole, "validator propose parameters -o json " + options)
+        .json()
+        .at("/change/change_id")
+        .asText();
   }
 
   /** The newcomer never confirms, so the change stays open. */

@@ -334,9 +334,9 @@ class NodeCommandsTest {
   void aTallySaysHowFarItsHeightsAre() {
     node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally("rule", true))
         .on(
-            "GET /network/genesis?chain=alpha",
+            "GET /v1/validators",
             200,
-            "{\"parameters\":{\"block_interval_millis\":600000}}");
+            "{\"alpha\":{\"parameters\":{\"block_interval_millis\":600000}}}");
 
     assertThat(run("proposal tally ID --home HOME").out()).contains("30 (in 23 blocks, about 4 h)");
   }

@@ -106,6 +106,17 @@ class ConsoleIT {
     assertThat(tab.main().locator("tbody tr:has(.badge.good):has-text('Make')"))
         .containsText("Effective");
     assertThat(tab.main().locator("td:text-is('Public')")).hasCount(1);
+
+    type(
+        scene.node(),
+        "validator",
+        "propose",
+        "parameters",
+        "--transfer-fee=7",
+        "--rules-version=1000");
+    assertThat(tab.main().locator(".differs")).containsText("7 credits");
+    assertThat(tab.main()).containsText("Not confirmed");
+    tab.inspect("parameter-change");
     browser.assertNoProblems();
   }
 

@@ -141,6 +141,12 @@ final class CommitteeRules {
     if (proposal.change().isRequest()) {
       return "waits for its turn";
     }
+    if (proposal.hasWon()) {
+      return now.height() <= proposal.noticeEndsHeight()
+          ? "has its votes; its notice ends at height " + proposal.noticeEndsHeight()
+          : "has served its notice, and expires unless it is approved by height "
+              + proposal.expiryHeight();
+    }
     return lenientFormat(
         "has %s of %s Yes votes%s; voting ends at height %s",
         proposal.count(Ballot.YES),

@@ -126,7 +126,8 @@ public interface GenesisApi {
    * A chain's parameters. Most of them are periods in the life of an upgrade proposal, measured in
    * Alpha blocks. Fees are in credits, the chain's currency. A transfer pays {@code transfer_fee},
    * plus {@code memo_byte_fee} for each byte of its memo, plus {@code new_account_fee} if its
-   * recipient has no account yet. The minimum block interval binds only Alpha.
+   * recipient has no account yet. The minimum block interval binds only Alpha. A genesis has the
+   * first parameters of a chain, and {@code /v1/validators} has those in force.
    */
   record ParametersJson(
       @Numeric long blockIntervalMillis,
@@ -138,7 +139,9 @@ public interface GenesisApi {
       @Numeric long resubmissionPause,
       long transferFee,
       long memoByteFee,
-      long newAccountFee) {
+      long newAccountFee,
+      int maxBlockBytes,
+      int rulesVersion) {
     /** Returns these parameters. Throws IllegalArgumentException if they are impossible. */
     public ChainParameters toParameters() {
       return new ChainParameters(
@@ -151,7 +154,9 @@ public interface GenesisApi {
           transferFee,
           minBlockIntervalMillis,
           memoByteFee,
-          newAccountFee);
+          newAccountFee,
+          rulesVersion,
+          maxBlockBytes);
     }
 
     public static ParametersJson of(ChainParameters p) {
@@ -165,7 +170,9 @@ public interface GenesisApi {
           p.resubmissionPause(),
           p.transferFee(),
           p.memoByteFee(),
-          p.newAccountFee());
+          p.newAccountFee(),
+          p.maxBlockBytes(),
+          p.rulesVersion());
     }
   }
 

@@ -3,6 +3,7 @@ package org.alphadelta.api.json;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.core.Bytes;
@@ -21,6 +23,7 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GovernorBound;
@@ -60,13 +63,15 @@ public interface ValidatorApi {
    *
    * @param height the height of that block
    * @param tolerates how many of those that sign may fail, or "none"
+   * @param parameters those in force for that block
    */
   record ChainValidatorsJson(
       ChainIdJson chain,
       long height,
       String tolerates,
       GovernorBound governorBound,
-      List<CommitteeMemberJson> validators) {}
+      List<CommitteeMemberJson> validators,
+      ParametersJson parameters) {}
 
   /**
    * The names of the validators that this node has seen in a committee, and of their earlier keys.
@@ -132,14 +137,17 @@ public interface ValidatorApi {
   /**
    * A validator change as stored in Alpha's state.
    *
-   * @param kind add, remove, replace, role, rotate or leave
+   * @param kind add, remove, replace, role, parameters, rotate or leave
    * @param summary the change in a few words, such as "remove ADDRESS"
-   * @param validator the member concerned; empty for "add"
+   * @param validator the member concerned; empty for "add" and "parameters"
    * @param newKey the key that joins the committee
    * @param role the role that the validator gets, for "add" and "role"
    * @param name the newcomer's name, for "add"
+   * @param parameters the old and the new values, for "parameters"
    * @param rationale the proposer's own words, which may be false
    * @param votingEndsHeight empty for "rotate" and "leave", which need no votes
+   * @param noticeEndsHeight the last height of the notice, once new parameters have their votes
+   * @param confirmed the validators that have confirmed a new version in the latest roll call
    * @param awaitsConfirmation whether the node with the new key has yet to show that it is in sync
    * @param closedAtHeight the height at which the change ceased to be open
    * @param effectiveHeight the first height of the new committee, once the change is approved
@@ -154,10 +162,13 @@ public interface ValidatorApi {
       Optional<Address> newKey,
       Optional<Role> role,
       Optional<DisplayName> name,
+      Optional<ParameterChangeJson> parameters,
       Optional<Rationale> rationale,
       long createdAtHeight,
       Optional<Long> votingEndsHeight,
       List<ChangeVoteJson> votes,
+      Optional<Long> noticeEndsHeight,
+      List<Address> confirmed,
       boolean awaitsConfirmation,
       Optional<Long> confirmedAtHeight,
       Optional<Long> closedAtHeight,
@@ -176,15 +187,31 @@ public interface ValidatorApi {
           change.incoming().map(Application::key).map(address),
           change.newRole(),
           change.newName(),
+          change instanceof ValidatorChange.SetParameters set
+              ? Optional.of(ParameterChangeJson.of(set.before(), set.after()))
+              : Optional.empty(),
           change.rationale(),
           p.createdAtHeight(),
           Optional.of(p.votingEndsHeight()).filter(height -> !change.isRequest()),
           Json.list(
               p.votes(), v -> new ChangeVoteJson(address.apply(v.voter()), v.ballot(), v.height())),
+          Optional.of(p.noticeEndsHeight()).filter(height -> height > 0),
+          Json.list(p.confirmed(), address),
           p.status() == ChangeStatus.OPEN && p.awaitsConfirmation(),
           Optional.of(p.confirmedAtHeight()).filter(height -> height > 0),
           Optional.of(p.closedAtHeight()).filter(height -> height > 0),
           p.effectiveHeight());
+    }
+  }
+
+  /**
+   * The parameters of both chains after a change. The chain refuses it unless Alpha has the old
+   * ones.
+   */
+  record ParameterChangeJson(
+      @JsonProperty("old") ParametersJson before, @JsonProperty("new") ParametersJson after) {
+    public static ParameterChangeJson of(ChainParameters before, ChainParameters after) {
+      return new ParameterChangeJson(ParametersJson.of(before), ParametersJson.of(after));
     }
   }
 
@@ -196,6 +223,8 @@ public interface ValidatorApi {
    * @param tally present while the change is open for votes
    * @param outlook present while the change is open or scheduled
    * @param namesakes the former validators whose names resemble a pending newcomer's
+   * @param deltaParameters Delta's parameters, if they differ from Alpha's and a pending change
+   *     would replace them
    * @param deltaEffectiveHeight the first Delta height of the new committee, once Delta has
    *     followed
    */
@@ -205,17 +234,27 @@ public interface ValidatorApi {
       Optional<ChangeTallyJson> tally,
       Optional<OutlookJson> outlook,
       List<Address> namesakes,
+      Optional<ParametersJson> deltaParameters,
       Optional<Long> deltaEffectiveHeight) {}
 
-  /** The governors' votes. {@code silent} lists the governors that have not voted. */
+  /**
+   * The governors' votes.
+   *
+   * @param silent the governors that have not voted
+   * @param confirmationsNeeded how many validators must confirm a new version of the rules
+   * @param unconfirmed the validators that have not confirmed it in the latest roll call
+   */
   record ChangeTallyJson(
       int governors,
       @Numeric long needed,
       @Numeric long yes,
       @Numeric long no,
-      List<Address> silent) {
+      List<Address> silent,
+      Optional<Integer> confirmationsNeeded,
+      List<Address> unconfirmed) {
     public static ChangeTallyJson of(NetworkId network, ChangeProposal p, Committee committee) {
       SortedSet<PublicKey> governors = committee.keys(Role.GOVERNOR);
+      Optional<Integer> version = p.change().newVersion();
       return new ChangeTallyJson(
           governors.size(),
           ChangeSchedule.votesNeeded(committee),
@@ -223,6 +262,11 @@ public interface ValidatorApi {
           p.count(Ballot.NO),
           governors.stream()
               .filter(key -> p.vote(key).isEmpty())
+              .map(key -> new Address(network, key))
+              .toList(),
+          version.map(number -> ChangeSchedule.confirmationsNeeded(committee)),
+          committee.keys().stream()
+              .filter(key -> version.isPresent() && !p.confirmed().contains(key))
               .map(key -> new Address(network, key))
               .toList());
     }
@@ -294,16 +338,18 @@ public interface ValidatorApi {
   /**
    * Asks a governor's node to propose a change. Proposing is not voting.
    *
-   * @param kind add, remove, replace or role
-   * @param validator required for all but "add"
+   * @param kind add, remove, replace, role or parameters
+   * @param validator required for "remove", "replace" and "role"
    * @param application required for "add" and "replace"
    * @param role required for "add" and "role"
+   * @param parameters required for "parameters"
    */
   record ChangeRequestJson(
       String kind,
       Optional<String> validator,
       Optional<ApplicationJson> application,
       Optional<Role> role,
+      Optional<ParameterChangeJson> parameters,
       Optional<Rationale> rationale) {}
 
   /** Asks a governor's node to vote yes or no. {@code force} overrides the quorum check. */

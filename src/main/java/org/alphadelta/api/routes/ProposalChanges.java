@@ -11,6 +11,7 @@ import org.alphadelta.api.json.GovernanceApi.ChangesJson;
 import org.alphadelta.api.json.GovernanceApi.TargetChainJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.AccountsRoot;
@@ -40,23 +41,25 @@ final class ProposalChanges {
   }
 
   /**
-   * Compares a proposal with its voters and the genesis of its source chains. May wait for the
+   * Compares a proposal with its voters and the parameters under which they vote. May wait for the
    * disk.
    */
   ChangesJson of(Proposal proposal, Committee voters, Genesis alpha, Optional<Genesis> delta) {
     ProposalTerms terms = proposal.terms();
+    Function<Genesis, ChainParameters> inForce =
+        genesis -> voters.parametersOr(genesis.parameters().chain());
     return new ChangesJson(
         proposal.id(),
         inherits(terms.alphaHeader()),
         CommitteeJson.of(terms.sourceNetwork(), voters),
         alpha.header().deltaMinAlphaBlocks(),
-        chain(Optional.of(alpha), terms.alphaHeader(), terms.alphaParams()),
-        chain(delta, terms.deltaHeader(), terms.deltaParams()));
+        chain(Optional.of(alpha).map(inForce), terms.alphaHeader(), terms.alphaParams()),
+        chain(delta.map(inForce), terms.deltaHeader(), terms.deltaParams()));
   }
 
   /** Compares one chain. {@code file} is the parameter file that {@code target} names. */
-  ChainChangesJson chain(Optional<Genesis> source, GenesisHeader target, Cid file) {
-    Optional<ParametersJson> old = source.map(one -> ParametersJson.of(one.parameters().chain()));
+  ChainChangesJson chain(Optional<ChainParameters> source, GenesisHeader target, Cid file) {
+    Optional<ParametersJson> old = source.map(ParametersJson::of);
     return Optional.ofNullable(summaries.getIfPresent(target))
         .or(() -> files.apply(file).map(content -> remember(target, content)))
         .map(found -> new ChainChangesJson(old, found.isPresent() ? "stored" : "unusable", found))

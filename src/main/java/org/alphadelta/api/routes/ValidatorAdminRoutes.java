@@ -25,6 +25,7 @@ import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.DepartureRequestJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
+import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -149,9 +150,10 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
           case "role" ->
               new ValidatorChange.SetRole(
                   named(asked, view), required("role", asked.role()), asked.rationale());
+          case "parameters" -> parameters(asked);
           default ->
               throw Problem.malformed(
-                      "kind", Call.brief(asked.kind()), "add, remove, replace or role")
+                      "kind", Call.brief(asked.kind()), "add, remove, replace, role or parameters")
                   .exception();
         });
   }
@@ -321,6 +323,18 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
                   + ". It may have been edited. Ask for the unchanged output of `adn validator apply`."));
     }
     return json.application();
+  }
+
+  private static ValidatorChange parameters(ChangeRequestJson asked) {
+    ParameterChangeJson values = required("parameters", asked.parameters());
+    try {
+      return new ValidatorChange.SetParameters(
+          values.before().toParameters(), values.after().toParameters(), asked.rationale());
+    } catch (IllegalArgumentException impossible) {
+      throw Problem.malformed("parameters", "impossible values", "values that fit together")
+          .withDetail("These parameters are impossible: " + impossible.getMessage() + ".")
+          .exception();
+    }
   }
 
   private static <T> T required(String field, Optional<T> value) {

@@ -14,6 +14,7 @@ import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
@@ -29,9 +30,11 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
 
 /** Routes that list the validators and their changes. */
@@ -41,7 +44,10 @@ public record ValidatorRoutes(NodeClient client) {
 
   public List<HttpOperation> endpoints() {
     return List.of(
-        HttpOperation.get("/v1/validators", "List the validators of both chains", this::validators)
+        HttpOperation.get(
+                "/v1/validators",
+                "List the validators and the parameters of both chains",
+                this::validators)
             .named("listValidators", ValidatorsJson.class),
         HttpOperation.get(
                 "/v1/validators/names",
@@ -118,7 +124,8 @@ public record ValidatorRoutes(NodeClient client) {
                         .orElse(1L),
                     Optional.ofNullable(lastSeen.get(member.key())),
                     view.seen().contains(member.key()),
-                    member.name())));
+                    member.name())),
+        ParametersJson.of(chain.parameters()));
   }
 
   private CompletionStage<Answer> changes(Call call) {
@@ -161,6 +168,7 @@ public record ValidatorRoutes(NodeClient client) {
     ChainId chain = view.alpha().chain();
     PairSelector pair =
         new PairSelector(Optional.of(chain.network()), Optional.of(chain.generation()));
+    Optional<LedgerView> delta = open(pair, ChainKind.DELTA);
     return CompletableFuture.completedFuture(
         Answer.ok(
             new ChangeDetailJson(
@@ -171,9 +179,20 @@ public record ValidatorRoutes(NodeClient client) {
                     .map(one -> ChangeTallyJson.of(chain.network(), one, view.committee())),
                 view.outlook(proposal).map(outlook -> OutlookJson.of(chain.network(), outlook)),
                 namesakes(proposal, chain.network()),
-                open(pair, ChainKind.DELTA)
-                    .flatMap(
-                        delta -> view.changes().deltaClosingHeight(proposal, delta.committees()))
+                delta.flatMap(one -> ownParameters(one, proposal, view)),
+                delta
+                    .flatMap(one -> view.changes().deltaClosingHeight(proposal, one.committees()))
                     .map(closing -> closing + 1))));
+  }
+
+  /** Only a genesis that was made by hand gives Delta parameters of its own. */
+  private static Optional<ParametersJson> ownParameters(
+      LedgerView delta, ChangeProposal proposal, CommitteeView view) {
+    ChainParameters own = view.committee().parametersOr(delta.genesis().parameters().chain());
+    return proposal.status().isPending()
+            && proposal.change() instanceof ValidatorChange.SetParameters set
+            && !set.before().equals(own)
+        ? Optional.of(ParametersJson.of(own))
+        : Optional.empty();
   }
 }

@@ -6,8 +6,11 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisParameters;
 import picocli.CommandLine.Option;
 
-/** A picocli mixin for the chain parameters in a genesis. Periods are measured in Alpha blocks. */
-final class ChainParameterOptions {
+/**
+ * A picocli mixin for the chain parameters in a genesis or a vote. Periods are measured in Alpha
+ * blocks.
+ */
+public class ChainParameterOptions {
   private static final long BLOCK_INTERVAL = 2_000;
   private static final long VOTING_PERIOD = 43_200;
   private static final long NOTICE = 21_600;
@@ -53,16 +56,14 @@ final class ChainParameterOptions {
   @Option(
       names = "--voting-period",
       paramLabel = "PERIOD",
-      description =
-          "Length of an upgrade proposal's voting period (default: " + VOTING_PERIOD + ").")
+      description = "Length of a proposal's voting period (default: " + VOTING_PERIOD + ").")
   private Optional<BlockPeriod> votingPeriod = Optional.empty();
 
   @Option(
       names = "--notice",
       paramLabel = "PERIOD",
       description =
-          "Minimum period between the end of voting on an upgrade and its "
-              + "activation (default: "
+          "Minimum period between a vote on an upgrade or on parameters and its effect (default: "
               + NOTICE
               + "). Must be at least --freeze plus the "
               + "committee size.")
@@ -121,18 +122,26 @@ final class ChainParameterOptions {
   private Optional<Long> newAccountFee = Optional.empty();
 
   @Option(
-      names = "--delta-min-alpha-blocks",
-      paramLabel = "PERIOD",
+      names = "--max-block-bytes",
+      paramLabel = "BYTES",
       description =
-          "Period for which the Alpha chain must run before the Delta chain "
-              + "produces its first block (default: "
-              + DELTA_MIN_ALPHA_BLOCKS
-              + ").")
-  private Optional<BlockPeriod> deltaMinAlphaBlocks = Optional.empty();
+          "Maximum size of the transactions in one block, from "
+              + ChainParameters.MIN_BLOCK_BYTES
+              + " to the default of "
+              + ChainParameters.MAX_BLOCK_BYTES
+              + ".")
+  private Optional<Integer> maxBlockBytes = Optional.empty();
+
+  @Option(
+      names = "--rules-version",
+      paramLabel = "N",
+      description = "Version of the rules (default: the newest one that this build has).")
+  private Optional<Integer> rulesVersion = Optional.empty();
 
   /** Reads the same parameters from a founding file. */
-  static ChainParameterOptions of(FoundingLines lines) {
-    ChainParameterOptions given = new ChainParameterOptions();
+  static ForGenesis of(FoundingLines lines) {
+    ForGenesis all = new ForGenesis();
+    ChainParameterOptions given = all;
     given.blockInterval = lines.millis("block-interval");
     given.minBlockInterval = lines.millis("min-block-interval");
     given.votingPeriod = lines.period("voting-period");
@@ -140,20 +149,22 @@ final class ChainParameterOptions {
     given.freeze = lines.period("freeze");
     given.horizon = lines.period("horizon");
     given.resubmissionPause = lines.period("resubmission-pause");
-    given.deltaMinAlphaBlocks = lines.period("delta-min-alpha-blocks");
+    all.deltaMinAlphaBlocks = lines.period("delta-min-alpha-blocks");
     given.transferFee = lines.credits("transfer-fee");
     given.memoByteFee = lines.credits("memo-byte-fee");
     given.newAccountFee = lines.credits("new-account-fee");
-    return given;
+    given.maxBlockBytes = lines.number("max-block-bytes");
+    given.rulesVersion = lines.number("rules-version");
+    return all;
   }
 
   /**
-   * Returns the parameters of the source chain, or else the defaults, as the options change them.
+   * Returns the parameters in force, or else the defaults, as the options change them.
    *
    * @throws IllegalArgumentException if the values do not fit together
    */
-  ChainParameters parameters(Optional<GenesisParameters> source) {
-    ChainParameters base = source.map(GenesisParameters::chain).orElse(DEFAULTS);
+  public final ChainParameters parameters(Optional<ChainParameters> inForce) {
+    ChainParameters base = inForce.orElse(DEFAULTS);
     long interval = blockInterval.orElse(base.blockIntervalMillis());
     return new ChainParameters(
         interval,
@@ -165,7 +176,9 @@ final class ChainParameterOptions {
         transferFee.orElse(base.transferFee()),
         minBlockInterval.orElse(minimumFor(interval, base)),
         memoByteFee.orElse(base.memoByteFee()),
-        newAccountFee.orElse(base.newAccountFee()));
+        newAccountFee.orElse(base.newAccountFee()),
+        rulesVersion.orElse(base.rulesVersion()),
+        maxBlockBytes.orElse(base.maxBlockBytes()));
   }
 
   private static Optional<Long> blocks(Optional<BlockPeriod> given, long interval) {
@@ -180,9 +193,22 @@ final class ChainParameterOptions {
         : base.minBlockIntervalMillis();
   }
 
-  long deltaMinAlphaBlocks(Optional<GenesisParameters> source) {
-    return blocks(deltaMinAlphaBlocks, parameters(source).blockIntervalMillis())
-        .or(() -> source.map(GenesisParameters::deltaMinAlphaBlocks))
-        .orElse(DELTA_MIN_ALPHA_BLOCKS);
+  /** Adds the value that only a genesis can set. */
+  static final class ForGenesis extends ChainParameterOptions {
+    @Option(
+        names = "--delta-min-alpha-blocks",
+        paramLabel = "PERIOD",
+        description =
+            "Period for which the Alpha chain must run before the Delta chain "
+                + "produces its first block (default: "
+                + DELTA_MIN_ALPHA_BLOCKS
+                + ").")
+    private Optional<BlockPeriod> deltaMinAlphaBlocks = Optional.empty();
+
+    long deltaMinAlphaBlocks(Optional<GenesisParameters> source, ChainParameters chain) {
+      return blocks(deltaMinAlphaBlocks, chain.blockIntervalMillis())
+          .or(() -> source.map(GenesisParameters::deltaMinAlphaBlocks))
+          .orElse(DELTA_MIN_ALPHA_BLOCKS);
+    }
   }
 }

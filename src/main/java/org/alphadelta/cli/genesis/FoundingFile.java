@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.cli.genesis.ChainParameterOptions.ForGenesis;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
@@ -73,7 +74,7 @@ public record FoundingFile(
    * @param given the parameters that replace those of that network
    * @param values all keys and values of the file, because the blocks determine its defaults
    */
-  public record Restart(Anchor alpha, Anchor delta, ChainParameterOptions given, Bytes values) {
+  public record Restart(Anchor alpha, Anchor delta, ForGenesis given, Bytes values) {
     private static final Pattern BLOCK = Pattern.compile("([0-9]{1,18}) +([0-9a-f]{64})");
 
     /** Returns the line of a founding file that names a chain's last block. */
@@ -81,7 +82,7 @@ public record FoundingFile(
       return "restart." + kind.label() + " = " + block.height() + " " + block.hash().hex();
     }
 
-    private static Optional<Restart> of(FoundingLines lines, ChainParameterOptions given) {
+    private static Optional<Restart> of(FoundingLines lines, ForGenesis given) {
       Optional<Anchor> alpha = block(lines, ChainKind.ALPHA);
       Optional<Anchor> delta = block(lines, ChainKind.DELTA);
       checkArgument(
@@ -124,22 +125,23 @@ public record FoundingFile(
               .sorted(Comparator.comparing(founder -> founder.name().text()))
               .toList();
       List<GenesisAccount> others = accounts(lines, network);
-      ChainParameterOptions given = ChainParameterOptions.of(lines);
+      ForGenesis given = ChainParameterOptions.of(lines);
       Optional<Restart> restart = Restart.of(lines, given);
       lines.requireAllRead();
       if (founders.isEmpty()) {
         throw OperatorError.usage(
             path + " needs a line such as 'governors = alice, bob, carol, dave'.");
       }
-      ChainParameterOptions known = restart.isPresent() ? new ChainParameterOptions() : given;
+      ForGenesis known = restart.isPresent() ? new ForGenesis() : given;
+      ChainParameters chain = known.parameters(Optional.empty());
       FoundingFile file =
           new FoundingFile(
               path,
               network,
               founders,
               others,
-              known.parameters(Optional.empty()),
-              known.deltaMinAlphaBlocks(Optional.empty()),
+              chain,
+              known.deltaMinAlphaBlocks(Optional.empty(), chain),
               restart);
       // A trial with throwaway keys finds every mistake before anybody signs.
       SecureRandom random = new SecureRandom();
@@ -152,15 +154,16 @@ public record FoundingFile(
 
   /** Returns the file of a restart with the old network's parameters as its defaults. */
   FoundingFile after(GenesisParameters old) {
-    ChainParameterOptions given = restart.orElseThrow().given();
+    ForGenesis given = restart.orElseThrow().given();
     try {
+      ChainParameters values = given.parameters(Optional.of(old.chain()));
       return new FoundingFile(
           path,
           network,
           founders,
           others,
-          given.parameters(Optional.of(old)),
-          given.deltaMinAlphaBlocks(Optional.of(old)),
+          values,
+          given.deltaMinAlphaBlocks(Optional.of(old), values),
           restart);
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage(path + ": " + e.getMessage());

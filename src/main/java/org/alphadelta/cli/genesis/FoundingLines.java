@@ -1,6 +1,7 @@
 package org.alphadelta.cli.genesis;
 
 import com.google.common.base.Splitter;
+import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -94,6 +95,10 @@ final class FoundingLines {
         key,
         text -> Optional.ofNullable(Longs.tryParse(text)).filter(credits -> credits >= 0),
         "a whole number of credits, such as 1000000");
+  }
+
+  Optional<Integer> number(String key) {
+    return value(key, text -> Optional.ofNullable(Ints.tryParse(text)), "a whole number");
   }
 
   Optional<BlockPeriod> period(String key) {

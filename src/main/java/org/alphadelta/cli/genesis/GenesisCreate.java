@@ -18,6 +18,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
@@ -62,7 +63,8 @@ final class GenesisCreate extends ContextCommand {
       description = "Output directory. Must be new or empty.")
   private Path out = Path.of("");
 
-  @Mixin private final ChainParameterOptions chain = new ChainParameterOptions();
+  @Mixin
+  private final ChainParameterOptions.ForGenesis chain = new ChainParameterOptions.ForGenesis();
 
   GenesisCreate(CliContext context) {
     super(context);
@@ -231,13 +233,14 @@ final class GenesisCreate extends ContextCommand {
     Optional<GenesisParameters> before =
         place.source().map(from -> from.pair().of(kind).parameters());
     try {
+      ChainParameters values = chain.parameters(place.source().map(from -> from.parameters(kind)));
       GenesisParameters parameters =
           GenesisParameters.of(
               place.network(),
               place.generation(),
               kind,
-              chain.parameters(before),
-              chain.deltaMinAlphaBlocks(before),
+              values,
+              chain.deltaMinAlphaBlocks(before, values),
               committee,
               stored.isPresent() ? List.of() : accounts.listed(place.network()));
       ParameterFiles.requireFits(kind.label() + ".params", parameters.canonical().length());

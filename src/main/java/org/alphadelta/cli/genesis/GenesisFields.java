@@ -11,6 +11,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
@@ -98,17 +99,9 @@ final class GenesisFields {
       Map<String, String> fields, String prefix, GenesisParameters parameters) {
     ChainParameters chain = parameters.chain();
     fields.put(prefix + "params_hash", parameters.cid().toString());
-    fields.put(prefix + "block_interval_millis", String.valueOf(chain.blockIntervalMillis()));
-    fields.put(
-        prefix + "min_block_interval_millis", String.valueOf(chain.minBlockIntervalMillis()));
-    fields.put(prefix + "voting_period", String.valueOf(chain.votingPeriod()));
-    fields.put(prefix + "notice", String.valueOf(chain.notice()));
-    fields.put(prefix + "freeze", String.valueOf(chain.freeze()));
-    fields.put(prefix + "horizon", String.valueOf(chain.horizon()));
-    fields.put(prefix + "resubmission_pause", String.valueOf(chain.resubmissionPause()));
-    fields.put(prefix + "transfer_fee", String.valueOf(chain.transferFee()));
-    fields.put(prefix + "memo_byte_fee", String.valueOf(chain.memoByteFee()));
-    fields.put(prefix + "new_account_fee", String.valueOf(chain.newAccountFee()));
+    for (Parameter one : Parameter.values()) {
+      fields.put(prefix + one.key(), String.valueOf(one.value(chain)));
+    }
     parameters
         .committee()
         .members()

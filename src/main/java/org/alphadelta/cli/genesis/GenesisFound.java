@@ -59,7 +59,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Build the genesis of a new network from its founders' applications. Every founder runs this with the same files, and all compare one hash. Exits with 3 if an application is missing or wrong.",
       "The founding file has lines of the form KEY = VALUE. It needs 'network', and the names of the 'governors', separated by commas. It may name 'public' validators. 'credits' is each founder's balance, and 'credits.NAME' or 'credits.ADDRESS' that of one account.",
-      "The other keys are like the options of 'adn genesis create': block-interval, min-block-interval, voting-period, notice, freeze, horizon, resubmission-pause, delta-min-alpha-blocks, transfer-fee, memo-byte-fee and new-account-fee.",
+      "The other keys are like the options of 'adn genesis create': block-interval, min-block-interval, voting-period, notice, freeze, horizon, resubmission-pause, delta-min-alpha-blocks, transfer-fee, memo-byte-fee, new-account-fee, max-block-bytes and rules-version.",
       "To restart a network that has lost its quorum, add 'restart.alpha' and 'restart.delta', and follow docs/runbooks/lost-quorum.md. Exits with 3 if a later block is certified, and with 4 if the old home is behind."
     },
     footer =

@@ -14,6 +14,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
@@ -70,6 +71,8 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
             value("fee of a transfer", one -> Quantities.credits(one.chain().transferFee())),
             value("fee of a memo byte", one -> Quantities.credits(one.chain().memoByteFee())),
             value("fee of a new account", one -> Quantities.credits(one.chain().newAccountFee())),
+            value("block size limit", one -> Parameter.MAX_BLOCK_BYTES.text(one.chain())),
+            value("version of the rules", one -> Parameter.RULES_VERSION.text(one.chain())),
             once(GenesisText::restart),
             value("accounts", this::accounts),
             once(GenesisText::balances))

@@ -8,10 +8,10 @@ import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.api.json.StateApi.SupplyJson;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.AccountTotals;
@@ -46,14 +46,14 @@ public record PairSummary(
     return of(
         pair.alpha().parameters(),
         source.members(),
-        running(pair.alpha(), counts),
-        running(pair.delta(), counts));
+        running(source, ChainKind.ALPHA, counts),
+        running(source, ChainKind.DELTA, counts));
   }
 
-  private static Chain running(Genesis genesis, AccountCounts counts) {
-    Optional<SupplyJson> now = counts.of(genesis.header().chain());
+  private static Chain running(SourcePair source, ChainKind kind, AccountCounts counts) {
+    Optional<SupplyJson> now = counts.of(source.pair().id().chain(kind));
     return new Chain(
-        Optional.of(ParametersJson.of(genesis.parameters().chain())),
+        Optional.of(ParametersJson.of(source.parameters(kind))),
         now.map(SupplyJson::accounts),
         now.map(SupplyJson::supply),
         now.map(SupplyJson::height));

@@ -10,6 +10,7 @@ import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
@@ -26,6 +27,11 @@ import org.alphadelta.store.disk.HomeLayout;
  *     committee in the genesis.
  */
 public record SourcePair(GenesisPair pair, Committee members) {
+  /** Returns the parameters that a chain has under these members. */
+  public ChainParameters parameters(ChainKind kind) {
+    return members.parametersOr(pair.of(kind).parameters().chain());
+  }
+
   /** Asks a node for the members at an Alpha height, or for the present ones. Verifies nothing. */
   public static SourcePair at(NodeHttpClient node, GenesisPair pair, OptionalLong height) {
     GenesisPairId id = pair.id();

@@ -9,12 +9,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.MemberJson;
-import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.genesis.PairSummary.Chain;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GovernorBound;
+import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Role;
 
 /**
@@ -87,8 +87,8 @@ public record UpgradeChanges(
     rows.addAll(totals("alpha.", source.alpha(), target.alpha()));
     rows.addAll(totals("delta.", source.delta(), target.delta()));
     rows.addAll(members());
-    for (String name : Json.keys(ParametersJson.class)) {
-      rows.addAll(parameter(name));
+    for (Parameter one : Parameter.values()) {
+      rows.addAll(parameter(one));
     }
     rows.add(Row.of("delta_min_alpha_blocks", gate(source), gate(target)));
     return rows;
@@ -188,41 +188,33 @@ public record UpgradeChanges(
   }
 
   /** Returns one line if it holds for both chains, and otherwise one line for each chain. */
-  private List<Row> parameter(String name) {
-    Row alpha = parameter(name, PairSummary::alpha);
-    Row delta = parameter(name, PairSummary::delta);
+  private List<Row> parameter(Parameter one) {
+    Row alpha = parameter(one, PairSummary::alpha);
+    Row delta = parameter(one, PairSummary::delta);
     return alpha.equals(delta)
         ? List.of(alpha)
         : List.of(
-            Row.of("alpha." + name, alpha.before, alpha.after),
-            Row.of("delta." + name, delta.before, delta.after));
+            Row.of("alpha." + one.key(), alpha.before, alpha.after),
+            Row.of("delta." + one.key(), delta.before, delta.after));
   }
 
-  private Row parameter(String name, Function<PairSummary, Chain> chain) {
+  private Row parameter(Parameter one, Function<PairSummary, Chain> chain) {
     return Row.of(
-        name, value(source, chain.apply(source), name), value(target, chain.apply(target), name));
+        one.key(),
+        value(source, chain.apply(source), one),
+        value(target, chain.apply(target), one));
   }
 
-  private static String value(PairSummary pair, Chain chain, String name) {
+  private static String value(PairSummary pair, Chain chain, Parameter one) {
     return chain
         .parameters()
-        .map(parameters -> Json.tree(parameters).path(name).asLong())
+        .map(parameters -> one.value(parameters.toParameters()))
         .map(
-            value -> {
-              if (name.endsWith("_millis")) {
-                return Quantities.number(value) + " ms";
-              }
-              return name.endsWith("_fee") ? Quantities.credits(value) : period(pair, value);
-            })
+            value -> one.text(value, pair.alpha().parameters().orElseThrow().blockIntervalMillis()))
         .orElse(UNKNOWN);
   }
 
   private static String gate(PairSummary pair) {
     return Quantities.counted(pair.deltaMinAlphaBlocks(), "block");
-  }
-
-  /** Periods are counted in Alpha blocks on both chains. */
-  private static String period(PairSummary pair, long blocks) {
-    return Quantities.period(blocks, pair.alpha().parameters().orElseThrow().blockIntervalMillis());
   }
 }

@@ -63,7 +63,7 @@ final class ProposalFileCommands {
   }
 
   private static List<String> text(TermsJson terms, SourceChain.Source source) {
-    long interval = source.pair().alpha().parameters().chain().blockIntervalMillis();
+    long interval = source.chains().parameters(ChainKind.ALPHA).blockIntervalMillis();
     return ProposalText.fields(
         terms,
         terms.successor(),
@@ -85,7 +85,7 @@ final class ProposalFileCommands {
           ProposalRules.checkHeights(
                   terms.activationHeight(),
                   source.height().getAsLong() + 1,
-                  pair.alpha().parameters().chain(),
+                  source.chains().parameters(ChainKind.ALPHA),
                   committee.size())
               .or(() -> ProposalRules.checkIdentities(terms, committee));
     }
@@ -207,7 +207,7 @@ final class ProposalFileCommands {
                   () ->
                       OperatorError.usage(
                           "A genesis file does not tell the chain's height. Add --activation-height, or use --node or --home."));
-      ChainParameters chain = from.pair().alpha().parameters().chain();
+      ChainParameters chain = from.chains().parameters(ChainKind.ALPHA);
       if (activateIn.isPresent()) {
         return now + activateIn.get().blocks(chain.blockIntervalMillis());
       }

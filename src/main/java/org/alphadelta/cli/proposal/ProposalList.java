@@ -144,6 +144,7 @@ final class ProposalList extends ContextCommand {
     for (ChangeJson one : changes) {
       if (one.status() == ChangeStatus.OPEN
           && one.votingEndsHeight().isPresent()
+          && one.noticeEndsHeight().isEmpty()
           && own.role() == Role.GOVERNOR
           && one.votes().stream().noneMatch(vote -> vote.voter().equals(own.address()))) {
         ids.add(one.changeId());

@@ -107,8 +107,8 @@ final class ProposalLookup {
 
   /** Returns the interval of Alpha's empty blocks in milliseconds, if the node states it. */
   OptionalLong blockInterval() {
-    return node.find("/network/genesis?chain=alpha").stream()
-        .mapToLong(genesis -> genesis.at("/parameters/block_interval_millis").asLong())
+    return node.find("/v1/validators").stream()
+        .mapToLong(all -> all.at("/alpha/parameters/block_interval_millis").asLong())
         .filter(millis -> millis > 0)
         .findFirst();
   }

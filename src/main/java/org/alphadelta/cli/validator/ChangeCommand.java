@@ -46,8 +46,11 @@ abstract class ChangeCommand extends ContextCommand {
   }
 
   private ChangeSender sender() throws IOException, ConfigException {
-    return new ChangeSender(
-        node.admin(), new ChangeLookup(node.publicPort(context)), progress(), wait, this::deadline);
+    return new ChangeSender(node.admin(), lookup(), progress(), wait, this::deadline);
+  }
+
+  final ChangeLookup lookup() throws IOException, ConfigException {
+    return new ChangeLookup(node.publicPort(context));
   }
 
   /** Returns whether a person is watching, or a script has asked to wait. */

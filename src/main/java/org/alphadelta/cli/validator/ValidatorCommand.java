@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 /** {@code adn validator}: shows and changes the committee of a running network. */
 @Command(
     name = "validator",
-    description = "List, add, remove and replace validators, and rotate a validator's key.",
+    description =
+        "List and change the validators and the chains' parameters, and rotate a validator's key.",
     footer = "  adn validator list --home node1")
 public final class ValidatorCommand extends CommandGroup {
   private ValidatorCommand() {}

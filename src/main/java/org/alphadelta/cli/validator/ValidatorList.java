@@ -9,6 +9,7 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code adn validator list}: prints the committee. */
 @Command(
@@ -16,10 +17,15 @@ import picocli.CommandLine.Mixin;
     description = "List the validators, and the changes that are open or scheduled.",
     footer = {
       "  adn validator list --home node1",
-      "  adn validator list --node http://10.0.0.1:4180"
+      "  adn validator list --parameters --node http://10.0.0.1:4180"
     })
 final class ValidatorList extends ContextCommand {
   @Mixin private final NodeOption node = new NodeOption();
+
+  @Option(
+      names = "--parameters",
+      description = "List the fees, periods and limits in force instead.")
+  private boolean parameters;
 
   ValidatorList(CliContext context) {
     super(context);
@@ -28,7 +34,7 @@ final class ValidatorList extends ContextCommand {
   @Override
   protected int run() throws IOException, ConfigException {
     ValidatorsJson all = new ChangeLookup(node.publicPort(context)).validators();
-    print(ValidatorText.validators(all, names()), all);
+    print(parameters ? ValidatorText.parameters(all) : ValidatorText.validators(all, names()), all);
     return ExitCode.DONE;
   }
 }

@@ -5,15 +5,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
+import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.RationaleOptions;
 import org.alphadelta.cli.genesis.ApplicationFile;
+import org.alphadelta.cli.genesis.ChainParameterOptions;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ChangeStatus;
 import picocli.CommandLine;
@@ -25,7 +30,8 @@ import picocli.CommandLine.Parameters;
 /** {@code adn validator propose}: a governor's proposals to change the committee. */
 @Command(
     name = "propose",
-    description = "Propose a validator change to the governors. Proposing is not voting.",
+    description =
+        "Propose a change of the validators or of the parameters to the governors. Proposing is not voting.",
     footer = "  adn validator propose add application.json --role governor --home node1")
 final class ValidatorPropose extends CommandGroup {
   private ValidatorPropose() {}
@@ -35,7 +41,8 @@ final class ValidatorPropose extends CommandGroup {
         .addSubcommand(new Add(context))
         .addSubcommand(new Remove(context))
         .addSubcommand(new Replace(context))
-        .addSubcommand(new SetRole(context));
+        .addSubcommand(new SetRole(context))
+        .addSubcommand(new SetParameters(context));
   }
 
   @Command
@@ -46,7 +53,7 @@ final class ValidatorPropose extends CommandGroup {
       super(context);
     }
 
-    abstract ChangeRequestJson request() throws IOException;
+    abstract ChangeRequestJson request() throws IOException, ConfigException;
 
     @Override
     protected final int run() throws IOException, ConfigException, InterruptedException {
@@ -92,6 +99,7 @@ final class ValidatorPropose extends CommandGroup {
           Optional.empty(),
           Optional.of(ApplicationFile.read(file)),
           Optional.of(chosen),
+          Optional.empty(),
           words.rationale());
     }
 
@@ -125,7 +133,12 @@ final class ValidatorPropose extends CommandGroup {
     @Override
     ChangeRequestJson request() {
       return new ChangeRequestJson(
-          "remove", Optional.of(validator), Optional.empty(), Optional.empty(), words.rationale());
+          "remove",
+          Optional.of(validator),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          words.rationale());
     }
   }
 
@@ -158,6 +171,7 @@ final class ValidatorPropose extends CommandGroup {
           Optional.of(validator),
           Optional.of(ApplicationFile.read(file)),
           Optional.empty(),
+          Optional.empty(),
           words.rationale());
     }
   }
@@ -183,7 +197,58 @@ final class ValidatorPropose extends CommandGroup {
     @Override
     ChangeRequestJson request() {
       return new ChangeRequestJson(
-          "role", Optional.of(validator), Optional.empty(), Optional.of(role), words.rationale());
+          "role",
+          Optional.of(validator),
+          Optional.empty(),
+          Optional.of(role),
+          Optional.empty(),
+          words.rationale());
+    }
+  }
+
+  @Command(
+      name = "parameters",
+      description = {
+        "Propose to change fees, periods, limits or the version of the rules on both chains.",
+        "A value that you do not name stays as it is. The defaults below are only those of a new network. After the vote, a notice period runs before the change is approved."
+      },
+      footer = "  adn validator propose parameters --transfer-fee 2 --home node1")
+  private static final class SetParameters extends Propose {
+    @Mixin private final ChainParameterOptions values = new ChainParameterOptions();
+    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+    SetParameters(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    ChangeRequestJson request() throws IOException, ConfigException {
+      ChainValidatorsJson alpha =
+          lookup()
+              .validators()
+              .alpha()
+              .orElseThrow(
+                  () ->
+                      new OperatorError(
+                          ExitCode.CANNOT_TELL,
+                          "The node has not started its chains yet. Try again later."));
+      ChainParameters before = alpha.parameters().toParameters();
+      ChainParameters after = changed(before);
+      return new ChangeRequestJson(
+          "parameters",
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(ParameterChangeJson.of(before, after)),
+          words.rationale());
+    }
+
+    private ChainParameters changed(ChainParameters before) {
+      try {
+        return values.parameters(Optional.of(before));
+      } catch (IllegalArgumentException impossible) {
+        throw OperatorError.usage("parameters: " + impossible.getMessage());
+      }
     }
   }
 }

@@ -4,29 +4,37 @@ import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeTallyJson;
 import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
+import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.core.Quantities;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GovernorBound;
+import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.Rationale;
 
 /** Formats validators and their changes as text. The command replaces addresses by names. */
 public final class ValidatorText {
 
+  private static final String NOT_STARTED = "The node has not started its chains yet.";
+
   private ValidatorText() {}
 
   static List<String> validators(ValidatorsJson all, ValidatorNames names) {
     if (all.alpha().isEmpty()) {
-      return List.of("The node has not started its chains yet.");
+      return List.of(NOT_STARTED);
     }
     ChainValidatorsJson alpha = all.alpha().get();
     List<CommitteeMemberJson> members = alpha.validators();
@@ -55,6 +63,23 @@ public final class ValidatorText {
     Stream.concat(all.scheduled().stream(), all.open().stream())
         .forEach(change -> lines.add("change " + line(change)));
     return lines;
+  }
+
+  /** Lists the parameters in force on Alpha, and those of Delta that differ from them. */
+  static List<String> parameters(ValidatorsJson all) {
+    if (all.alpha().isEmpty()) {
+      return List.of(NOT_STARTED);
+    }
+    ChainParameters alpha = all.alpha().get().parameters().toParameters();
+    ChainParameters delta = all.delta().map(one -> one.parameters().toParameters()).orElse(alpha);
+    return Json.list(
+        List.of(Parameter.values()),
+        one ->
+            Strings.padEnd(one.key(), 27, ' ')
+                + one.text(alpha)
+                + (one.value(delta) == one.value(alpha)
+                    ? ""
+                    : "; on Delta " + one.text(one.value(delta), alpha.blockIntervalMillis())));
   }
 
   private static List<String> roles(ChainValidatorsJson chain) {
@@ -109,8 +134,13 @@ public final class ValidatorText {
     }
     long yes = change.votes().stream().filter(vote -> vote.ballot() == Ballot.YES).count();
     return change
-        .votingEndsHeight()
-        .map(end -> yes + " Yes, voting ends at Alpha height " + end)
+        .noticeEndsHeight()
+        .map(end -> yes + " Yes, the notice ends at Alpha height " + end)
+        .or(
+            () ->
+                change
+                    .votingEndsHeight()
+                    .map(end -> yes + " Yes, voting ends at Alpha height " + end))
         .orElse("needs no votes, and waits only for other changes and proposals");
   }
 
@@ -119,9 +149,18 @@ public final class ValidatorText {
     ChangeJson change = detail.change();
     List<String> lines = new ArrayList<>();
     lines.add(field("change", change.changeId().hex()));
-    lines.add(field("what", change.summary()));
+    lines.addAll(
+        change
+            .parameters()
+            .map(ValidatorText::table)
+            .orElse(List.of(field("what", change.summary()))));
     lines.add(field("by", change.proposer() + " at Alpha height " + change.createdAtHeight()));
     lines.add(field("status", change.status() + " (" + progress(change) + ")"));
+    change
+        .parameters()
+        .filter(values -> change.status() == ChangeStatus.OPEN)
+        .ifPresent(
+            values -> lines.add(field("notice", notice(detail, values.before().toParameters()))));
     detail
         .deltaEffectiveHeight()
         .ifPresent(height -> lines.add(field("delta", "from Delta height " + height)));
@@ -147,18 +186,27 @@ public final class ValidatorText {
                   .silent()
                   .forEach(governor -> lines.add(field("not voted", governor.toString())));
             });
+    lines.addAll(confirmations(detail));
     if (change.awaitsConfirmation()) {
       lines.add(field("newcomer", "has not confirmed yet that its node is in sync"));
     }
     change
         .confirmedAtHeight()
         .ifPresent(height -> lines.add(field("newcomer", "was in sync at Alpha height " + height)));
-    detail.outlook().ifPresent(outlook -> lines.addAll(outlook(outlook)));
+    detail
+        .outlook()
+        .map(outlook -> change.parameters().isPresent() ? lapsing(outlook) : outlook(outlook))
+        .ifPresent(lines::addAll);
     detail
         .namesakes()
         .forEach(
             other ->
                 lines.add(field("warning", "the newcomer is not the former validator " + other)));
+    detail
+        .deltaParameters()
+        .map(
+            own -> "this also replaces Delta's other values; see 'adn validator list --parameters'")
+        .ifPresent(warning -> lines.add(field("warning", warning)));
     change.rationale().map(Rationale::sentence).ifPresent(lines::add);
     return lines;
   }
@@ -179,17 +227,65 @@ public final class ValidatorText {
                 + " lately"
                 + (outlook.quorum() ? "" : ", so THE CHAINS WOULD STALL")));
     outlook.unseen().forEach(validator -> lines.add(field("not seen", validator.toString())));
-    outlook
-        .lapsingChanges()
-        .forEach(id -> lines.add(field("would lapse", "validator change " + id.brief())));
-    outlook
-        .lapsingUpgrades()
-        .forEach(id -> lines.add(field("would lapse", "upgrade proposal " + id.brief())));
+    lines.addAll(lapsing(outlook));
     if (outlook.governorBound().block() == 1) {
       lines.add(
           field(
               "note", "with fewer than four governors, a lost governor's key cannot be replaced"));
     }
+    return lines;
+  }
+
+  private static List<String> lapsing(OutlookJson outlook) {
+    return Stream.concat(
+            outlook.lapsingChanges().stream().map(id -> "validator change " + id.brief()),
+            outlook.lapsingUpgrades().stream().map(id -> "upgrade proposal " + id.brief()))
+        .map(other -> field("would lapse", other))
+        .toList();
+  }
+
+  /** Shows the parameters that differ, old against new. */
+  private static List<String> table(ParameterChangeJson values) {
+    ChainParameters before = values.before().toParameters();
+    ChainParameters after = values.after().toParameters();
+    List<Parameter> differing = Parameter.differing(before, after);
+    int keys = differing.stream().mapToInt(one -> one.key().length()).max().orElse(0);
+    int olds = differing.stream().mapToInt(one -> one.text(before).length()).max().orElse(0);
+    List<String> lines = new ArrayList<>();
+    lines.add(field("what", "change these parameters of both chains"));
+    for (Parameter one : differing) {
+      String old =
+          Strings.padEnd(one.key(), keys + 2, ' ') + Strings.padEnd(one.text(before), olds, ' ');
+      lines.add(field("", old + "  ->  " + one.text(after)));
+    }
+    return lines;
+  }
+
+  private static String notice(ChangeDetailJson detail, ChainParameters inForce) {
+    OptionalLong interval = OptionalLong.of(inForce.blockIntervalMillis());
+    return detail
+        .change()
+        .noticeEndsHeight()
+        .map(end -> "until Alpha height " + Quantities.height(end, detail.height(), interval))
+        .orElse(Parameter.NOTICE.text(inForce) + ", from the deciding Yes to the approval");
+  }
+
+  /** Says whose builds have a new version of the rules. */
+  private static List<String> confirmations(ChangeDetailJson detail) {
+    List<String> lines = new ArrayList<>();
+    detail
+        .tally()
+        .flatMap(ChangeTallyJson::confirmationsNeeded)
+        .map(needed -> Quantities.counted(needed, "validator"))
+        .ifPresent(
+            needed ->
+                lines.add(
+                    field(
+                        "needed", needed + " whose builds confirm the version after the notice")));
+    detail.change().confirmed().forEach(one -> lines.add(field("confirmed", one.toString())));
+    detail.tally().stream()
+        .flatMap(tally -> tally.unconfirmed().stream())
+        .forEach(one -> lines.add(field("unconfirmed", one.toString())));
     return lines;
   }
 

@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.governance.Application;
@@ -283,6 +284,9 @@ record SigningPolicy(
 
   private static String describe(ChainId chain, ValidatorChange change) {
     return change.summary(key -> new Address(chain.network(), key).toString())
+        + (change instanceof ValidatorChange.SetParameters set
+            ? ", for Alpha and Delta, after a notice of " + Parameter.NOTICE.text(set.before())
+            : "")
         + Permission.describe(change.rationale());
   }
 }

@@ -52,7 +52,7 @@ function whyNoChain() {
 function generationCard({ chain, proposals, next_skip: skip }) {
   const name = format.label(pairName(chain));
   const none = chain.network === 'mainnet'
-    ? 'Mainnet cannot be upgraded, so it has no proposals.'
+    ? 'Mainnet cannot be upgraded. The page of the validators shows its votes on members and parameters.'
     : 'There are no proposals. A new one appears here as soon as a block includes it.';
   const state = chain.activity === 'archived' ? 'Archived' : 'Alpha is';
   const rows = proposals.toSorted(openThenNewest);

@@ -60,6 +60,9 @@ class ProposalChangesTest {
   }
 
   private ChainChangesJson compare() {
-    return changes.chain(Optional.of(SOURCE.alpha()), TARGET.header(), TARGET.parameters().cid());
+    return changes.chain(
+        Optional.of(SOURCE.alpha().parameters().chain()),
+        TARGET.header(),
+        TARGET.parameters().cid());
   }
 }

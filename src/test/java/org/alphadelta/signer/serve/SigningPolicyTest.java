@@ -29,6 +29,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -237,6 +238,39 @@ class SigningPolicyTest {
     assertThat(shown.apply(change.id(ALPHA, KEY.publicKey(), 3)))
         .containsSubsequence(removed, "Retired");
     assertThat(shown.apply(hash("another"))).doesNotContain(removed);
+  }
+
+  @Test
+  void showsOldAndNewParametersOnlyAsTheIdOfTheVoteCoversThem() {
+    ChainParameters before = new ChainParameters(2_000, 43_200, 21_600, 9, 99_000, 0, 1, 0, 1, 100);
+    ChainParameters after =
+        Records.with(Records.with(before, "transferFee", 7L), "blockIntervalMillis", 1_000L);
+    var real = new ValidatorChange.SetParameters(before, after, Optional.empty());
+    Hash id = real.id(ALPHA, KEY.publicKey(), 3);
+    Bytes yes = transaction(0, new Payload.VoteOnChange(id, Ballot.YES)).message();
+    Function<ValidatorChange, String> shown =
+        change -> {
+          Bytes context =
+              new Transaction(ALPHA, KEY.publicKey(), 3, new Payload.ProposeChange(change))
+                  .canonical();
+          Ruling ruling =
+              policy.judge(new SignerMessage.Sign(KEY.publicKey(), yes, Optional.of(context)));
+          return ((Ruling.Attended) ruling).permission().sentence();
+        };
+
+    assertThat(shown.apply(real))
+        .containsSubsequence(
+            "voting_period",
+            "24 h",
+            "12 h",
+            "transfer_fee",
+            "1 credit",
+            "7 credits",
+            "21,600 blocks")
+        .doesNotContain("memo_byte_fee");
+    assertThat(shown.apply(Records.with(real, "before", Records.with(before, "transferFee", 9L))))
+        .as("a node that passes a higher fee off as a lower one")
+        .doesNotContain("transfer_fee");
   }
 
   private Hash permission(long sequence, Payload payload) {

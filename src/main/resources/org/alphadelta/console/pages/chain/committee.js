@@ -1,10 +1,13 @@
-// The members of Alpha's committee and its changes, for the page of the validators.
+// Alpha's committee, its parameters and their changes, for the page of the validators.
 import { html, nothing } from '../../lit.js';
 import { get, route } from '../../api.js';
 import * as format from '../../format.js';
 import {
-  account, badge, bar, card, empty, foreign, id, notice, rationale, table,
+  account, badge, bar, card, empty, foreign, id, notice, rationale, stylesheet, table,
 } from '../../ui.js';
+import { differences, parameterRows, value } from '../proposals/changes.js';
+
+await stylesheet(new URL('../proposals/proposals.css', import.meta.url));
 
 const TONES = { open: 'info', scheduled: 'warning', effective: 'good', rejected: 'bad' };
 
@@ -18,7 +21,7 @@ export async function committeeCards() {
     ...pending.map((change) => get(route`/v1/validators/changes/${change.change_id}`)),
   ]);
   const past = history.changes.filter(({ status }) => !['open', 'scheduled'].includes(status));
-  return html`${card('Committee', html`${lag(alpha, delta)} ${members(alpha)}`)}
+  return html`${card('Committee', html`${lag(alpha, delta)} ${members(alpha)} ${inForce(alpha)}`)}
     ${card('Validator changes', html`${details.map(pendingChange)}
       ${past.length ? pastChanges(past, history.next_skip) : nothing}
       ${past.length || details.length ? nothing : empty('The validators have not changed.')}`)}`;
@@ -41,13 +44,21 @@ function members({ validators }) {
   ], validators, ({ key }) => key);
 }
 
-function what({ kind, validator, new_key: newKey, role, name }) {
+function inForce({ parameters }) {
+  return html`<details class="changes"><summary>Parameters in force</summary>${table('Parameters', [
+    { title: 'Parameter', cell: (row) => row.name },
+    { title: 'Value', cell: (row) => row.before },
+  ], parameterRows({ old: parameters, new: parameters }))}</details>`;
+}
+
+function what({ kind, summary, validator, new_key: newKey, role, name }) {
   const called = name ? html` named ${foreign(name)}` : nothing;
   switch (kind) {
     case 'add': return html`Add ${account(newKey)} as a ${roleName(role)}${called}`;
     case 'remove': return html`Remove ${account(validator)}`;
     case 'replace': return html`Replace the key ${account(validator)} by ${account(newKey)}`;
     case 'role': return html`Make ${account(validator)} a ${roleName(role)}`;
+    case 'parameters': return foreign(summary.replace('change', 'Change'));
     case 'rotate': return html`${account(validator)} rotates to ${account(newKey)}`;
     default: return html`${account(validator)} leaves`;
   }
@@ -62,11 +73,14 @@ function status(change) {
 }
 
 function pendingChange({ change, tally, outlook, namesakes }) {
-  return html`<h3>${status(change)} ${what(change)}</h3>
+  const { parameters } = change;
+  return html`<h3>${status(change)} ${parameters ? 'Change the parameters' : what(change)}</h3>
+    ${parameters ? html`<div class="changes">${differences(parameterRows(parameters))}</div>` : nothing}
     ${tally ? votes(tally) : nothing}
     <p>Change ${id(change.change_id)} ${progress(change, tally)}
       ${change.awaits_confirmation ? 'The new key has yet to confirm that it is in sync.' : nothing}
-      ${outlook ? afterwards(outlook) : nothing}</p>
+      ${outlook && !parameters ? afterwards(outlook) : nothing}</p>
+    ${tally?.confirmations_needed ? confirmations(change, tally) : nothing}
     ${outlook && !outlook.quorum ? noQuorum(outlook) : nothing}
     ${namesakes.map((other) =>
       notice('warning', html`The newcomer is not the former validator ${account(other)}.`))}
@@ -83,10 +97,23 @@ function progress(change, tally) {
     return `takes effect at Alpha height ${format.number(change.effective_height)}.`;
   }
   if (!tally) return 'needs no votes, and waits only for other changes and proposals.';
-  const silent = tally.silent.map((one, index) => html`${index ? ', ' : ''}${account(one)}`);
+  if (change.notice_ends_height) {
+    return `has its votes. Its notice ends at Alpha height ${format.number(change.notice_ends_height)}.`;
+  }
+  const old = change.parameters?.old;
   return html`has ${tally.yes} of the ${tally.needed} Yes votes that it needs. Voting ends at Alpha
-    height ${format.number(change.voting_ends_height)}.
-    ${silent.length ? html`Not voted: ${silent}.` : nothing}`;
+    height ${format.number(change.voting_ends_height)}. ${listed('Not voted', tally.silent)}
+    ${old ? `The deciding Yes starts a notice of ${value('notice', old, old)}.` : nothing}`;
+}
+
+function confirmations({ confirmed }, { confirmations_needed: needed, unconfirmed }) {
+  return html`<p>After the notice, ${format.count(needed, 'validator')} must confirm that their builds
+    have the new version. ${listed('Confirmed', confirmed)} ${listed('Not confirmed', unconfirmed)}</p>`;
+}
+
+function listed(title, addresses) {
+  const all = addresses.map((one, index) => html`${index ? ', ' : ''}${account(one)}`);
+  return all.length ? html`${title}: ${all}.` : nothing;
 }
 
 function afterwards({ members: size, tolerates, governor_bound: bound }) {

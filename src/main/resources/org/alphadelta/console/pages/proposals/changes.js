@@ -1,5 +1,5 @@
 // Old against new. The rows, their values and which of them differ follow `adn proposal show`
-// (UpgradeChanges and Quantities). A row is {name, before, after, differs}.
+// (UpgradeChanges and Parameter). A row is {name, before, after, differs}.
 import { html, nothing } from '../../lit.js';
 import * as format from '../../format.js';
 import { card, id, notice, table } from '../../ui.js';
@@ -16,6 +16,8 @@ const NAMES = {
   freeze: 'Freeze before activation',
   horizon: 'Latest activation (horizon)',
   memo_byte_fee: 'Fee per memo byte',
+  max_block_bytes: 'Block size limit',
+  rules_version: 'Version of the rules',
 };
 
 const COLUMNS = [
@@ -27,12 +29,11 @@ const COLUMNS = [
 /** The comparison: first what differs, and folded away what does not. */
 export function changesCard(review) {
   const rows = allRows(review);
-  const changed = rows.filter((row) => row.differs);
   const others = rows.filter((row) => !row.differs);
   const isKnown = isKnownFrom(review.changes);
   return card('What it changes', html`<div class="stack changes">
     ${isKnown ? nothing : whyUnknown(review.changes)}
-    ${changed.length ? html`<div class="differs">${table('Changes', COLUMNS, changed)}</div>`
+    ${others.length < rows.length ? differences(rows)
       : html`<p>The members ${isKnown ? 'and the parameters' : ''} stay the same.</p>`}
     ${review.changes.inherits_accounts ? html`<p>All accounts keep their balances.</p>` : nothing}
     <details>
@@ -41,6 +42,16 @@ export function changesCard(review) {
     </details>
     ${review.tally.status === 'open' ? howToVerify(review.proposal) : nothing}
   </div>`);
+}
+
+/** Returns a row for each parameter, given the `old` and the `new` values of a validator change. */
+export function parameterRows({ old, new: next }) {
+  return Object.keys(old).map((key) => row(nameOf(key), value(key, old, old), value(key, next, next)));
+}
+
+/** Shows the rows that differ, old against new. */
+export function differences(rows) {
+  return html`<div class="differs">${table('Changes', COLUMNS, rows.filter((one) => one.differs))}</div>`;
 }
 
 function howToVerify(proposal) {
@@ -119,9 +130,13 @@ function sizes(committee) {
   return `${format.count(governors, 'governor')}, ${committee.length - governors} public`;
 }
 
+function nameOf(key) {
+  return NAMES[key] ?? format.label(key);
+}
+
 /** Returns one row if it holds for both chains, and otherwise one for each chain. */
 function parameter(changes, key) {
-  const name = NAMES[key] ?? format.label(key);
+  const name = nameOf(key);
   const proposed = (kind) => (isKnownFrom(changes) ? changes[kind].new.parameters : null);
   const [alpha, delta] = KINDS.map((kind) => row(`${name} on ${format.label(kind)}`,
     value(key, changes[kind].old, changes.alpha.old),
@@ -131,10 +146,12 @@ function parameter(changes, key) {
 }
 
 /** Periods are counted in Alpha blocks on both chains, so one also differs if only its hours do. */
-function value(key, parameters, ofAlpha) {
+export function value(key, parameters, ofAlpha) {
   if (!parameters) return UNKNOWN;
   if (key.endsWith('_millis')) return `${format.number(parameters[key])} ms`;
   if (key.endsWith('_fee')) return credits(parameters[key]);
+  if (key.endsWith('_bytes')) return format.count(parameters[key], 'byte');
+  if (key.endsWith('_version')) return String(parameters[key]);
   return period(parameters[key], ofAlpha.block_interval_millis);
 }
 
