@@ -100,7 +100,9 @@ public record SigningHold(Disk disk, HomeLayout home) {
   }
 
   private Optional<String> unfinished() {
-    return when(restoring(), "holds an unfinished restore. Run 'adn backup restore' again.");
+    return when(
+        restoring(),
+        "is a backup or an unfinished restore. Run 'adn backup restore' to get a home that starts.");
   }
 
   private Optional<String> moved() {
