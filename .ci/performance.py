@@ -285,8 +285,8 @@ def targets_table(summary: Json) -> str:
 def origin(summary: Json) -> str:
     if "date" not in summary:
         return "Not measured yet.\n"
-    date, cpu, old, new = (" and ".join(summary.get(name, [])) for name in ("date", "machine", *SIDES))
-    text = f"Measured on {date}, on {cpu}, with commit {new}{old and ' against ' + old}.\n"
+    date, cpu, old, new = (", ".join(summary.get(name, [])) for name in ("date", "machine", *SIDES))
+    text = f"Measured on {cpu}. Dates: {date}. Commits: {new}{old and ', against ' + old}.\n"
     disturbed = [run for run in RUNS if any(busy > MAX_OTHERS_BUSY for side in SIDES for busy in values(summary, run, side, "others_busy"))]
     return text + (f"Other processes disturbed these runs: {', '.join(disturbed)}.\n" if disturbed else "")
 
