@@ -106,6 +106,14 @@ final class SigningOwnerDefences {
                   "&& verifier.verify(seen.author(),",
                   "|| verifier.verify(seen.author(),")),
           row(
+              "STOP_MARKS_EVERY_CHAIN",
+              "cli.node.SignerStopTest#aSignerReportsWhatItRemembers",
+              edit("cli.node.SignerStop", "state.stoppedAfter(0)", "state")),
+          row(
+              "STOP_COVERS_LATER_CHAINS",
+              "cli.node.SignerStopTest#neitherARecoveryNorAnUpgradeLetsTheValidatorSignAgain",
+              edit("store.signing.SigningOrigin", "fresh.stoppedAfter(0)", "fresh")),
+          row(
               "OWNER_PROOF_IN_EVIDENCE",
               "signer.serve.ChainGuardTest#aForgottenSignatureProvesARollbackWhereverItIsShown",
               edit(

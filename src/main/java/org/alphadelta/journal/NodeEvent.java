@@ -143,7 +143,7 @@ public sealed interface NodeEvent extends Canonical {
 
   /**
    * This validator's key has left the chain in an upgrade, and will never sign on it above {@code
-   * lastHeight}.
+   * lastHeight}. That is 0 after {@code adn signer stop}.
    */
   record SignStateEnded(
       @Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long lastHeight)

@@ -58,7 +58,8 @@ public final class SignerCommand extends CommandGroup {
         .addSubcommand(new SignerLogCommand(context))
         .addSubcommand(new SignerAddKey(context))
         .addSubcommand(new Status(context))
-        .addSubcommand(new SignerRecover(context));
+        .addSubcommand(new SignerRecover(context))
+        .addSubcommand(new SignerStop(context));
   }
 
   /**

@@ -67,6 +67,14 @@ public record SigningHold(Disk disk, HomeLayout home) {
     return new Marker(disk, home.signing().resolve("ticket"));
   }
 
+  /**
+   * Returns the marker of {@code adn signer stop}. The node still starts, but each new signing
+   * state forbids every height.
+   */
+  public Marker stopped() {
+    return new Marker(disk, home.signing().resolve("stopped"));
+  }
+
   /** Returns one line that says why the home must not sign, or empty if it may. */
   public Optional<String> reason() {
     return unfinished().or(this::moved).or(this::awaiting);

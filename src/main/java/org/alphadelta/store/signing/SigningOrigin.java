@@ -78,14 +78,19 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     states.keySet().stream()
         .filter(chain -> !chain.isLaterThan(newest))
         .forEach(chain -> all.putIfAbsent(chain, Recovery.FOR_EVER));
-    all.forEach(
-        (chain, to) -> raise(states.getOrDefault(chain, SignRecord.fresh(chain, validator)), to));
+    all.forEach((chain, to) -> raise(states.getOrDefault(chain, fresh(chain)), to));
     String recovered = RECOVERED + newest.canonical().hex() + " " + recovery.sinceMillis();
     write(
         Stream.concat(
                 Stream.of(firstLine(), recovered),
                 all.keySet().stream().map(SigningOrigin::started))
             .toList());
+  }
+
+  /** A validator that has stopped for a restart must not sign on the chains of a late upgrade. */
+  private SignRecord fresh(ChainId chain) {
+    SignRecord fresh = SignRecord.fresh(chain, validator);
+    return new SigningHold(disk, home).stopped().isSet() ? fresh.stoppedAfter(0) : fresh;
   }
 
   private void raise(SignRecord before, Position to) {
@@ -229,7 +234,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
       }
       // The state comes first. In the other order, a crash would make a new chain look lost.
       if (!disk.exists(home.signState(chain, validator))) {
-        FileSignState.overwrite(disk, home, SignRecord.fresh(chain, validator));
+        FileSignState.overwrite(disk, home, fresh(chain));
       }
       change(lines -> lines.add(started(chain)));
       return true;
@@ -253,8 +258,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     }
     for (ChainKind kind : ChainKind.values()) {
       if (!disk.exists(home.signState(pair.chain(kind), validator))) {
-        FileSignState.overwrite(
-            disk, home, SignRecord.fresh(pair.chain(kind), validator).atSigner());
+        FileSignState.overwrite(disk, home, fresh(pair.chain(kind)).atSigner());
       }
     }
     return true;
@@ -270,8 +274,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
       synchronized (WRITING) {
         if (recovered().filter(last -> last.chain().isLaterThan(chain)).isPresent()
             && !lines().contains(started(chain))) {
-          raise(
-              states().getOrDefault(chain, SignRecord.fresh(chain, validator)), Recovery.FOR_EVER);
+          raise(states().getOrDefault(chain, fresh(chain)), Recovery.FOR_EVER);
           change(lines -> lines.add(started(chain)));
         }
       }

@@ -57,6 +57,20 @@ public class CrashStories {
     assertThat(proposals(stage)).allMatch(p -> p.polka().isPresent());
   }
 
+  /** {@code adn signer stop} sets this mark, in the middle of a height. */
+  @Test
+  void aValidatorThatHasStoppedForGoodSignsNothingAndStillDecides() {
+    EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
+    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2).elapses(TimeoutKind.PRECOMMIT, 0);
+    assertThat(proposals(stage)).hasSize(1);
+    SignRecord stopped = stage.record().stoppedAfter(0);
+    stage.withRecord(Optional.of(stopped)).restart().ready().doesNotStop();
+    stage.elapses(TimeoutKind.PROPOSE, 1).elapses(TimeoutKind.PREVOTE, 1).doesNotStop();
+    stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 2);
+    assertThat(stage.effects()).anyMatch(Effect.Decided.class::isInstance);
+    assertThat(stage.record()).isEqualTo(stopped);
+  }
+
   /** The re-proposal may have no effect, for example if nobody has its polka any more. */
   @Test
   void rule5_theProposerOfAnOldValueHasATimerToo() {
