@@ -18,7 +18,7 @@ final class StateDefences {
               "actor.chain.FreshnessCheckTest",
               edit(
                   "actor.chain.FreshnessCheck",
-                  "ageMillis > overdueMillis + DELAY_MILLIS",
+                  "ageMillis > overdueMillis.getAsLong() + DELAY_MILLIS",
                   "false")),
           row(
               "LOG_LIMIT",

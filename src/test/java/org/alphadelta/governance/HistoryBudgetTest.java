@@ -10,9 +10,11 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +24,11 @@ class HistoryBudgetTest {
       new ValidatorChange.SetRole(v(4), Role.PUBLIC, Optional.empty());
 
   private static String outcome(NetworkId network, int past, ValidatorChange change) {
+    return outcome(network, Actors.committee(4, 0), past, change);
+  }
+
+  private static String outcome(
+      NetworkId network, Committee committee, int past, ValidatorChange change) {
     GovernanceState state = GovernanceState.EMPTY;
     for (int i = 1; i <= past; i++) {
       Hash id = Sha256.plain(Bytes.utf8("change " + i));
@@ -32,8 +39,7 @@ class HistoryBudgetTest {
                   .closed(ChangeStatus.EFFECTIVE, i));
     }
     ChainId chain = new ChainId(network, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
-    var context =
-        new GovernanceContext(chain, TestChains.PARAMETERS, Actors.committee(4, 0), 100_000, 0);
+    var context = new GovernanceContext(chain, TestChains.PARAMETERS, committee, 100_000, 0);
     return ChangeRules.propose(context, state, v(1), 0, change)
             instanceof GovernanceOutcome.Refused refused
         ? refused.rejection().code()
@@ -52,5 +58,13 @@ class HistoryBudgetTest {
       NetworkId network, int past, String request, String proposal) {
     assertThat(outcome(network, past, new ValidatorChange.Leave(v(1)))).isEqualTo(request);
     assertThat(outcome(network, past, ROLE)).isEqualTo(proposal);
+  }
+
+  @Test
+  void votedParametersTakeRoomInTheProofs() {
+    Committee voted = Actors.committee(4, 0).with(TestChains.PARAMETERS);
+
+    assertThat(outcome(NetworkId.TESTNET, 4_500, ROLE)).isEqualTo("accepted");
+    assertThat(outcome(NetworkId.TESTNET, voted, 4_500, ROLE)).isEqualTo("history-full");
   }
 }

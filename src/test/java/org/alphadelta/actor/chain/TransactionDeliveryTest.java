@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.CommandResult;
@@ -20,8 +21,10 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerRoles;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.FullPool;
@@ -363,6 +366,27 @@ class TransactionDeliveryTest extends ActorSystemTest {
         .contains(new FullPool(8, new Share(Share.Kind.VALIDATOR, Actors.v(1)), 6, 3));
     block(pay(1, 0));
     pass(Duration.ZERO);
+    assertThat(settings.heights().passedOver(chains.alpha.chain())).isEmpty();
+  }
+
+  @Test
+  void aBlockThatIsWellFilledForItsVotedLimitDoesNotPassOverTheMempool() {
+    capacity = 450;
+    restartAfter(Duration.ZERO);
+    settings.heights().stored(chains.alpha.chain(), chains.alpha.committee(), 0);
+    floods(validator(1, "first"), 1, capacity);
+    SignedTransaction[] included =
+        LongStream.range(0, 44).mapToObj(i -> pay(2, i)).toArray(SignedTransaction[]::new);
+    chains.alphaBlock(included);
+    BlockContext next = chains.alpha.next(Optional.empty());
+    ChainParameters small =
+        Records.with(next.parameters(), "maxBlockBytes", ChainParameters.MIN_BLOCK_BYTES);
+
+    mempool.tell(
+        new Mempool.Advanced(
+            chains.alpha.state(), Records.with(next, "parameters", small), List.of(included)));
+    pass(Duration.ZERO);
+
     assertThat(settings.heights().passedOver(chains.alpha.chain())).isEmpty();
   }
 
