@@ -61,17 +61,16 @@ public final class TimeInput {
     return parse(text)
         .orElseThrow(
             () ->
-                new TypeConversionException("'" + text + "' is not a time such as 30s, 10m or 2h"));
+                new TypeConversionException(
+                    "'" + text + "' is not a time with a unit, such as 30s, 10m or 2h"));
   }
 
-  /** Reads an option's time as seconds, rounded up. A number without a unit is in seconds. */
+  /** Reads an option's time as seconds, rounded up. Only 0 needs no unit. */
   public static final class InSeconds implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String text) {
       return Ints.saturatedCast(
-          text.matches("-?[0-9]{1,18}")
-              ? Digits.toLong(text)
-              : Math.ceilDiv(ofOption(text).toMillis(), 1000));
+          text.equals("0") ? 0 : Math.ceilDiv(ofOption(text).toMillis(), 1000));
     }
   }
 }

@@ -107,7 +107,7 @@ public final class ConfigKeys {
               + "slots, the node exceeds this number, and keeps a quarter for other peers.");
   public static final Setting<Integer> P2P_MEMORY =
       Setting.of(
-          "adn.p2p.memory",
+          "adn.p2p.memory-percent",
           "40",
           ValueFormat.integer(10, HeapShortage.MAX_FOR_PEERS),
           "Percentage of the heap reserved for peer messages. The node refuses to start "

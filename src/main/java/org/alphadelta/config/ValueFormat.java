@@ -245,7 +245,7 @@ public record ValueFormat<T>(
 
   /** Parses a HOCON duration, but rejects a number without a unit. */
   private static Optional<Duration> time(Object raw) {
-    if (!(raw instanceof String text) || text.trim().matches("[0-9.]*")) {
+    if (!(raw instanceof String text) || !text.trim().matches(".*[a-z]")) {
       return Optional.empty();
     }
     try {

@@ -225,7 +225,7 @@ class BackupRunbooksIT {
       return "";
     }
     String yes = line.contains("recover") || line.contains("--move-to") ? " --yes" : "";
-    String patience = line.contains("--node") ? " --wait " + PATIENCE.toSeconds() : "";
+    String patience = line.contains("--node") ? " --wait " + PATIENCE.toSeconds() + "s" : "";
     return adn(
         exitCode,
         "%s ".repeat(typed.size() - 1) + yes + patience,

@@ -155,7 +155,8 @@ class GenesisCommandsTest {
           --governor GOVERNOR --account GOVERNOR=-1    | ADDRESS=CREDITS
           --governor GOVERNOR --account OTHERNET=1     | 'axtest'
           --governor GOVERNOR --account GOVERNOR=1 --account GOVERNOR=2 | account
-          --governor GOVERNOR --notice 10 --freeze 10 --horizon 100000 | notice
+          --governor GOVERNOR --notice 10blocks --freeze 10blocks --horizon 100000blocks | notice
+          --governor GOVERNOR --voting-period=2        | with a unit
           --governor GOVERNOR --freeze 1.5h            | --freeze
           --governor GOVERNOR --horizon 99999999999w   | --horizon
           --governor GOVERNOR --freeze 1h --block-interval-ms 0 | interval
@@ -191,7 +192,7 @@ class GenesisCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"500, 500", "1d12h, 64800", "3s, 2", "1h --block-interval-ms 500, 7200"})
+  @CsvSource({"500blocks, 500", "1d12h, 64800", "3s, 2", "1h --block-interval-ms 500, 7200"})
   void aPeriodIsBlocksOrATimeThatIsRoundedUp(String period, String blocks) throws Exception {
     createWith("timed", "--generation 0 --voting-period " + period).exitsWith(0);
 

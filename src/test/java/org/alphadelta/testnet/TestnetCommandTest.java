@@ -43,12 +43,12 @@ class TestnetCommandTest {
           --late --validators 6          | --late needs
           --validators 3                 | --validators: found 3, expected 4 to 16
           --validators 17                | --validators: found 17, expected 4 to 16
-          --validators 11 --notice 15    | --notice: found 15, expected a number from 16
-          --notice 9                     | --notice: found 9, expected a number from 10 to 10000
+          --validators 11 --notice 15blocks    | --notice: found 15, expected a number from 16
+          --notice 9blocks                     | --notice: found 9, expected a number from 10 to 10000
           --freeze 0                     | --freeze: found 0, expected a number from 1
           --voting-period 1s             | --voting-period: found 1, expected a number from 10
           --block-interval-ms 1          | --block-interval-ms: found 1, expected a number from 50
-          --horizon 40                   | --horizon: found 40, expected at least 162
+          --horizon 40blocks                   | --horizon: found 40, expected at least 162
           --delta-min-alpha-blocks=-1    | is not a number of blocks
           --max-resident-mb 10           | --max-resident-mb: found 10, expected at least 64
           --max-seconds=-5               | --max-seconds must not be negative
@@ -83,7 +83,7 @@ class TestnetCommandTest {
             "--freeze",
             "0",
             "--voting-period",
-            "1",
+            "1block",
             "--dir",
             directory.resolve("runs"));
 

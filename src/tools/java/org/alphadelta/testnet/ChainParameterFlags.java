@@ -40,7 +40,7 @@ final class ChainParameterFlags {
   @Option(
       names = "--voting-period",
       paramLabel = "PERIOD",
-      description = "Length of the voting period (default: 30, plus 4 per validator).")
+      description = "Length of the voting period (default: 30 blocks, plus 4 per validator).")
   private Optional<BlockPeriod> votingPeriod = Optional.empty();
 
   @Option(
@@ -48,7 +48,7 @@ final class ChainParameterFlags {
       paramLabel = "PERIOD",
       description =
           "Minimum period from the end of voting on an upgrade to its "
-              + "activation (default: 2 more than the chain requires).")
+              + "activation (default: 2 blocks more than the chain requires).")
   private Optional<BlockPeriod> notice = Optional.empty();
 
   @Option(
@@ -69,6 +69,7 @@ final class ChainParameterFlags {
 
   @Option(
       names = "--delta-min-alpha-blocks",
+      converter = BlockPeriod.InBlocks.class,
       paramLabel = "PERIOD",
       description =
           "Period for which the Alpha chain must run before the Delta chain "

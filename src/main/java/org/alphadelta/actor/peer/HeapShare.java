@@ -69,6 +69,6 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
             + maxPeers
             + " peers (adn.p2p.max-peers) to fit into "
             + percent
-            + " % of it (adn.p2p.memory)");
+            + " % of it (adn.p2p.memory-percent)");
   }
 }

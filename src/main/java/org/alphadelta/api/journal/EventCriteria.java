@@ -37,8 +37,8 @@ record EventCriteria(
         names(call.text("stream")),
         names(call.text("type")),
         call.text("subject").map(found -> digits("subject", found)).orElse(""),
-        call.number("since", 0, 0, Long.MAX_VALUE),
-        call.number("until", Long.MAX_VALUE, 0, Long.MAX_VALUE),
+        call.number("since_millis", 0, 0, Long.MAX_VALUE),
+        call.number("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE),
         text.toLowerCase(Locale.ROOT));
   }
 

@@ -56,7 +56,7 @@ public class ChainParameterOptions {
   @Option(
       names = "--voting-period",
       paramLabel = "PERIOD",
-      description = "Length of a proposal's voting period (default: " + VOTING_PERIOD + ").")
+      description = "Length of a proposal's voting period (default: " + VOTING_PERIOD + " blocks).")
   private Optional<BlockPeriod> votingPeriod = Optional.empty();
 
   @Option(
@@ -65,7 +65,7 @@ public class ChainParameterOptions {
       description =
           "Minimum period between a vote on an upgrade or on parameters and its effect (default: "
               + NOTICE
-              + "). Must be at least --freeze plus the "
+              + " blocks). Must be at least --freeze plus the "
               + "committee size.")
   private Optional<BlockPeriod> notice = Optional.empty();
 
@@ -76,7 +76,7 @@ public class ChainParameterOptions {
           "Validators that vote Yes on an upgrade must report that they are ready at "
               + "least this long before it activates (default: "
               + FREEZE
-              + ").")
+              + " blocks).")
   private Optional<BlockPeriod> freeze = Optional.empty();
 
   @Option(
@@ -86,7 +86,7 @@ public class ChainParameterOptions {
           "Maximum period between the submission of an upgrade proposal and its "
               + "activation (default: "
               + HORIZON
-              + ").")
+              + " blocks).")
   private Optional<BlockPeriod> horizon = Optional.empty();
 
   @Option(
@@ -96,7 +96,7 @@ public class ChainParameterOptions {
           "Period that a validator must wait after its upgrade proposal has "
               + "closed before it can submit another (default: "
               + RESUBMISSION_PAUSE
-              + ").")
+              + " blocks).")
   private Optional<BlockPeriod> resubmissionPause = Optional.empty();
 
   @Option(
@@ -149,7 +149,7 @@ public class ChainParameterOptions {
     given.freeze = lines.period("freeze");
     given.horizon = lines.period("horizon");
     given.resubmissionPause = lines.period("resubmission-pause");
-    all.deltaMinAlphaBlocks = lines.period("delta-min-alpha-blocks");
+    all.deltaMinAlphaBlocks = lines.value("delta-min-alpha-blocks", BlockPeriod::parseBlocks, "a number of blocks or a time");
     given.transferFee = lines.credits("transfer-fee");
     given.memoByteFee = lines.credits("memo-byte-fee");
     given.newAccountFee = lines.credits("new-account-fee");
@@ -196,7 +196,7 @@ public class ChainParameterOptions {
   /** Adds the value that only a genesis can set. */
   static final class ForGenesis extends ChainParameterOptions {
     @Option(
-        names = "--delta-min-alpha-blocks",
+        names = "--delta-min-alpha-blocks", converter = BlockPeriod.InBlocks.class,
         paramLabel = "PERIOD",
         description =
             "Period for which the Alpha chain must run before the Delta chain "

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
     name = "create",
     description = {
       "Create the genesis of an upgrade, or of a network whose keys you hold yourself. Writes the genesis, its parameter files and a pin file.",
-      "A PERIOD is a number of Alpha blocks, or a time such as 90m, 24h or 7d. The defaults apply only without --from."
+      "A PERIOD is a time such as 90m, 24h or 7d, or a number of Alpha blocks such as 43200blocks. The defaults apply only without --from."
     },
     footer = {
       "  adn genesis create --network testnet --generation 0 --out genesis0 --governor "

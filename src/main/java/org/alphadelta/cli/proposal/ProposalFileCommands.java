@@ -133,7 +133,7 @@ final class ProposalFileCommands {
     @Option(
         names = "--activate-in",
         paramLabel = "PERIOD",
-        description = "Instead of a height, the time or the number of blocks from now, such as 7d.")
+        description = "Instead of a height, the period from now, such as 7d or 300000blocks.")
     private Optional<BlockPeriod> activateIn = Optional.empty();
 
     @Option(

@@ -249,7 +249,7 @@ final class AccountShow extends ContextCommand {
     if (maxAge.isPresent() && age.orElse(Long.MAX_VALUE) > maxAge.get()) {
       throw OperatorError.no(
           lenientFormat(
-              "%s: the %s balance is from %s, which does not meet --max-age %s. Try another node.",
+              "%s: the %s balance is from %s, which does not meet --max-age %ss. Try another node.",
               client,
               kind,
               age.map(old -> "a block of " + Quantities.time(old.doubleValue()) + " ago")

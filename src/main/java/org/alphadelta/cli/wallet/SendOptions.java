@@ -63,6 +63,13 @@ final class SendOptions {
 
   /** Starts the time limit. */
   PaymentChecks start(ProvenChains chains, Payer payer, Shell shell) {
+    // A number of days would switch the search for earlier payments off.
+    if (keySince > chains.pair().id().generation()) {
+      throw OperatorError.usage(
+          "--key-since takes a generation, and the node runs "
+              + chains.pair().id()
+              + ". Give that generation or an earlier one.");
+    }
     return new PaymentChecks(
         new Delivery(new Fates(chains, inclusion.start()), payer, inclusion.isWanted(), shell),
         keySince,

@@ -74,7 +74,7 @@ class BrowsingRoutesTest {
     "stream=governor, 14",
     "'type=vote-recorded,proposal-approved', 7",
     "subject=PREFIX&stream=governor, 13",
-    "since=1012&until=1013, 2",
+    "since_millis=1012&until_millis=1013, 2",
     "text=VOTE NO BY, 2",
     "stream=nothing, 0"
   })
@@ -100,7 +100,7 @@ class BrowsingRoutesTest {
 
     journal.read.set(0);
     assertThat(ids(get("events?type=journal-began"), "events")).containsExactly("node 1");
-    assertThat(ids(get("events?since=2256&until=2257"), "events"))
+    assertThat(ids(get("events?since_millis=2256&until_millis=2257"), "events"))
         .containsExactly("node 257", "node 256");
     assertThat(journal.read).hasValue(3 * Segments.SIZE);
   }

@@ -91,7 +91,7 @@ class AccountShowTest {
     assertThat(shown.json().at("/delta/exists").asBoolean(true)).isFalse();
     assertThat(shown.json().at("/alpha/age_seconds").isNumber()).isTrue();
     assertThat(shown.err()).as("Delta's answer is from the genesis").startsWith("warning:");
-    show("--max-age 60 --pins " + pins).isRefused(3, "--max-age");
+    show("--max-age 60s --pins " + pins).isRefused(3, "--max-age");
   }
 
   @Test

@@ -316,7 +316,7 @@ class PaymentTest extends WalletFixture {
           node.available = Optional.of(new Account(1000, 1));
         });
 
-    node.pay("key", "--amount 1 --wait --timeout 10").exitsWith(0);
+    node.pay("key", "--amount 1 --wait --timeout 10s").exitsWith(0);
 
     assertThat(node.offeredNumbers()).containsExactly(0L, 0L);
   }

@@ -166,7 +166,11 @@ record ScenarioGenesisFiles(
 
     numbers.putAll(scenario.deployment().parameters());
     return numbers.entrySet().stream()
-        .flatMap(one -> Stream.of("--" + one.getKey(), one.getValue().toString()))
+        .flatMap(
+            one ->
+                Stream.of(
+                    "--" + one.getKey(),
+                    one.getValue() + (one.getKey().matches(".*-(ms|blocks)") ? "" : "blocks")))
         .toList();
   }
 }

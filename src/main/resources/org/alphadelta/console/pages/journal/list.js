@@ -25,9 +25,10 @@ class EventList {
   constructor(view, filter) {
     this.#view = view;
     this.#filter = filter;
-    const times = { since: millis(filter.since, 0), until: millis(filter.until, 999) };
+    const { since, until, ...others } = filter;
+    const times = { since_millis: millis(since, 0), until_millis: millis(until, 999) };
     const request = (query) => get('/v1/journal/events', query);
-    this.#feed = new Feed(request, { ...filter, ...times }, view.signal);
+    this.#feed = new Feed(request, { ...others, ...times }, view.signal);
   }
 
   /** Reads the page, or the events that are new since the last call. Returns the template. */
