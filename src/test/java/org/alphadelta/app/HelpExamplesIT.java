@@ -132,7 +132,7 @@ class HelpExamplesIT {
     words.put("--network testnet", "--network " + SoleValidator.NETWORK);
     words.put("--activation-height [0-9]+", "--activation-height " + SoleValidator.FAR);
     words.put("(--min-governors|--min-height) [0-9]+", "$1 1");
-    words.put("--accept", "$0 --yes");
+    words.put("--accept|--network mainnet --inherit-accounts", "$0 --yes");
     files.put("node1", sole.home());
     files.put("node2", sole.home());
     files.put("next", sole.genesis(1));

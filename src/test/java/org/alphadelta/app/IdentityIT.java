@@ -57,7 +57,7 @@ class IdentityIT {
             + ChainTiming.ON_DEMAND.activation(
                 sole.get("/network/alpha/height/latest").body().path("height").asLong());
     new Cli()
-        .type("genesis create --from %s --out %s --block-interval-ms 100", sole.home(), next)
+        .type("genesis create --from %s --yes --out %s --block-interval-ms 100", sole.home(), next)
         .exitsWith(0);
     new Cli()
         .type(
@@ -65,7 +65,7 @@ class IdentityIT {
             terms, next, String.valueOf(activation), sole.home())
         .exitsWith(0);
     new Cli()
-        .type("proposal submit %s --params %s --home %s", terms, next, sole.home())
+        .type("proposal submit %s --yes --params %s --home %s", terms, next, sole.home())
         .exitsWith(0);
     String id = sole.newestProposal(0).path("proposal_id").asText();
     type(sole, "proposal vote " + id + " yes --yes");

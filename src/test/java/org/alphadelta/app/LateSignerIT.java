@@ -96,14 +96,14 @@ class LateSignerIT {
     Path next = directory.resolve("next");
     Path terms = directory.resolve("terms");
     adn(
-        "genesis create --from %s --network mainnet --inherit-accounts --out %s",
+        "genesis create --from %s --yes --network mainnet --inherit-accounts --out %s",
         node.home(), next);
     long activation = TIMING.activation(node.newestHeight());
     adn(
         "proposal draft %s --params %s --home %s --activation-height %s --readiness-required",
         terms, next, node.home(), activation);
     JsonNode submitted =
-        adn("proposal submit %s --params %s --home %s --wait", terms, next, node.home());
+        adn("proposal submit %s --yes --params %s --home %s --wait", terms, next, node.home());
     return new ProposedUpgrade(
         submitted.path("proposal_id").asText(),
         InputFile.read(next.resolve("genesis.pair"), GenesisPair.CODEC).id(),

@@ -410,7 +410,7 @@ final class SoleValidator implements AutoCloseable {
   JsonNode propose(Path terms) {
     startDelta();
     int before = get("/v1/proposals").body().path("proposals").size();
-    command(Typed.words("proposal submit %s --home %s --params %s", terms, home, genesis(1)));
+    command(Typed.words("proposal submit %s --yes --home %s --params %s", terms, home, genesis(1)));
     return newestProposal(before);
   }
 

@@ -235,7 +235,7 @@ class ValidatorLifeIT extends OnPostgres {
     Path next = directory.resolve("genesis-" + target);
     Path terms = directory.resolve(target + ".terms");
     adn(
-        "genesis create --from %s --network %s --inherit-accounts --out %s",
+        "genesis create --from %s --yes --network %s --inherit-accounts --out %s",
         other.home(), target, next);
     GenesisPairId pair =
         GenesisPair.CODEC
@@ -247,7 +247,7 @@ class ValidatorLifeIT extends OnPostgres {
         "proposal draft %s --params %s --home %s --activation-height %s --readiness-required",
         terms, next, other.home(), activation);
     String id =
-        adn("proposal submit %s --params %s --home %s --wait", terms, next, other.home())
+        adn("proposal submit %s --yes --params %s --home %s --wait", terms, next, other.home())
             .path("proposal_id")
             .asText();
     ProposedUpgrade upgrade =

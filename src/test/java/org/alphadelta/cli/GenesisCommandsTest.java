@@ -14,6 +14,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
@@ -185,7 +186,7 @@ class GenesisCommandsTest {
   })
   void theMinimumBlockIntervalFollowsTheBlockIntervalByDefault(String options, long millis)
       throws Exception {
-    createWith("paced", options).exitsWith(0);
+    createWith("paced", options + " --yes").exitsWith(0);
 
     GenesisPair read = InputFile.read(directory.resolve("paced/genesis.pair"), GenesisPair.CODEC);
     assertThat(read.alpha().parameters().chain().minBlockIntervalMillis()).isEqualTo(millis);
@@ -194,9 +195,23 @@ class GenesisCommandsTest {
   @ParameterizedTest
   @CsvSource({"500blocks, 500", "1d12h, 64800", "3s, 2", "1h --block-interval-ms 500, 7200"})
   void aPeriodIsBlocksOrATimeThatIsRoundedUp(String period, String blocks) throws Exception {
-    createWith("timed", "--generation 0 --voting-period " + period).exitsWith(0);
+    createWith("timed", "--generation 0 --yes --voting-period " + period).exitsWith(0);
 
     assertThat(shown("timed").path("alpha.voting_period").asText()).isEqualTo(blocks);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--voting-period 2m, voting period",
+    "--notice 10m --freeze 1m, notice",
+    "--min-block-interval-ms 0, traffic"
+  })
+  void asksBeforeAPeriodThatIsTooShortForPeople(String options, String says) {
+    String typed = "--generation 0 " + options;
+    assertThat(createWith("short", typed).exitsWith(ExitCode.NOT_CONFIRMED).err()).contains(says);
+    assertThat(directory.resolve("short")).doesNotExist();
+    assertThat(createWith("short", typed + " --yes").exitsWith(0).err()).contains(says);
+    createWith("long", "--generation 0 --voting-period 1h").exitsWith(0);
   }
 
   @Test

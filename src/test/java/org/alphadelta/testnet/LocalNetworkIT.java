@@ -200,9 +200,11 @@ class LocalNetworkIT {
   private String propose(String differences) {
     assertThat(Waiting.until(PATIENCE, () -> LiveMember.in(home()).newestHeight() > 1)).isTrue();
     Path next = directory.resolve("next");
-    adn("genesis create --from %s --out %s --block-interval-ms 200 %s", home(), next, differences);
+    adn(
+        "genesis create --from %s --yes --out %s --block-interval-ms 200 %s",
+        home(), next, differences);
     adn("proposal draft %s/terms --params %<s --home %s --activation-height 100000", next, home());
-    return adn("proposal submit %s/terms --home %s --wait", next, home())
+    return adn("proposal submit %s --yes/terms --home %s --wait", next, home())
         .path("proposal_id")
         .asText();
   }

@@ -71,7 +71,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
       Path out, Generation generation, Optional<GenesisPairId> predecessor, List<String> options) {
     NetworkId network = generation.network();
     List<String> create = new ArrayList<>(words("genesis create --network %s", network.label()));
-    create.addAll(words("--generation %s --out %s", generation.number(), out));
+    create.addAll(words("--generation %s --out %s --yes", generation.number(), out));
     predecessor.ifPresent(pair -> create.addAll(List.of("--predecessor", pair.alpha().hex())));
     create.addAll(options);
     JsonNode made = adn.apply(create);

@@ -113,7 +113,7 @@ public record ProposedUpgrade(
     List<String> files = words("%s --params %s --home %s", terms, parameters, proposer.home());
     OperatorCommands.json(
         words("proposal draft %s --activation-height %s --readiness-required", files, activation));
-    OperatorCommands.json(words("proposal submit %s", files));
+    OperatorCommands.json(words("proposal submit %s --yes", files));
   }
 
   private static List<ProposalJson> proposals(LiveMember member) {

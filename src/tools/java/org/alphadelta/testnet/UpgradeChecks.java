@@ -79,7 +79,7 @@ record UpgradeChecks(
         scene
             .terminal()
             .type(
-                "proposal submit %s --params %s --home %s",
+                "proposal submit %s --yes --params %s --home %s",
                 target.resolve("upgrade.terms"), target, scene.node(stayer).home());
     scene.inspected(
         "split.once",

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
+import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.genesis.LineageOptions.Lineage;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
@@ -65,6 +67,8 @@ final class GenesisCreate extends ContextCommand {
 
   @Mixin
   private final ChainParameterOptions.ForGenesis chain = new ChainParameterOptions.ForGenesis();
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   GenesisCreate(CliContext context) {
     super(context);
@@ -122,6 +126,11 @@ final class GenesisCreate extends ContextCommand {
     GenesisParameters alpha = parameters(place, ChainKind.ALPHA, committee, stored);
     GenesisParameters delta = parameters(place, ChainKind.DELTA, committee, stored);
     Optional<GenesisPair> pair = checkedPair(alpha, delta, place.predecessor());
+    place
+        .source()
+        .map(source -> source.shortPeriods(alpha))
+        .orElseGet(() -> ShortPeriods.warning(Optional.empty(), alpha.chain()))
+        .ifPresent(warning -> confirmation.require(shell(), warning));
     HomeFiles.directory(out);
     if (chunks.isPresent()) {
       new FileTree(new FileDisk(), chunks.get().toAbsolutePath())

@@ -17,9 +17,11 @@ import java.util.function.Function;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -46,6 +48,7 @@ import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -111,6 +114,8 @@ final class GenesisFound extends ContextCommand {
       Hash deltaHash,
       List<DeadChain.End> restart) {}
 
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
   GenesisFound(CliContext context) {
     super(context);
   }
@@ -146,7 +151,8 @@ final class GenesisFound extends ContextCommand {
     GenesisPair plain = founding.genesis(keys, Map.of());
     Optional<Member> own = own(plain.committee());
     if (oldHome.isEmpty()) {
-      write(plain, own, Optional.empty());
+      confirmPeriods(founding);
+write(plain, own, Optional.empty());
       return ExitCode.DONE;
     }
     try (Closer closer = Closer.create()) {
@@ -158,6 +164,7 @@ final class GenesisFound extends ContextCommand {
       old.requireNewKeys(plain.committee());
       FoundingFile filled = founding.after(old.inForce());
       var unused = filled.genesis(keys, Map.of()); // finds a mistake before anything is written
+confirmPeriods(filled);
       StateFiles files = GenesisAccounts.beside(out.resolve(GenesisFolder.PAIR));
       Map<ChainKind, AccountsRoot> accounts = new EnumMap<>(ChainKind.class);
       old.chains().forEach(chain -> accounts.put(chain.head().kind(), chain.write(files)));
@@ -172,6 +179,10 @@ final class GenesisFound extends ContextCommand {
     GenesisFolder.write(
         out, pair.alpha().parameters(), pair.delta().parameters(), Optional.of(pair));
     report(pair, own, old);
+  }
+
+  private void confirmPeriods(FoundingFile founding) {
+    ShortPeriods.warning(Optional.empty(), founding.chain()).ifPresent(warning -> confirmation.require(shell(), warning));
   }
 
   /** Returns the proven key of every founder, and of nobody else. */

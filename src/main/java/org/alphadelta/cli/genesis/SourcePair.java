@@ -1,7 +1,9 @@
 package org.alphadelta.cli.genesis;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
@@ -14,7 +16,9 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -78,5 +82,13 @@ public record SourcePair(GenesisPair pair, Committee members) {
             .changes()
             .committees(pair.committee())
             .current());
+  }
+
+  /** Returns a warning about an upgrade's periods. A mainnet must not even keep short ones. */
+  public Optional<String> shortPeriods(GenesisParameters target) {
+    return ShortPeriods.warning(
+        Optional.of(members.parametersOr(pair.alpha().parameters().chain()))
+            .filter(any -> target.network() != NetworkId.MAINNET),
+        target.chain());
   }
 }

@@ -19,6 +19,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeLink;
@@ -27,6 +28,7 @@ import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.AccountsFile;
 import org.alphadelta.cli.genesis.GenesisAccounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
+import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.cli.validator.ChangeSender;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
@@ -154,6 +156,8 @@ final class ProposalAdminCommands {
                 + "also contain their 'state' directory (default: the directory of FILE).")
     private Optional<Path> params = Optional.empty();
 
+    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
     Submit(CliContext context) {
       super(context);
     }
@@ -171,6 +175,14 @@ final class ProposalAdminCommands {
         contents.put(cid, ParameterFiles.content(directory, cid));
       }
       NodeHttpClient admin = admin();
+      ProposalLookup node = proposals();
+      GenesisParameters target = ParameterFiles.parameters(directory, terms.alphaParams());
+      ShortPeriods.warning(Optional.empty(), target.chain())
+          .flatMap(any -> terms.alphaHeader().predecessor())
+          .flatMap(node::pair)
+          .flatMap(
+              pair -> SourcePair.at(node.node(), pair, OptionalLong.empty()).shortPeriods(target))
+          .ifPresent(warning -> confirmation.require(shell(), warning));
       bringAccounts(directory, contents.values());
       for (Map.Entry<Cid, Bytes> entry : contents.entrySet()) {
         admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
@@ -182,7 +194,6 @@ final class ProposalAdminCommands {
       TransactionStatusJson status = status(transaction);
       Optional<Hash> id = status.transaction().map(sent -> id(terms, sent));
       Report report = new Report(id, transaction, status.height());
-      ProposalLookup node = proposals();
       ProposedFiles files = ProposedFiles.in(directory);
       AccountCounts counts = files.counts(Optional.of(node.node()), AccountCounts.BRIEF);
       ProposalReview review = ProposalReview.of(shown, OptionalLong.empty(), node, files, counts);

@@ -86,7 +86,9 @@ public record ProposalReview(
       TermsJson terms, SourcePair source, GenesisPair target, AccountCounts counts) {
     PairSummary after =
         PairSummary.proposed(target.alpha().parameters(), target.delta().parameters(), counts);
-    ProposalReview review = of(terms, PairSummary.running(source, counts), after);
+    ProposalReview plain = of(terms, PairSummary.running(source, counts), after);
+    ProposalReview review =
+        source.shortPeriods(target.alpha().parameters()).map(plain::noting).orElse(plain);
     return review.dropsBalances && !hasSupply(after)
         ? review.noting(
             "The new supply needs the proposal's 'state' directory, or more time. Run 'adn proposal"

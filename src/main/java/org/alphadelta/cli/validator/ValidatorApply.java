@@ -7,8 +7,10 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.genesis.FoundingFile;
 import org.alphadelta.config.ConfigException;
@@ -17,6 +19,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.crypto.KeyFileException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code adn validator apply}: signs a newcomer's application to join the committee. */
@@ -66,6 +69,8 @@ final class ValidatorApply extends ContextCommand {
       description = "New file for the application (default: standard output).")
   private Optional<Path> out = Optional.empty();
 
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
   ValidatorApply(CliContext context) {
     super(context);
   }
@@ -79,8 +84,7 @@ final class ValidatorApply extends ContextCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     ApplicationJson application =
         founding.isPresent()
-            ? new FounderApplication(FoundingFile.read(founding.get()), home, context)
-                .sign(name, stopped)
+            ? asFounder(FoundingFile.read(founding.get()))
             : AdminFile.node(HomeFiles.existing(home))
                 .post(
                     ChangeCommand.ADMIN
@@ -105,5 +109,12 @@ final class ValidatorApply extends ContextCommand {
                 ? "Send it to the other founders. When you have theirs, run 'adn genesis found'."
                 : "Send it to a governor, who runs 'adn validator propose add FILE'. Keep this node running.");
     return ExitCode.DONE;
+  }
+
+  private ApplicationJson asFounder(FoundingFile file) throws IOException, ConfigException, KeyFileException {
+    // A restart takes its defaults from the old chains, which only 'adn genesis found' reads.
+ShortPeriods.warning(Optional.empty(), file.chain()).filter(any -> file.restart().isEmpty())
+        .ifPresent(warning -> confirmation.require(shell(), warning));
+    return new FounderApplication(file, home, context).sign(name, stopped);
   }
 }

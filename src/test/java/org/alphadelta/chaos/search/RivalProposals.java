@@ -114,13 +114,17 @@ final class RivalProposals implements Narrator, Function<Path, String> {
     Path terms = genesis.resolve("upgrade.terms");
     Terminal terminal = scene.terminal();
     terminal.adn(
-        "genesis create --from %s --out %s --network devnet --inherit-accounts", home, genesis);
+        "genesis create --from %s --yes --out %s --network devnet --inherit-accounts",
+        home, genesis);
     terminal.adn(
         "proposal draft %s --params %s --activation-height %s --home %s",
         terms, genesis, scene.height(ChainName.ALPHA) + 50, home);
     approve(
         scene,
-        terminal.adn("proposal submit %s --home %s", terms, home).findPath("proposal_id").asText());
+        terminal
+            .adn("proposal submit %s --yes --home %s", terms, home)
+            .findPath("proposal_id")
+            .asText());
   }
 
   private static void electAbsentNewcomer(Scene scene) {

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.DisplayName;
@@ -89,6 +91,23 @@ class GenesisFoundTest {
     edit(before, after);
 
     assertThat(FoundingFile.read(file).id()).isNotEqualTo(signed);
+  }
+
+  @Test
+  void aPeriodNeedsAUnitAndAShortOneNeedsEveryFoundersConsent() throws IOException {
+    Path home = homes.resolve("node");
+    edit("500", "500;voting-period = 2");
+    apply(file, "alice", home, directory).isRefused(2, "with a unit");
+    edit("500", "500;voting-period = 2 blocks");
+    Files.delete(directory.resolve("alice"));
+    apply(file, "alice", home, directory).exitsWith(ExitCode.NOT_CONFIRMED);
+    String consenting = "validator apply --founding %s --name alice --home %s --out %s --yes";
+    new Cli().type(consenting, file, home, directory.resolve("alice")).exitsWith(0);
+    for (String name : List.of("bob", "carol", "dave")) {
+      sign(name, name, newKey());
+    }
+    found(ALL, "short").exitsWith(ExitCode.NOT_CONFIRMED);
+    assertThat(directory.resolve("short")).doesNotExist();
   }
 
   @Test

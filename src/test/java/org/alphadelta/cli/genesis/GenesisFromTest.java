@@ -16,6 +16,7 @@ import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.StubServer;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -70,7 +71,7 @@ class GenesisFromTest {
 
   @Test
   void aDraftCountsItsTimeInBlocksOfTheSourceChain() throws IOException {
-    create("--block-interval-ms 100").exitsWith(0);
+    create("--block-interval-ms 100 --yes").exitsWith(0);
     node.on(
         "GET /network/alpha/height/latest",
         new HeadJson(
@@ -134,7 +135,7 @@ class GenesisFromTest {
     JsonNode made =
         create(
                 "--network mainnet --inherit-accounts --remove V1 --public V2 --governor V9 "
-                    + "--transfer-fee 6 -o json")
+                    + "--transfer-fee 6 --yes -o json")
             .json();
 
     assertThat(created().committee()).isEqualTo(Actors.committee(List.of(3, 9), List.of(2, 4)));
@@ -145,9 +146,20 @@ class GenesisFromTest {
         .containsExactly("members", "member", "delta.transfer_fee");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--voting-period 50blocks",
+    "--block-interval-ms 100",
+    "--network mainnet --inherit-accounts"
+  })
+  void shortPeriodsNeedConsentIfTheyShrinkOrReachMainnet(String options) {
+    create(options).exitsWith(ExitCode.NOT_CONFIRMED);
+    assertThat(out).isEmptyDirectory();
+  }
+
   @Test
   void onlyADefaultMinimumFollowsTheBlockInterval() throws IOException {
-    create("--block-interval-ms 100").exitsWith(0);
+    create("--block-interval-ms 100 --yes").exitsWith(0);
 
     assertThat(created().alpha().parameters().chain().minBlockIntervalMillis()).isEqualTo(7);
     assertThat(created().delta().parameters().chain().minBlockIntervalMillis()).isEqualTo(95);

@@ -199,7 +199,7 @@ final class GovernanceOperations {
         () ->
             run.terminal()
                 .type(
-                    "genesis create --from %s --out %s %s",
+                    "genesis create --from %s --yes --out %s %s",
                     crew.holder(proposer).path(), folder, differences(voted, upgrade)));
     crew.record(new Event.GenesisCreated(target, run.homes().genesis().read(target)));
     clients.pauseAlpha(true);
@@ -333,7 +333,7 @@ final class GovernanceOperations {
             upgrade.arguments().number("min-governors").orElse(1),
             upgrade.arguments().number("min-public").orElse(0));
     return drafted.exitCode() == ExitCode.DONE
-        ? crew.type(proposer, "proposal submit %s", terms)
+        ? crew.type(proposer, "proposal submit %s --yes", terms)
         : drafted;
   }
 

@@ -93,7 +93,7 @@ final class StandInUpgrade {
         terms, target, first.home(), activation);
     String id =
         terminal
-            .adn("proposal submit %s --home %s --wait", terms, first.home())
+            .adn("proposal submit %s --yes --home %s --wait", terms, first.home())
             .path("proposal_id")
             .asText();
     await("the rebuilt genesis", node -> node.has("governor", "genesis-rebuilt"));
