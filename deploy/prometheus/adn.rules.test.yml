@@ -24,6 +24,7 @@ tests:
       - {series: 'adn_condition{code="heap-low", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="file-descriptors-low", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="clock-wrong", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="block-from-future", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="approval-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="snapshot-failed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="limit-near", severity="warning"}', values: 0x11 1x5 0x5}
@@ -76,6 +77,7 @@ tests:
           - {labels: '{alertname="AdnHeapLow", code="heap-low"}', value: 1}
           - {labels: '{alertname="AdnFileDescriptorsLow", code="file-descriptors-low"}', value: 1}
           - {labels: '{alertname="AdnClockWrong", code="clock-wrong"}', value: 1}
+          - {labels: '{alertname="AdnBlockFromFuture", code="block-from-future"}', value: 1}
           - {labels: '{alertname="AdnApprovalNeeded", code="approval-needed"}', value: 1}
           - {labels: '{alertname="AdnSnapshotFailed", code="snapshot-failed"}', value: 1}
           - {labels: '{alertname="AdnLimitNear", code="limit-near"}', value: 1}

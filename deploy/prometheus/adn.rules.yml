@@ -216,6 +216,14 @@ groups:
           next_step: "Synchronize this machine's clock; 'timedatectl' shows its state."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/time.md"
 
+      - alert: AdnBlockFromFuture
+        expr: adn_condition{code="block-from-future"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has a block that is dated in the future."
+          next_step: "Check this machine's clock. If it is right, the validators' clocks are or were fast: tell their operators."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/time.md"
+
       - alert: AdnSnapshotFailed
         expr: adn_condition{code="snapshot-failed"} == 1
         for: 15s

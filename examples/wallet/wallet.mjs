@@ -63,7 +63,7 @@ async function balance(options, owner) {
   console.log(`${account?.balance ?? 0} credits, next sequence ${account?.nextSequence ?? 0}`);
   console.log(`proven in block ${header.height} of ${new Date(Number(header.timeMillis)).toISOString()}`);
   if (isLeft) console.error("Warning: an upgrade has replaced this chain. Use a node of the new chains.");
-  if (Math.abs(ageMillis) > MAX_AGE_MILLIS) console.error("Warning: that block is not recent. The node may be hiding later ones.");
+  if (ageMillis > MAX_AGE_MILLIS) console.error("Warning: that block is old, or from the future. The node may be hiding later ones.");
 }
 
 async function transfer(options, file, to, credits) {

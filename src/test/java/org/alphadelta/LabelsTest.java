@@ -77,6 +77,7 @@ class LabelsTest {
             "limit-near",
             "snapshot-failed",
             "clock-wrong",
+            "block-from-future",
             "share-exhausted",
             "sentry-down",
             "too-few-peers",

@@ -162,6 +162,14 @@ final class OperationDefences {
               "cli.node.CertifiedHeightsTest#onlyANewBlockBelowTheSplitOpensLaterChains",
               edit("cli.node.CertifiedHeights", ">= newFromMillis", ">= beganMillis")),
           row(
+              "FUTURE_BLOCK_IS_NOT_NEW",
+              "cli.node.CertifiedHeightsTest#onlyANewBlockBelowTheSplitOpensLaterChains",
+              edit("cli.node.CertifiedHeights", "&& !isUndated", "")),
+          row(
+              "FUTURE_BLOCK_HAS_NO_AGE",
+              "cli.wallet.AccountShowTest#aBlockFromTheFutureHasAnUnknownAge",
+              edit("ledger.BlockAge", "elapsedMillis < -MAX_LEAD_MILLIS", "false")),
+          row(
               "RECOVERY_FOLLOWS_THE_COMMITTEE",
               "cli.node.SignerRecoverTest#aStalledChainGetsNoMarginAndNeedsTheOperatorsConsent",
               edit("cli.node.SignerRecover", "owner.follow(heights, tips);", "")),

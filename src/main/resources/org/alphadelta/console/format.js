@@ -34,9 +34,13 @@ export function duration(millis) {
   return count(Math.round(seconds / 86_400), 'day');
 }
 
+/** How far a block may be ahead of a good clock, as in the Java class BlockAge. */
+const MAX_LEAD_MILLIS = 20_000;
+
 /** Says how long ago a time was, by the browser's clock: '3 minutes ago'. */
 export function ago(millis) {
   const age = Date.now() - millis;
+  if (age < -MAX_LEAD_MILLIS) return 'at an unknown time (dated in the future)';
   return age < 1500 ? 'just now' : `${duration(age)} ago`;
 }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.ledger.BlockAge;
+
 /**
  * Whether this node's copy of a chain is up to date. It depends only on certified blocks and on
  * this node's clock, never on a height that a peer claims.
@@ -72,7 +74,12 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
   public String sentence() {
     long seconds = Math.abs(ageMillis) / 1000;
     return switch (state) {
-      case CURRENT -> "ok";
+      case CURRENT ->
+          BlockAge.of(ageMillis).isPresent()
+              ? "ok"
+              : "the newest block is dated "
+                  + seconds
+                  + " s in the future, but blocks arrive at a normal pace";
       case EMPTY -> "this node has no block yet";
       case OLD ->
           "the newest block is "

@@ -2,7 +2,7 @@ package org.alphadelta.actor.chain;
 
 import java.util.function.LongSupplier;
 import org.alphadelta.actor.chain.Freshness.State;
-import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.BlockAge;
 
 /**
  * Decides the {@link Freshness} of a running chain. A chain produces empty blocks when it is idle,
@@ -53,7 +53,7 @@ final class FreshnessCheck {
     if (ageMillis > overdueMillis.getAsLong() + DELAY_MILLIS) {
       return State.OLD;
     }
-    boolean future = ageMillis < -BlockExecutor.MAX_DRIFT_MILLIS;
+    boolean future = BlockAge.of(ageMillis).isEmpty();
     if ((future || ageMillis > DELAY_MILLIS) && height - previousSample >= CATCH_UP_BLOCKS) {
       return State.CATCHING_UP;
     }

@@ -18,6 +18,7 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.pool.FullPool;
 
 /** The conditions of consensus: stalls, a node that lags or does not sign, and evidence. */
@@ -186,7 +187,8 @@ final class ChainRules {
       return Optional.empty();
     }
     Freshness freshness = chain.freshness();
-    long ageSeconds = Math.max(0, freshness.ageMillis() - chain.clockAheadMillis()) / 1000;
+    Optional<Long> ageSeconds =
+        BlockAge.of(freshness.ageMillis() - chain.clockAheadMillis()).map(age -> age / 1000);
     String progress = distance(chain.catchUp(), ageSeconds) + pace(chain.catchUp());
     String sentence;
     if (freshness.isUnproven()) {
@@ -212,8 +214,12 @@ final class ChainRules {
             .with("seconds_left", now.secondsLeft()));
   }
 
-  private static String distance(Facts.CatchUp now, long ageSeconds) {
-    String age = "newest block is " + Durations.text(1000 * ageSeconds) + " old";
+  private static String distance(Facts.CatchUp now, Optional<Long> ageSeconds) {
+    String age =
+        "newest block is "
+            + ageSeconds
+                .map(seconds -> Durations.text(1000 * seconds) + " old")
+                .orElse("from the future");
     return now.blocks() > 0
         ? "this node is " + now.blocks() + " blocks behind its peers, and its " + age
         : "this node's " + age;

@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.alphadelta.actor.health.Facts.Usage;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
@@ -49,6 +51,7 @@ public final class MachineRules {
               .with("limit", files.limit()));
     }
     clock(facts).ifPresent(found::add);
+    futureBlock(facts).ifPresent(found::add);
     facts.seat().flatMap(seat -> seat(seat, now)).ifPresent(found::add);
     facts.seat().flatMap(seat -> unable(seat, now)).ifPresent(found::add);
     facts
@@ -133,6 +136,24 @@ public final class MachineRules {
                             "this machine's clock is %s s %s the other validators' clocks",
                             Math.abs(ahead) / 1000, ahead > 0 ? "ahead of" : "behind"))
                     .with("ahead_seconds", ahead / 1000));
+  }
+
+  /** A block that is ahead only of this machine's slow clock is left to {@link #clock}. */
+  private static Optional<Condition> futureBlock(Facts facts) {
+    return facts.chains().stream()
+        .map(chain -> chain.freshness().ageMillis() - Math.min(0, chain.clockAheadMillis()))
+        .filter(elapsed -> BlockAge.of(elapsed).isEmpty())
+        .min(Long::compare)
+        .map(
+            elapsed ->
+                Condition.of(
+                        ConditionCode.BLOCK_FROM_FUTURE,
+                        NODE,
+                        facts.nowMillis(),
+                        "the newest block is dated "
+                            + Durations.text(-elapsed)
+                            + " in the future, so its age is unknown")
+                    .with("ahead_seconds", -elapsed / 1000));
   }
 
   private static Optional<Condition> seat(Facts.Seat seat, long now) {

@@ -32,6 +32,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.ledger.BlockAge;
 
 /**
  * Renders the response of {@code /metrics}: the node's recorded metrics, and gauges that describe
@@ -103,8 +104,11 @@ final class Metrics {
           new PerChain("adn_height", "Height of the latest executed block", ChainProgress::height),
           new PerChain(
               "adn_block_age_seconds",
-              "Age of the latest block by this node's clock, or 0 if the chain has none or is over",
-              c -> c.freshness().ageMillis() / 1000.0),
+              "Age of the latest block by this node's clock, 0 if the chain has none or is over, or NaN if the block is from the future",
+              c ->
+                  BlockAge.of(c.freshness().ageMillis())
+                      .map(age -> age / 1000.0)
+                      .orElse(Double.NaN)),
           new PerChain("adn_round", "Current consensus round", ChainProgress::round),
           new PerChain(
               "adn_signed_height",

@@ -43,6 +43,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Progression;
+import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.OwnSignatures;
@@ -80,6 +81,9 @@ final class CertifiedHeights {
 
   /** Whether a node has shown a block at or above the split of its chain. */
   private boolean hasSplit;
+
+  /** Whether a node has shown a block from the future. No timestamp then proves a block new. */
+  private boolean isUndated;
 
   private Optional<UnclosedSource> unclosed = Optional.empty();
 
@@ -183,7 +187,7 @@ final class CertifiedHeights {
             && client.upgradedBy().isEmpty();
     return precedesUpgrade
         ? Recovery.beforeAnyUpgrade(watermarks)
-        : new Recovery(watermarks, newFromMillis);
+        : new Recovery(watermarks, isUndated ? Long.MAX_VALUE : newFromMillis);
   }
 
   GenesisPair pair() {
@@ -343,6 +347,12 @@ final class CertifiedHeights {
             .filter(header -> before.filter(tip -> header.height() > tip.height()).isPresent())
             .filter(header -> header.timeMillis() >= beganMillis);
     made.ifPresent(header -> requireUnsigned(node, latest, header));
+    isUndated |=
+        latest
+            .header()
+            .filter(
+                header -> BlockAge.of(System.currentTimeMillis() - header.timeMillis()).isEmpty())
+            .isPresent();
     Committee next = latest.trust().committee(latest.height() + 1, latest.split());
     PublicKey key = keys.stream().filter(next::contains).findFirst().orElse(keys.getLast());
     isMember |= next.contains(key);
@@ -366,7 +376,7 @@ final class CertifiedHeights {
         latest.trust().chain(),
         latest.height(),
         ChainTip.isNeeded(key, next),
-        made.filter(header -> header.timeMillis() >= newFromMillis).isPresent(),
+        made.filter(header -> header.timeMillis() >= newFromMillis && !isUndated).isPresent(),
         asked.lastChange(latest));
   }
 

@@ -34,6 +34,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateKey;
@@ -83,13 +84,14 @@ final class AccountShow extends ContextCommand {
       paramLabel = "TIME",
       converter = TimeInput.InSeconds.class,
       description =
-          "Exit with 3 if a balance is from an older block. A node can prove an outdated balance.")
+          "Exit with 3 if a balance is from an older block, or from one that is dated in the future. A node can prove an outdated balance.")
   private Optional<Integer> maxAge = Optional.empty();
 
   /**
    * An account on one chain. At height 0, the block's fields are empty.
    *
    * @param exists whether the address has an account; a transfer that creates one may cost more
+   * @param ageSeconds also empty if the block is from the future
    * @param upgraded whether validators have left the chain for a newer one
    */
   record OnChain(
@@ -245,16 +247,14 @@ final class AccountShow extends ContextCommand {
       throw failure;
     }
     Optional<Long> time = balance.header().map(Header::timeMillis);
-    Optional<Long> age = time.map(at -> Math.max(0, System.currentTimeMillis() - at) / 1000);
+    Optional<Long> age =
+        time.flatMap(at -> BlockAge.of(System.currentTimeMillis() - at))
+            .map(millis -> millis / 1000);
     if (maxAge.isPresent() && age.orElse(Long.MAX_VALUE) > maxAge.get()) {
       throw OperatorError.no(
           lenientFormat(
               "%s: the %s balance is from %s, which does not meet --max-age %ss. Try another node.",
-              client,
-              kind,
-              age.map(old -> "a block of " + Quantities.time(old.doubleValue()) + " ago")
-                  .orElse("the genesis"),
-              maxAge.get()));
+              client, kind, origin(balance.height(), age), maxAge.get()));
     }
     return Optional.of(
         new OnChain(
@@ -304,16 +304,15 @@ final class AccountShow extends ContextCommand {
         Quantities.credits(chain.balance()),
         chain.exists() ? "" : " (no account yet)",
         chain.nextSequence(),
-        chain
-            .ageSeconds()
-            .map(
-                age ->
-                    "at block "
-                        + chain.height()
-                        + " ("
-                        + Quantities.time(age.doubleValue())
-                        + " ago)")
-            .orElse("at the genesis"));
+        "at " + origin(chain.height(), chain.ageSeconds()));
+  }
+
+  private static String origin(long height, Optional<Long> ageSeconds) {
+    String age =
+        ageSeconds
+            .map(seconds -> Quantities.time(seconds.doubleValue()) + " ago")
+            .orElse("age unknown: dated in the future");
+    return height == 0 ? "the genesis" : "block " + height + " (" + age + ")";
   }
 
   private void warn(List<OnChain> chains) {
@@ -326,7 +325,7 @@ final class AccountShow extends ContextCommand {
         .anyMatch(chain -> chain.ageSeconds().orElse(Long.MAX_VALUE) > OLD_SECONDS)) {
       shell()
           .say(
-              "warning: a balance is not from a recent block. The node may be behind or withhold blocks, or the chain makes none. Compare with another node.");
+              "warning: a balance may be outdated. The node may be behind or withhold blocks, the chain may make none, or a clock may be wrong. Compare with another node.");
     }
   }
 }

@@ -159,6 +159,13 @@ public enum ConditionCode implements Labeled {
       "This machine's clock differs by more than 10 s from the clocks of most connected"
           + " validators, which are more than a third of the committee.",
       "Synchronize this machine's clock; 'timedatectl' shows its state."),
+  BLOCK_FROM_FUTURE(
+      WARNING,
+      5,
+      3,
+      "time",
+      "A chain's newest block is dated more than 20 s in the future, so nobody can tell whether a balance is recent.",
+      "Check this machine's clock. If it is right, the validators' clocks are or were fast: tell their operators."),
   SHARE_EXHAUSTED(
       WARNING,
       0,

@@ -23,8 +23,8 @@ function doubt({ isLeft, ageMillis }) {
     return ['left', 'An upgrade has replaced this chain. Only the validators that stayed behind '
       + 'continue it, and their transfers do not count on the new chain.'];
   }
-  if (Math.abs(ageMillis) <= MAX_AGE_MILLIS) return null;
-  const when = `${format.duration(Math.abs(ageMillis))} ${ageMillis > 0 ? 'old' : 'ahead'}`;
+  if (ageMillis <= MAX_AGE_MILLIS) return null;
+  const when = ageMillis === Infinity ? 'from the future' : `${format.duration(ageMillis)} old`;
   return ['old-block', `The node's newest block is ${when} by this computer's clock. The node may `
     + 'be hiding later blocks or an upgrade, the chain may have stopped, or a clock is wrong.'];
 }

@@ -46,6 +46,7 @@ export class VerifiedChain {
   /**
    * Returns the node's newest {header, ageMillis}, with the `account` of a key in it, or null. With
    * a nonce, it has that `receipt` instead. `isLeft` says that no later block will count.
+   * The age is Infinity if the block is dated in the future, because it may then be of any age.
    */
   async state(owner, nonce) {
     const finding = await this.#newest({ owner, nonce });

@@ -13,6 +13,8 @@ import { MAX_UPGRADES, agreed, succession } from './upgrades.js';
 
 /** How far a block's time may be from this computer's clock without a warning. */
 export const MAX_AGE_MILLIS = 60_000;
+/** How far a block may be ahead of a good clock, as in the Java class BlockAge. */
+const MAX_LEAD_MILLIS = 20_000;
 /** The refusals that do not accuse the node of lying. */
 export const UNDECIDED = [
   'bad-node', 'bad-pins', 'bad-address', 'no-answer', 'no-block', 'not-reached',
@@ -177,6 +179,7 @@ async function findChain(node, trust, genesis, kind, { owner, nonce }) {
   const { committee, history } = verifyBlock(claim, certified, proof.trees, split);
   const { header, transactions } = certified.block;
   trust.show(history);
+  const elapsed = Date.now() - Number(header.timeMillis);
   return {
     history,
     header,
@@ -185,7 +188,8 @@ async function findChain(node, trust, genesis, kind, { owner, nonce }) {
     signers: certified.commit.signatures.length,
     members: committee.members.length,
     isLeft: Boolean(next || split) || header.upgrade !== null,
-    ageMillis: Date.now() - Number(header.timeMillis),
+    // An unknown age must fail every check of a maximum.
+    ageMillis: elapsed < -MAX_LEAD_MILLIS ? Infinity : Math.max(0, elapsed),
     ...(nonce
       ? { receipt: verifyReceipt(owner, nonce, proof) } : { account: verifyAccount(owner, proof) }),
   };

@@ -117,6 +117,14 @@ class ConditionRulesTest {
   }
 
   @Test
+  void neitherOneProposerNorThisMachinesSlowClockPutsABlockInTheFuture() {
+    assertThat(codes(with(ALPHA, "freshness", new Freshness(Freshness.State.CURRENT, -20_000))))
+        .isEmpty();
+    Facts.Chain ahead = with(ALPHA, "freshness", new Freshness(Freshness.State.CURRENT, -60_000));
+    assertThat(codes(with(ahead, "clockAheadMillis", -60_000L))).containsExactly(CLOCK_WRONG);
+  }
+
+  @Test
   void anOldBlockIsBlamedOnOneCause() {
     Facts.Chain old = with(ALPHA, "freshness", OLD);
     Facts.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();

@@ -237,6 +237,7 @@ public final class SampleFacts {
           upgrades("unattested", Optional.of(new Facts.Unattested(1, List.of(v(3), v(4)))));
       case GENESIS_MISSING -> joiner(List.of());
       case INHERITANCE_AWAITED -> with(HEALTHY, "awaited", Optional.of(AWAITED));
+      case BLOCK_FROM_FUTURE -> chain("freshness", new Freshness(Freshness.State.CURRENT, -20_001));
       case NODE_BEHIND -> chain("freshness", new Freshness(Freshness.State.OLD, 60_000));
       case PREFLIGHT_FAILED -> upgrades("obstacles", List.of("heap-too-small"));
       case GENESIS_DIFFERS -> proposal("divergent", List.of(v(2)));

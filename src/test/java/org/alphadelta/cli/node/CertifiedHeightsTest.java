@@ -65,9 +65,10 @@ class CertifiedHeightsTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "a new block precedes every upgrade, 3600000, false, true, true",
+    "a new block precedes every upgrade, 15000, false, true, true",
+    "a block from the future may be old, 3600000, false, false, false",
     "a proposer may have dated its block ahead, 9000, false, false, false",
-    "the stayers' new blocks say nothing about the new chains, 3600000, true, true, false"
+    "the stayers' new blocks say nothing about the new chains, 15000, true, true, false"
   })
   void onlyANewBlockBelowTheSplitOpensLaterChains(
       String promise,
@@ -86,7 +87,8 @@ class CertifiedHeightsTest {
       var heights = new CertifiedHeights(List.of(node), pins, List.of(OWN), List.of(), shell);
       assertThat(heights.watch(Duration.ZERO)).noneMatch(ChainTip::hasSafePosition);
 
-      node(26, timeMillis, splits).serve(server);
+      node(26, isSafe ? System.currentTimeMillis() + aheadMillis : timeMillis, splits)
+          .serve(server);
       ChainTip alpha = heights.watch(Duration.ZERO).getFirst();
 
       assertThat(alpha.height()).isEqualTo(26);

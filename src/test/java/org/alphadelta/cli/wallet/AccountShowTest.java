@@ -95,6 +95,17 @@ class AccountShowTest {
   }
 
   @Test
+  void aBlockFromTheFutureHasAnUnknownAge() throws IOException {
+    Block block = chains.alphaBlocks.getLast().block();
+    Header ahead =
+        Records.with(block.header(), "timeMillis", System.currentTimeMillis() + 3_600_000);
+    serve(TestChains.certify(chains.alphaHeads.getFirst(), new Block(ahead, block.transactions())));
+
+    assertThat(show("--pins " + pins).json().at("/alpha/age_seconds").isNull()).isTrue();
+    show("--max-age 1d --pins " + pins).isRefused(3, "future");
+  }
+
+  @Test
   void aFalseBalanceIsRefusedWithPinsAndMarkedAsUnprovenWithout() throws IOException {
     ChainState rich =
         ChainState.of(

@@ -40,6 +40,7 @@ final class HonestHealth extends NamedProperty {
           ConditionCode.LEFT_BEHIND,
           ConditionCode.SNAPSHOT_FAILED,
           ConditionCode.LIMIT_NEAR,
+          ConditionCode.BLOCK_FROM_FUTURE,
           ConditionCode.ATTESTATIONS_MISSING);
 
   /** A report of good health, with the node's heights and the chains' heights at that time. */
