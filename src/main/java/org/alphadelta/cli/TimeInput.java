@@ -69,8 +69,11 @@ public final class TimeInput {
   public static final class InSeconds implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String text) {
+      // A negative number gets the same error as in every other option.
       return Ints.saturatedCast(
-          text.equals("0") ? 0 : Math.ceilDiv(ofOption(text).toMillis(), 1000));
+          text.matches("0|-[0-9]{1,18}")
+              ? Digits.toLong(text)
+              : Math.ceilDiv(ofOption(text).toMillis(), 1000));
     }
   }
 }

@@ -149,7 +149,9 @@ public class ChainParameterOptions {
     given.freeze = lines.period("freeze");
     given.horizon = lines.period("horizon");
     given.resubmissionPause = lines.period("resubmission-pause");
-    all.deltaMinAlphaBlocks = lines.value("delta-min-alpha-blocks", BlockPeriod::parseBlocks, "a number of blocks or a time");
+    all.deltaMinAlphaBlocks =
+        lines.value(
+            "delta-min-alpha-blocks", BlockPeriod::parseBlocks, "a number of blocks or a time");
     given.transferFee = lines.credits("transfer-fee");
     given.memoByteFee = lines.credits("memo-byte-fee");
     given.newAccountFee = lines.credits("new-account-fee");
@@ -196,7 +198,8 @@ public class ChainParameterOptions {
   /** Adds the value that only a genesis can set. */
   static final class ForGenesis extends ChainParameterOptions {
     @Option(
-        names = "--delta-min-alpha-blocks", converter = BlockPeriod.InBlocks.class,
+        names = "--delta-min-alpha-blocks",
+        converter = BlockPeriod.InBlocks.class,
         paramLabel = "PERIOD",
         description =
             "Period for which the Alpha chain must run before the Delta chain "

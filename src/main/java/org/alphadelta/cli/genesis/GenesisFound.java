@@ -152,7 +152,7 @@ final class GenesisFound extends ContextCommand {
     Optional<Member> own = own(plain.committee());
     if (oldHome.isEmpty()) {
       confirmPeriods(founding);
-write(plain, own, Optional.empty());
+      write(plain, own, Optional.empty());
       return ExitCode.DONE;
     }
     try (Closer closer = Closer.create()) {
@@ -164,7 +164,7 @@ write(plain, own, Optional.empty());
       old.requireNewKeys(plain.committee());
       FoundingFile filled = founding.after(old.inForce());
       var unused = filled.genesis(keys, Map.of()); // finds a mistake before anything is written
-confirmPeriods(filled);
+      confirmPeriods(filled);
       StateFiles files = GenesisAccounts.beside(out.resolve(GenesisFolder.PAIR));
       Map<ChainKind, AccountsRoot> accounts = new EnumMap<>(ChainKind.class);
       old.chains().forEach(chain -> accounts.put(chain.head().kind(), chain.write(files)));
@@ -182,7 +182,8 @@ confirmPeriods(filled);
   }
 
   private void confirmPeriods(FoundingFile founding) {
-    ShortPeriods.warning(Optional.empty(), founding.chain()).ifPresent(warning -> confirmation.require(shell(), warning));
+    ShortPeriods.warning(Optional.empty(), founding.chain())
+        .ifPresent(warning -> confirmation.require(shell(), warning));
   }
 
   /** Returns the proven key of every founder, and of nobody else. */

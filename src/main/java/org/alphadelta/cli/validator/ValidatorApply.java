@@ -111,9 +111,11 @@ final class ValidatorApply extends ContextCommand {
     return ExitCode.DONE;
   }
 
-  private ApplicationJson asFounder(FoundingFile file) throws IOException, ConfigException, KeyFileException {
+  private ApplicationJson asFounder(FoundingFile file)
+      throws IOException, ConfigException, KeyFileException {
     // A restart takes its defaults from the old chains, which only 'adn genesis found' reads.
-ShortPeriods.warning(Optional.empty(), file.chain()).filter(any -> file.restart().isEmpty())
+    ShortPeriods.warning(Optional.empty(), file.chain())
+        .filter(any -> file.restart().isEmpty())
         .ifPresent(warning -> confirmation.require(shell(), warning));
     return new FounderApplication(file, home, context).sign(name, stopped);
   }

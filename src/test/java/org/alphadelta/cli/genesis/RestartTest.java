@@ -386,7 +386,7 @@ class RestartTest {
   private Cli.Outcome build() {
     runs++;
     List<Object> words =
-        new ArrayList<>(List.of("genesis", "found", "-o", "json", file("founding")));
+        new ArrayList<>(List.of("genesis", "found", "--yes", "-o", "json", file("founding")));
     words.addAll(List.of(file("alice.json"), file("bob.json"), "--old-home", file("old")));
     words.addAll(List.of("--home", homes.resolve("new"), "--out", out()));
     words.addAll(reports);

@@ -61,7 +61,7 @@ class TxCommandsTest extends WalletFixture {
     "--to TO --amount 9223372036854775807, 3, 890",
     "--to TO --amount 9223372036854775808, 2, 9223372036854775807",
     "--to TO --amount 0, 2, --amount",
-    "--to TO --amount 1 --timeout 60s, 2, unit",
+    "--to TO --amount 1 --timeout=60, 2, unit",
     "--to TO --amount 1 --key-since 30, 2, generation",
     "--to TO --amount 1 --max-fee 109, 3, --max-fee 110",
     "--to TO --amount 1 --max-fee 109 --sequence 3, 3, --max-fee 110",
