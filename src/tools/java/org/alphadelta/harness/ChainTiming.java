@@ -62,8 +62,11 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
 
   private List<String> options(String... accounts) {
     return Terminal.words(
-        "%s --voting-period %sblocks --notice %sblocks --freeze 2blocks --horizon 1000000blocks --resubmission-pause 0 %s",
-        LiveNetwork.withoutPause(blockIntervalMillis), votingPeriod, NOTICE, List.of(accounts));
+        "%s --voting-period %s --notice %s --freeze 2blocks --horizon 1000000blocks --resubmission-pause 0 %s",
+        LiveNetwork.withoutPause(blockIntervalMillis),
+        votingPeriod + "blocks",
+        NOTICE + "blocks",
+        List.of(accounts));
   }
 
   /**

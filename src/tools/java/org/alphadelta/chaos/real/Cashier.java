@@ -27,7 +27,7 @@ final class Cashier {
   static final String HISTORY = "account history %s --node %s --pins %s -o json";
   static final String BALANCE = "account show %s --node %s --pins %s -o json";
   static final String TRANSFER =
-      "tx transfer --key %s --node %s --pins %s --chain %s --to %s --amount %s --wait --timeout %ss -o json";
+      "tx transfer --key %s --node %s --pins %s --chain %s --to %s --amount %s --wait --timeout %s -o json";
   static final String CURSOR = "--cursor %s";
   static final String KEY = "--idempotency-key %s";
 
@@ -62,7 +62,7 @@ final class Cashier {
             bill.chain().label(),
             address(bill.to(), node),
             bill.credits(),
-            timeout.toSeconds());
+            timeout.toSeconds() + "s");
     bill.key().ifPresent(key -> words.addAll(Terminal.words(KEY, key)));
     record(
         new Event.PaymentStarted(
