@@ -240,6 +240,22 @@ final class ProofDefences {
                   "branch.checkHeader(header, commit, Optional.empty()).isEmpty()",
                   "true")),
           row(
+              "FORK_EVIDENCE_VERIFIED",
+              "ledger.ForkProofTest#inventedEvidenceFramesNobody",
+              edit("ledger.ForkProof", "&& held.proves(chain, verifier)", "")),
+          row(
+              "FORK_MEMBERS_ONLY",
+              "ledger.ForkProofTest#aMinorityOrStrangersProveNoForkAndStrangersAreNeverNamed",
+              edit("ledger.ForkProof", "one.contains(culprit.key())", "true")),
+          row(
+              "FORK_KEPT_BY_NODE",
+              "actor.genesis.DishonestStatePeerTest#onlyAPinnedBlockDecidesBetweenTwoHistories",
+              edit("actor.genesis.ChangeSearch", "keepFork(proofs, page.split());", "")),
+          row(
+              "FORK_DEPARTURE_IN_JOURNAL",
+              "inspect.verify.JournalVerifierTest#thatAKeyHadLeftIsOnlyTheJournalsClaim",
+              edit("inspect.verify.EvidenceCheck", "departures.add(record.id());", "")),
+          row(
               "RETIRED_EVIDENCE_SHARE",
               "actor.chain.EvidenceKeeperTest#evidenceOfARetiredChainLeavesRoomForTheCurrentOne",
               edit("actor.chain.EvidenceKeeper", "retired ? 2 : 1", "1")));

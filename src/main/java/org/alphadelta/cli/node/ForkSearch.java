@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,14 +26,21 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.journal.RecordedEvidence;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.StopReport;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommittedBlock;
@@ -184,7 +192,7 @@ final class ForkSearch {
     return new Source(ForkProof.of(changes, split.map(SplitProof::asChange)), height, reader::find);
   }
 
-  /** Reads a saved fork, an upgrade certificate or a node's responses. */
+  /** Reads a saved fork, an upgrade certificate, a stop report or a node's responses. */
   private static ForkProof ofFile(Path file) throws IOException {
     Bytes content = InputFile.bytes(file, ForkProof.MAX_BYTES);
     Optional<ForkProof> binary =
@@ -192,8 +200,33 @@ final class ForkSearch {
             .decode(CertificateStore.content(content).orElse(content))
             .toOptional()
             .map(UpgradeCertificate::signedHistory)
+            .or(() -> StopReport.CODEC.decode(content).toOptional().map(ForkSearch::ofReport))
             .or(() -> ForkProof.CODEC.decode(content).toOptional());
     return binary.isPresent() ? binary.get() : SavedResponses.of(file, content).signedHistory();
+  }
+
+  /** Each group of precommits becomes a certificate, although most are no quorum. */
+  private static ForkProof ofReport(StopReport report) {
+    Map<CommitCertificate, Map<PublicKey, VoteSignature>> groups = new LinkedHashMap<>();
+    for (SignedVote signed :
+        report.chains().stream().flatMap(end -> end.votes().stream()).toList()) {
+      Vote vote = signed.vote();
+      if (vote.type() == VoteType.PRECOMMIT && vote.value().isPresent()) {
+        groups
+            .computeIfAbsent(
+                new CommitCertificate(vote.height(), vote.round(), vote.value().get(), List.of()),
+                first -> new HashMap<>())
+            .put(vote.validator(), new VoteSignature(vote.validator(), signed.signature()));
+      }
+    }
+    List<CommitCertificate> certificates = new ArrayList<>();
+    groups.forEach(
+        (at, by) ->
+            certificates.add(
+                CommitCertificate.of(at.height(), at.round(), at.value(), by.values())));
+    List<Header> headers =
+        report.chains().stream().flatMap(end -> end.blocks().stream()).map(Block::header).toList();
+    return new ForkProof(List.of(), headers, certificates, List.of());
   }
 
   private long top() {

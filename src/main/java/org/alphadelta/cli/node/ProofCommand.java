@@ -82,7 +82,7 @@ public final class ProofCommand extends CommandGroup {
         paramLabel = "FILE",
         arity = "1..2",
         description =
-            "File with the node's responses, or - for standard input. With --fork, one or two sources: a node's URL, a home, such a file, an upgrade certificate or a saved fork.")
+            "File with the node's responses, or - for standard input. With --fork, one or two sources: a node's URL, a home, such a file, an upgrade certificate, a stop report or a saved fork.")
     private List<String> sources = List.of();
 
     @Option(

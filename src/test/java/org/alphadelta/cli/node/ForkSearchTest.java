@@ -24,12 +24,14 @@ import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.ChangeProofsJson;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.StopReport;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -172,6 +174,23 @@ class ForkSearchTest {
     } finally {
       node.stop(0);
     }
+  }
+
+  @Test
+  void aStopReportIsComparedWithAHome() throws IOException {
+    CertifiedBlock last = history(OTHER_SIDE, FORK, height -> 0).alphaBlocks.getLast();
+    List<SignedVote> votes =
+        Json.list(
+            last.certificate().signatures(),
+            one -> new SignedVote(last.certificate().vote(one.validator()), one.signature()));
+    var end =
+        StopReport.ChainEnd.of(
+            last.block().header().chain(), List.of(last.block()), votes, List.of());
+    Path report =
+        Files.write(
+            directory.resolve("bob.stop"),
+            new StopReport(List.of(end), false).canonical().toArray());
+    assertNames(compare(home("one", history(ONE_SIDE, 8, height -> 0), 1), report), 2, 3);
   }
 
   @Test
