@@ -61,7 +61,7 @@ final class CommandList {
                   "Decide what it signs",
                   "approvals approve dismiss withdraw log",
                   "Any validator's signing state",
-                  "status recover"),
+                  "status recover stop"),
           "adn chaos",
               ImmutableMap.of(
                   "Scenarios",

@@ -57,7 +57,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "stop",
     description =
-        "Never sign a block of this network again, and write a report of its last blocks and precommits for a restart. Give a stopped node's home or a stopped signer's directory. The node can still fetch and serve blocks. See docs/runbooks/lost-quorum.md.",
+        "Never sign a block of this network again, and write the report for its restart. Give a stopped node's home or a stopped signer's directory. The node can still fetch and serve blocks. See docs/runbooks/lost-quorum.md.",
     footer = "  adn signer stop --home node1 --out alice.stop")
 final class SignerStop extends ContextCommand {
 
