@@ -3,6 +3,7 @@ package org.alphadelta.cli.genesis;
 import java.util.Optional;
 import org.alphadelta.cli.BlockPeriod;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.genesis.GenesisParameters;
 import picocli.CommandLine.Option;
 
@@ -32,7 +33,9 @@ public class ChainParameterOptions {
           TRANSFER_FEE,
           ChainParameters.defaultMinBlockIntervalMillis(BLOCK_INTERVAL),
           MEMO_BYTE_FEE,
-          NEW_ACCOUNT_FEE);
+          NEW_ACCOUNT_FEE,
+          RulesVersion.newest(),
+          ChainParameters.MAX_BLOCK_BYTES);
 
   @Option(
       names = "--block-interval-ms",

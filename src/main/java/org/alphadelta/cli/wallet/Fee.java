@@ -10,6 +10,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -52,7 +53,7 @@ record Fee(long credits, long forNewAccount, boolean isExact) {
 
   /**
    * Returns the fee that a transfer has paid, proven from its block. Without the state before that
-   * block, it is not exact.
+   * block, it is not exact. Under rules that this build lacks, it is unknown.
    */
   static Optional<Fee> paid(ProvenChain proven, Block block, Transaction transaction) {
     if (!(transaction.payload() instanceof Payload.TransferPublic transfer)) {
@@ -60,6 +61,9 @@ record Fee(long credits, long forNewAccount, boolean isExact) {
     }
     ChainReader chain = proven.reader();
     ChainParameters prices = proven.prices(block.height());
+    if (RulesVersion.check(prices.rulesVersion()).isPresent()) {
+      return Optional.empty();
+    }
     Fee most = of(prices, transfer, true);
     PublicKey to = transfer.recipient();
     try {

@@ -28,13 +28,16 @@ import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.wallet.CountedCursor.Totals;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.ledger.Account;
@@ -266,6 +269,12 @@ final class FeedCheck {
     requireTrue(AccountIndex.parties(signed).contains(scope.owner()));
     var transfer = (Payload.TransferPublic) signed.transaction().payload();
     ChainParameters prices = chain.prices(entry.height());
+    Optional<Rejection> unknown = RulesVersion.check(prices.rulesVersion());
+    if (unknown.isPresent()) { // a true fee could look like a lie, and a false one could pass
+      throw new OperatorError(
+          ExitCode.WRONG_BUILD,
+          "The fees of " + chain.id() + " cannot be verified. " + unknown.get().message());
+    }
     boolean newAccount = entry.fee() == transfer.fee(prices, true);
     long fee = transfer.fee(prices, newAccount);
     Function<String, FeedEntryJson> rebuilt =

@@ -3,7 +3,7 @@
 // then shows a missing deposit.
 import { checkTrees, verifyAccount } from './chain.js';
 import { check, hash, utf8 } from './encoding.js';
-import { NETWORKS, StateProof, feeOf, keysOf, transactionId } from './messages.js';
+import { NETWORKS, NEWEST_RULES, StateProof, feeOf, keysOf, transactionId } from './messages.js';
 import { addressOf } from './pins.js';
 import { VerifiedChain } from './verified-chain.js';
 import { findGenesis, parseNode, request } from './verify.js';
@@ -128,6 +128,8 @@ class Feed {
     checkTrue(transaction?.transfer);
     const { sender, transfer, transfer: { recipient, amount } } = transaction;
     checkTrue([sender, recipient].includes(this.owner));
+    check((prices.rulesVersion ?? 1n) <= NEWEST_RULES, 'rules-unknown',
+      'The chain has newer rules than this verifier, so its fees cannot be checked. Update the verifier.');
     const fee = BigInt(entry.fee);
     if (fee !== feeOf(prices, transfer, true)) {
       checkTrue(fee === feeOf(prices, transfer, false));

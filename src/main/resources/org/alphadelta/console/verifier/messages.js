@@ -145,6 +145,9 @@ export const nonceOf = (text) => tagged('adn/idempotency-key', utf8(text)).slice
 export const termsOf = ({ recipient, amount, memo }) => tagged('adn/transfer-terms',
   Transfer.encode({ recipient, amount, memo, lastValidHeight: 0n, maxFee: 0n }));
 
+/** The newest version of the rules whose fees `feeOf` computes, as RulesVersion. */
+export const NEWEST_RULES = 1n;
+
 /** Returns a transfer's fee in credits. `prices` are the parameters of its block. */
 export const feeOf = (prices, { memo, idempotent }, newAccount) => prices.transferFee
   + prices.memoByteFee * BigInt(memo.length / 2)

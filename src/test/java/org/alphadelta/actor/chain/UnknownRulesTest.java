@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Standings;
 import org.alphadelta.governance.Actors;
@@ -188,6 +190,13 @@ class UnknownRulesTest extends ActorSystemTest {
     store.append(TestChains.certify(CHAINS.alpha, block), CHAINS.alpha.committee(), state);
 
     assertThat(ChainHead.restore(origin, store).parameters()).isEqualTo(CHAINS.alpha.parameters());
+  }
+
+  @Test
+  void theJavaScriptVerifierHasTheSameVersions() {
+    assertThat(Path.of("src/main/resources/org/alphadelta/console/verifier/messages.js"))
+        .content()
+        .contains("NEWEST_RULES = " + RulesVersion.newest() + "n;");
   }
 
   private void storeBlocks() {
