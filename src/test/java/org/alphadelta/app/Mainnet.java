@@ -136,13 +136,14 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
         - payer(node, kind).orElseThrow().path("balance").asLong();
   }
 
+  static Address payerAddress() {
+    return new Address(NetworkId.MAINNET, PAYER.publicKey());
+  }
+
   /** Returns the account that {@link #send} uses, or empty if the node does not respond. */
   Optional<JsonNode> payer(LiveMember node, ChainKind kind) {
     return node.ask(
-            "/mainnet/program/"
-                + Mappings.program(kind)
-                + "/mapping/account/"
-                + new Address(NetworkId.MAINNET, PAYER.publicKey()))
+            "/mainnet/program/" + Mappings.program(kind) + "/mapping/account/" + payerAddress())
         .map(entry -> entry.path("value"));
   }
 

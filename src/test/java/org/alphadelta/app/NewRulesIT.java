@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.TransferLoad;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +77,7 @@ class NewRulesIT {
 
   /** Proposes a change, and lets three governors vote Yes. Returns its id. */
   private String approve(Release release, String proposal) throws IOException {
-    String out = release.run(typed(proposal + " --yes --wait -o json", v1, ""));
+    String out = release.run(typed(proposal + " --wait -o json", v1, ""));
     String id = new JsonMapper().readTree(out).at("/change/change_id").asText();
     for (LiveMember voter : validators.subList(0, 3)) {
       mainnet.await(
@@ -124,6 +127,13 @@ class NewRulesIT {
       assertThat(mainnet.payer(joiner, kind)).isPresent().isEqualTo(mainnet.payer(v1, kind));
     }
     System.out.println(Mainnet.adn(typed(command("adn validator list"), joiner, "")).out());
+
+    String[] history =
+        Typed.words(
+            "account history %s --chain alpha --home %s --pins %s",
+            Mainnet.payerAddress(), joiner.home(), new HomeLayout(joiner.home()).pins());
+    assertThat(second.run(history)).isNotEmpty();
+    new Cli().run((Object[]) history).exitsWith(ExitCode.WRONG_BUILD);
   }
 
   private void assertFee(long credits) {

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.OtherBuilds;
 
 /**
@@ -52,8 +53,8 @@ record Release(OtherBuilds installed) {
     new Release(new OtherBuilds(ROOT.resolve("adn"), JAVA_OPTIONS))
         .run("version"); // builds it if need be
     Path jars = Files.createDirectories(directory.resolve("mainnet"));
-    Files.createSymbolicLink(jars.resolve("lib"), built.resolve("lib"));
-    Files.createSymbolicLink(directory.resolve("conf"), ROOT.resolve("conf"));
+    Directories.copy(built.resolve("lib").toRealPath(), jars.resolve("lib"));
+    Directories.copy(ROOT.resolve("conf"), directory.resolve("conf"));
     Path jar = Files.copy(built.resolve("adn.jar"), jars.resolve("adn.jar"));
     if (!diff.isEmpty()) {
       replaceClasses(jar, compile(directory, jar, diff));
