@@ -41,7 +41,7 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
   /** A transfer costs 1 credit, and so does each byte of a memo. */
   private static final String PARAMETERS =
       "--block-interval-ms 400 --voting-period 100000blocks --notice 8blocks --freeze 2blocks"
-          + " --delta-min-alpha-blocks 3blocks --yes";
+          + " --delta-min-alpha-blocks 3blocks";
 
   static Mainnet found(Path directory, int validators) throws IOException {
     return new Mainnet(

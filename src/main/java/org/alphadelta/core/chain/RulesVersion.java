@@ -1,7 +1,5 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
 
@@ -34,9 +32,10 @@ public enum RulesVersion {
         : Optional.of(
             Rejection.of(
                 "rules-unknown",
-                lenientFormat(
-                    "Version %s of the rules is needed, and this build has only up to version %s."
-                        + " Install a newer release of adn; see docs/runbooks/new-rules.md.",
-                    version, newest())));
+                "Version "
+                    + version
+                    + " of the rules is needed, and this build has only up to version "
+                    + newest()
+                    + ". Install a newer release of adn; see docs/runbooks/new-rules.md."));
   }
 }
