@@ -82,7 +82,9 @@ final class CertifiedHeights {
   /** Whether a node has shown a block at or above the split of its chain. */
   private boolean hasSplit;
 
-  /** Whether a node has shown a block from the future. No timestamp then proves a block new. */
+  /**
+   * Whether the last poll has shown a block from the future. No timestamp then proves a block new.
+   */
   private boolean isUndated;
 
   private Optional<UnclosedSource> unclosed = Optional.empty();
@@ -294,6 +296,7 @@ final class CertifiedHeights {
     tips.putAll(
         client.settled(
             () -> {
+              isUndated = false;
               ChainTip alpha = poll(ChainKind.ALPHA);
               ChainTip delta = pollDelta(alpha);
               tips.clear();
