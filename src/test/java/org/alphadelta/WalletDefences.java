@@ -164,7 +164,7 @@ final class WalletDefences {
           row(
               "WALLET_RECEIPT_PROOF",
               PAYMENT + "aForgedStateAtTheSplitHidesNoReceipt",
-              edit("cli.client.ChainReader", "!proof.verify(after.stateRoot())", "false")));
+              edit("cli.client.ChainReader", "!proof.verify(stateRoot)", "false")));
 
   private WalletDefences() {}
 }
