@@ -210,18 +210,14 @@ final class SignerStop extends ContextCommand {
     HomeFiles.write(out, report.canonical().toArray(), false);
     record Report(String file, Optional<Anchor> alpha, Optional<Anchor> delta) {}
     List<String> lines = new ArrayList<>(List.of("wrote " + out));
-    for (int i = 0; i < heads.size(); i++) {
-      lines.add(
-          lenientFormat(
-              "restart.%s = %s %s",
-              ChainKind.values()[i], heads.get(i).height(), heads.get(i).hash()));
-    }
+    Optional<Anchor> alpha = heads.stream().findFirst();
+    Optional<Anchor> delta = heads.stream().skip(1).findFirst();
+    alpha.ifPresent(head -> lines.add("restart.alpha = " + head.height() + " " + head.hash()));
+    delta.ifPresent(head -> lines.add("restart.delta = " + head.height() + " " + head.hash()));
     if (report.awaitsSigner()) {
       shell().say("note: the remote signer can still sign. Run this command on its directory too.");
     }
-    print(
-        lines,
-        new Report(out.toString(), heads.stream().findFirst(), heads.stream().skip(1).findFirst()));
+    print(lines, new Report(out.toString(), alpha, delta));
     return ExitCode.DONE;
   }
 }
