@@ -36,7 +36,7 @@ class NewParametersIT {
         type(
                 one,
                 "validator propose parameters --block-interval-ms 20000 --min-block-interval-ms 8000"
-                    + " --transfer-fee 7 --yes -o json")
+                    + " --transfer-fee 7 -o json")
             .json()
             .findValue("change_id")
             .asText();
