@@ -1,7 +1,5 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -101,16 +99,19 @@ public record ChainParameters(
               + newAccountFee
               + " per new account");
     }
-    checkArgument(
-        rulesVersion >= FIRST_VERSION,
-        "the version of the rules must be at least 1, found %s",
-        rulesVersion);
-    checkArgument(
-        maxBlockBytes >= MIN_BLOCK_BYTES && maxBlockBytes <= MAX_BLOCK_BYTES,
-        "the size limit of a block must be from %s to %s bytes, found %s",
-        MIN_BLOCK_BYTES,
-        MAX_BLOCK_BYTES,
-        maxBlockBytes);
+    if (rulesVersion < FIRST_VERSION) {
+      throw new IllegalArgumentException(
+          "the version of the rules must be at least 1, found " + rulesVersion);
+    }
+    if (maxBlockBytes < MIN_BLOCK_BYTES || maxBlockBytes > MAX_BLOCK_BYTES) {
+      throw new IllegalArgumentException(
+          "the size limit of a block must be from "
+              + MIN_BLOCK_BYTES
+              + " to "
+              + MAX_BLOCK_BYTES
+              + " bytes, found "
+              + maxBlockBytes);
+    }
   }
 
   /** Creates parameters with the first version of the rules and the largest blocks. */
@@ -144,7 +145,9 @@ public record ChainParameters(
   private static FieldType<Integer> omitting(int usual) {
     return FieldType.UINT32.as(
         found -> {
-          checkArgument(found != usual, "the default value %s must be omitted", usual);
+          if (found == usual) {
+            throw new IllegalArgumentException("the default value " + usual + " must be omitted");
+          }
           return found == 0 ? usual : found;
         },
         value -> value == usual ? 0 : value);
