@@ -33,6 +33,7 @@ class SidePathsIT {
         "lying-stayer",
         "old-chains-switched-off",
         "replaced-validator",
+        "restarted-with-new-parameters",
         "late-way-to-mainnet",
         "snapshot-joiner-journal"
       })

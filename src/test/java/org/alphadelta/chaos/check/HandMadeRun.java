@@ -53,6 +53,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -160,6 +161,39 @@ public final class HandMadeRun {
 
   void withRelays(boolean present) {
     relays = present;
+  }
+
+  /**
+   * Creates the genesis of a restart from Alpha's block at one height, with the accounts of
+   * another.
+   */
+  void restart(long height, long accountsHeight) {
+    Function<ChainKind, GenesisParameters> of =
+        kind -> {
+          ChainName old = ChainName.of(PairName.SOURCE, kind);
+          boolean isAlpha = kind == ChainKind.ALPHA;
+          long last = isAlpha ? height : chains.get(old).height();
+          Anchor block = new Anchor(last, chains.get(old).at(last).orElseThrow().hash());
+          Hash root =
+              chains
+                  .get(old)
+                  .stateAfter(isAlpha ? accountsHeight : last)
+                  .orElseThrow()
+                  .accountsRoot();
+          return genesis(old)
+              .parameters()
+              .with(
+                  new AccountsRoot(
+                      root,
+                      4,
+                      Optional.of(
+                          new AccountsRoot.Restart(genesis(old).header().chain(), block, 0))));
+        };
+    target =
+        GenesisGenerator.pair(
+            of.apply(ChainKind.ALPHA), of.apply(ChainKind.DELTA), Optional.empty());
+    entries.set(2, new Entry(2, 0, entries.get(1).event()));
+    add(new Event.GenesisCreated(PairName.TARGET, target));
   }
 
   /** Lets the new chains inherit their accounts, and returns their genesis. */

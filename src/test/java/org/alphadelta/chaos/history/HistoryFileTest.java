@@ -104,6 +104,7 @@ class HistoryFileTest {
             new Event.SignerSigned("v1", ALPHA, new OwnMessage.OfVote(vote)),
             new Event.SignerMisused("v1", ALPHA, new OwnMessage.OfVote(vote)),
             new Event.ChainLeft("v1", ALPHA, 3),
+            new Event.BlockShown("v1", ALPHA, B, Optional.empty()),
             new Event.GenesisAccepted("j", HandMadeRun.SOURCE.id()),
             new Event.ProposalDecided("v1", B, true),
             new Event.UpgradeStepReached("v1", UpgradeStep.ALPHA_STABLE),

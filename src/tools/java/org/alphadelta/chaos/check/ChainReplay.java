@@ -1,7 +1,9 @@
 package org.alphadelta.chaos.check;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -27,6 +29,9 @@ import org.alphadelta.ledger.CommittedBlock;
  * After an invalid block, the later ones are still put in order, but they are not executed.
  */
 final class ChainReplay implements AlphaView {
+  /** A restart may begin from an older state than the newest, which only lost nodes had. */
+  private static final int KEPT_STATES = 200;
+
   private record Waiting(String node, CommittedBlock block) {}
 
   private final ChainName name;
@@ -37,6 +42,8 @@ final class ChainReplay implements AlphaView {
 
   /** The element at index h describes the chain after block h. */
   private final List<AlphaBlock> steps = new ArrayList<>();
+
+  private final Map<Long, ChainState> states = new HashMap<>();
 
   private Optional<ChainHead> head = Optional.empty();
   private OptionalLong split = OptionalLong.empty();
@@ -55,16 +62,27 @@ final class ChainReplay implements AlphaView {
 
   /** Returns whether the chain inherits its accounts, and these are not known yet. */
   boolean awaitsAccounts() {
-    return genesis.header().inherits() && head.isEmpty() && blocks.isEmpty();
+    return (genesis.header().inherits() || genesis.parameters().restart().isPresent())
+        && head.isEmpty()
+        && blocks.isEmpty();
   }
 
-  /** Takes the accounts after the predecessor's activation or closing block, once it has them. */
+  /**
+   * Takes the accounts after the predecessor's activation, closing or last certified block, once it
+   * has them.
+   */
   void inheritFrom(ChainReplay predecessor) {
     if (awaitsAccounts()) {
       head =
-          predecessor.atSplit.map(
-              state ->
-                  ChainHead.genesis(GenesisGenerator.origin(genesis, state.trees().getFirst())));
+          genesis
+              .parameters()
+              .restart()
+              .map(last -> predecessor.stateAfter(last.block().height()))
+              .orElse(predecessor.atSplit)
+              .map(
+                  state ->
+                      ChainHead.genesis(
+                          GenesisGenerator.origin(genesis, state.trees().getFirst())));
     }
   }
 
@@ -117,6 +135,8 @@ final class ChainReplay implements AlphaView {
       split = OptionalLong.of(block.height());
       atSplit = head.map(ChainHead::state);
     }
+    head.ifPresent(after -> states.put(block.height(), after.state()));
+    states.remove(block.height() - KEPT_STATES);
     blocks.add(next.block());
     steps.add(new AlphaBlock(block.height(), block.hash(), following, block.header().upgrade()));
     Optional<FinalBlock.Change> change =
@@ -132,6 +152,10 @@ final class ChainReplay implements AlphaView {
     return height < 1 || height > height()
         ? Optional.empty()
         : Optional.of(blocks.get((int) height - 1));
+  }
+
+  Optional<ChainState> stateAfter(long height) {
+    return Optional.ofNullable(states.get(height));
   }
 
   Optional<ChainHead> head() {

@@ -105,6 +105,7 @@ public final class Checker implements Consumer<Entry> {
         new DeltaGated(),
         new EachPair(SplitRules::new),
         new SuccessorRules(),
+        new RestartRules(),
         new NoFalseAccusation(),
         new NoCrash(),
         new DefencesHold(),

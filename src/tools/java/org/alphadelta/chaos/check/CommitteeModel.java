@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.check;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,9 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
@@ -40,12 +44,23 @@ final class CommitteeModel extends NamedProperty {
   /** The blocks after a change in which no request is approved. */
   private static final long GAP = 10;
 
+  private static final long ROLL_CALLS = 3;
+  private static final long MIN_ROLL_CALL = 32;
+  private static final long ROLL_CALLS_PER_NOTICE = 20;
+
   /** A proposal or a request, with what the blocks say about it. */
   private static final class Asked {
     final ValidatorChange change;
     final PublicKey sender;
     final long created;
     final Map<PublicKey, Ballot> ballots = new HashMap<>();
+
+    /** The validators that have answered each roll call, by the height that it names. */
+    final SetMultimap<Long, PublicKey> answers = HashMultimap.create();
+
+    /** The last height of the notice period of new parameters, once they have won their vote. */
+    long noticeEnds;
+
     boolean confirmed;
 
     Asked(ValidatorChange change, PublicKey sender, long created) {
@@ -56,13 +71,41 @@ final class CommitteeModel extends NamedProperty {
           !(change instanceof ValidatorChange.Add || change instanceof ValidatorChange.Replace);
     }
 
+    boolean setsParameters() {
+      return change instanceof ValidatorChange.SetParameters;
+    }
+
+    /** Returns for how many blocks after the notice a new version may wait for its answers. */
+    long rollCallBlocks() {
+      return change instanceof ValidatorChange.SetParameters set
+              && set.after().rulesVersion() > set.before().rulesVersion()
+          ? ROLL_CALLS * Math.max(MIN_ROLL_CALL, set.before().notice() / ROLL_CALLS_PER_NOTICE)
+          : 0;
+    }
+
+    long lastOpen(long period) {
+      return Math.max(created + period, noticeEnds == 0 ? 0 : noticeEnds + rollCallBlocks());
+    }
+
+    /** A new version needs five sixths of the members in one roll call after the notice. */
+    boolean isRipe(long height, Committee members) {
+      return confirmed
+          && height > noticeEnds
+          && (rollCallBlocks() == 0
+              || answers.keySet().stream()
+                  .anyMatch(
+                      call ->
+                          call >= noticeEnds
+                              && 6 * answers.get(call).size() >= 5 * members.size()));
+    }
+
     long count(Ballot ballot) {
       return ballots.values().stream().filter(ballot::equals).count();
     }
   }
 
   /** An approved proposal, and the last height of the committee that approved it. */
-  private record Due(ValidatorChange change, long lastHeight) {}
+  private record Due(Asked asked, long lastHeight) {}
 
   /** Each committee, by the Alpha block that names it as the next. The founders are at 0. */
   private final NavigableMap<Long, Committee> committees = new TreeMap<>();
@@ -72,14 +115,17 @@ final class CommitteeModel extends NamedProperty {
   private final Map<PublicKey, PublicKey> successors = new HashMap<>();
   private final Set<PublicKey> retired = new HashSet<>();
   private Optional<Due> due = Optional.empty();
-  private long lastActivation;
+
+  /** The last height at which an upgrade or a notice period may hold requests back. */
+  private long heldUntil;
+
   private long split = Long.MAX_VALUE;
   private long anchored;
 
   CommitteeModel() {
     super(
         "committee-rules",
-        "The committee changes one member at a time, ten blocks after 67 % of its own governors agreed or at a validator's own request. Delta follows with a closing block for each change, and only a height's own committee signs it.");
+        "The committee changes one member at a time, ten blocks after 67 % of its own governors agreed or at a validator's own request. New parameters also wait for the notice period, and a new version for five sixths of the validators. Delta follows with a closing block for each change, and only a height's own committee signs it.");
   }
 
   @Override
@@ -147,12 +193,14 @@ final class CommitteeModel extends NamedProperty {
 
   private void onAlpha(FinalBlock block, RunFacts run, Consumer<String> wrong) {
     long height = block.height();
-    long period = run.alphaOf(block.chain()).genesis().parameters().chain().votingPeriod();
     Committee signing = current();
+    ChainParameters inForce =
+        signing.parameters().orElse(run.alphaOf(block.chain()).genesis().parameters().chain());
+    long period = inForce.votingPeriod();
     Hash named = block.header().nextCommittee();
     approve(height);
     if (due.filter(one -> one.lastHeight() == height).isPresent()) {
-      ValidatorChange change = due.get().change();
+      ValidatorChange change = due.get().asked().change;
       due = Optional.empty();
       if (applied(change).filter(next -> next.hash().equals(named)).isPresent()) {
         takeEffect(change, height);
@@ -169,7 +217,7 @@ final class CommitteeModel extends NamedProperty {
     }
     for (SignedTransaction signed : block.copy().block().transactions()) {
       Transaction transaction = signed.transaction();
-      offence(transaction, signing, height, period)
+      offence(transaction, signing, height, inForce)
           .ifPresent(
               what -> wrong.accept("holds " + what + " by " + run.nameOf(transaction.sender())));
     }
@@ -180,13 +228,17 @@ final class CommitteeModel extends NamedProperty {
     int governors = current().keys(Role.GOVERNOR).size();
     proposals.values().removeIf(asked -> !areEnough(governors - asked.count(Ballot.NO)));
     proposals.entrySet().stream()
-        .filter(one -> one.getValue().confirmed && areEnough(one.getValue().count(Ballot.YES)))
+        .filter(
+            one ->
+                one.getValue().isRipe(height, current())
+                    && areEnough(one.getValue().count(Ballot.YES)))
         .min(
-            Comparator.comparingLong((Map.Entry<Hash, Asked> one) -> one.getValue().created)
+            Comparator.comparing((Map.Entry<Hash, Asked> one) -> one.getValue().setsParameters())
+                .thenComparingLong(one -> one.getValue().created)
                 .thenComparing(Map.Entry::getKey))
         .ifPresent(
             passed -> {
-              due = Optional.of(new Due(passed.getValue().change, height + DELAY - 1));
+              due = Optional.of(new Due(passed.getValue(), height + DELAY - 1));
               proposals.clear();
             });
   }
@@ -200,7 +252,10 @@ final class CommitteeModel extends NamedProperty {
     long approved = height + 1 - DELAY;
     Optional<Asked> request =
         requests.stream()
-            .filter(one -> due.isEmpty() && one.created < approved)
+            .filter(
+                one ->
+                    due.stream().allMatch(later -> later.asked().setsParameters())
+                        && one.created < approved)
             .filter(
                 one -> applied(one.change).filter(next -> next.hash().equals(named)).isPresent())
             .findFirst();
@@ -208,10 +263,16 @@ final class CommitteeModel extends NamedProperty {
       wrong.accept("changes the committee, although no change is due there");
       return;
     }
-    if (approved <= waitingSince(request.get()) + 2 * period
-        && proposals.values().stream().anyMatch(open -> approved <= open.created + period)) {
+    // New parameters that seem due were still in their notice period when the request was approved.
+    long patience = waitingSince(request.get()) + 2 * period;
+    if (Stream.concat(proposals.values().stream(), due.stream().map(Due::asked))
+        .anyMatch(
+            open ->
+                (open.noticeEnds > 0 ? open.created : approved) <= patience
+                    && approved <= open.lastOpen(period))) {
       wrong.accept("grants a request that had to wait for an open proposal");
     }
+    due = Optional.empty();
     takeEffect(request.get().change, height);
   }
 
@@ -225,7 +286,7 @@ final class CommitteeModel extends NamedProperty {
         && height
             > DELAY
                 + Math.max(
-                    lastActivation, waitingSince(requests.getFirst()) + Math.max(GAP, 2 * period));
+                    heldUntil, waitingSince(requests.getFirst()) + Math.max(GAP, 2 * period));
   }
 
   private void takeEffect(ValidatorChange change, long lastHeight) {
@@ -244,6 +305,7 @@ final class CommitteeModel extends NamedProperty {
 
   /** Returns the committee after a change, or empty if that change is not possible. */
   private Optional<Committee> applied(ValidatorChange change) {
+    Optional<ChainParameters> voted = current().parameters();
     Map<PublicKey, Role> roles = new HashMap<>();
     current().members().forEach(member -> roles.put(member.key(), member.role()));
     Optional<PublicKey> member = change.member().map(this::newest);
@@ -260,11 +322,12 @@ final class CommitteeModel extends NamedProperty {
       case ValidatorChange.Rotate rotate -> roles.put(incoming.orElseThrow(), had.orElseThrow());
       case ValidatorChange.Remove remove -> {}
       case ValidatorChange.Leave leave -> {}
-      case ValidatorChange.SetParameters set -> {}
+      case ValidatorChange.SetParameters set -> voted = Optional.of(set.after());
     }
     List<Member> members = new ArrayList<>();
     roles.forEach((key, role) -> members.add(memberAfter(key, role, member, change)));
-    return Optional.of(Committee.of(members)).filter(any -> roles.containsValue(Role.GOVERNOR));
+    return Optional.of(new Committee(Committee.of(members).members(), voted))
+        .filter(any -> roles.containsValue(Role.GOVERNOR));
   }
 
   /** A key that comes in for another continues its identity and its name. */
@@ -284,11 +347,11 @@ final class CommitteeModel extends NamedProperty {
 
   /** Records a transaction, and returns what is wrong with it. */
   private Optional<String> offence(
-      Transaction transaction, Committee signing, long height, long period) {
+      Transaction transaction, Committee signing, long height, ChainParameters inForce) {
     PublicKey sender = transaction.sender();
     boolean governs = signing.keys(Role.GOVERNOR).contains(sender);
     if (transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
-      lastActivation = Math.max(lastActivation, terms.activationHeight());
+      heldUntil = Math.max(heldUntil, terms.activationHeight());
     } else if (transaction.payload() instanceof Payload.ProposeChange(ValidatorChange change)) {
       Asked asked = new Asked(change, sender, height);
       if (change instanceof ValidatorChange.Rotate || change instanceof ValidatorChange.Leave) {
@@ -297,35 +360,47 @@ final class CommitteeModel extends NamedProperty {
             ? Optional.empty()
             : Optional.of("a request for another key");
       }
+      if (change instanceof ValidatorChange.SetParameters set && !set.before().equals(inForce)) {
+        return Optional.of("a proposal that misstates the parameters in force");
+      }
       proposals.put(change.id(transaction.chain(), sender, transaction.sequence()), asked);
       return governs && due.isEmpty() && committees.lastKey() < height
           ? Optional.empty()
           : Optional.of("a proposal that its committee may not decide");
     } else if (transaction.payload() instanceof Payload.VoteOnChange(Hash id, Ballot ballot)) {
       return governs
-          ? vote(id, sender, ballot, height - period)
+          ? vote(id, sender, ballot, height, inForce)
           : Optional.of("a vote without a governor's role");
     } else if (transaction.payload() instanceof Payload.ConfirmSync confirmation) {
       Asked asked = proposals.get(confirmation.change());
       if (asked == null
-          || height > asked.created + period
-          || !asked.change.incoming().map(Application::key).equals(Optional.of(sender))) {
+          || height > asked.lastOpen(inForce.votingPeriod())
+          || !(asked.rollCallBlocks() > 0
+              ? signing.contains(sender)
+              : asked.change.incoming().map(Application::key).equals(Optional.of(sender)))) {
         return Optional.of("a confirmation that no open change awaits");
       }
       asked.confirmed = true;
+      asked.answers.put(confirmation.block().height(), sender);
     }
     return Optional.empty();
   }
 
-  private Optional<String> vote(Hash id, PublicKey voter, Ballot ballot, long oldestOpen) {
+  private Optional<String> vote(
+      Hash id, PublicKey voter, Ballot ballot, long height, ChainParameters inForce) {
     Asked asked = proposals.get(id);
-    if (asked == null || asked.created < oldestOpen) {
+    if (asked == null || height > asked.lastOpen(inForce.votingPeriod())) {
       return Optional.of("a vote on a change that is closed or belongs to an earlier committee");
     }
     boolean withdraws = ballot == Ballot.NO && voter.equals(asked.sender);
     boolean second = asked.ballots.putIfAbsent(voter, ballot) != null;
     if (withdraws) {
       proposals.remove(id);
+    } else if (asked.setsParameters()
+        && asked.noticeEnds == 0
+        && areEnough(asked.count(Ballot.YES))) {
+      asked.noticeEnds = height + inForce.notice();
+      heldUntil = Math.max(heldUntil, asked.noticeEnds + asked.rollCallBlocks() + 1);
     }
     return second && !withdraws ? Optional.of("a second vote on a change") : Optional.empty();
   }

@@ -1,8 +1,7 @@
 package org.alphadelta.chaos.check;
 
 import com.google.common.collect.HashBasedTable;
-import com.google.common.collect.HashMultimap;
-import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Table;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -18,6 +17,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.ChainState;
@@ -28,17 +28,15 @@ import org.alphadelta.ledger.SignedTransaction;
 final class CreditsConserved extends NamedProperty {
   private final Map<ChainName, Map<PublicKey, Long>> balances = new EnumMap<>(ChainName.class);
 
-  /** The books after each activation block and closing block. */
-  private final Map<ChainName, Map<PublicKey, Long>> passedOn = new EnumMap<>(ChainName.class);
+  /** The height of each activation block and closing block. */
+  private final Map<ChainName, Long> splits = new EnumMap<>(ChainName.class);
 
   /** Each balance, by the heights at which it has changed. */
   private final Table<ChainName, PublicKey, NavigableMap<Long, Long>> past =
       HashBasedTable.create();
 
-  /** The sender and nonce of each idempotent transfer. */
-  private final SetMultimap<ChainName, Payment> paid = HashMultimap.create();
-
-  private final SetMultimap<ChainName, Payment> paidAtSplit = HashMultimap.create();
+  /** The height of each idempotent transfer, by its sender and nonce. An inherited one is at 0. */
+  private final Table<ChainName, Payment, Long> paid = HashBasedTable.create();
 
   private record Payment(PublicKey sender, Bytes nonce) {}
 
@@ -47,7 +45,7 @@ final class CreditsConserved extends NamedProperty {
   CreditsConserved() {
     super(
         "credits-conserved",
-        "Credits move only by transfers, and only the fees disappear. An idempotency key pays once, and an expired transfer never. New chains inherit exactly the balances at the split, and real nodes serve the right balances at the end. An exchange's ledger has the chain's balance.");
+        "Credits move only by transfers, and only the fees disappear. An idempotency key pays once, and an expired transfer never. New chains inherit exactly the balances and receipts at the split or the restart, and real nodes serve the right balances at the end. An exchange's ledger has the chain's balance.");
   }
 
   @Override
@@ -66,16 +64,16 @@ final class CreditsConserved extends NamedProperty {
       return;
     }
     findings.checked();
-    GenesisParameters genesis = run.chain(block.chain()).genesis().parameters();
+    ChainParameters fees = run.chain(block.chain()).parameters(block.height());
     Map<PublicKey, Long> books =
-        balances.computeIfAbsent(block.chain(), any -> opening(block.chain(), genesis));
+        balances.computeIfAbsent(block.chain(), any -> opening(block.chain(), run));
     Set<PublicKey> touched = new LinkedHashSet<>();
     for (SignedTransaction signed : block.copy().block().transactions()) {
       PublicKey sender = signed.transaction().sender();
       touched.add(sender);
       if (signed.transaction().payload() instanceof Payload.TransferPublic transfer) {
         checkConditions(block, sender, transfer, run, findings);
-        long fee = fee(genesis.chain(), transfer, !books.containsKey(transfer.recipient()));
+        long fee = fee(fees, transfer, !books.containsKey(transfer.recipient()));
         if (fee > transfer.maxFee()) {
           findings.violation(
               block.chain(),
@@ -96,8 +94,7 @@ final class CreditsConserved extends NamedProperty {
       }
     }
     if (block.header().upgrade().isPresent()) {
-      passedOn.put(block.chain(), Map.copyOf(books));
-      paidAtSplit.putAll(block.chain(), paid.get(block.chain()));
+      splits.put(block.chain(), block.height());
     }
     for (PublicKey owner : touched) {
       enter(block.chain(), owner, block.height(), books.getOrDefault(owner, 0L));
@@ -117,7 +114,10 @@ final class CreditsConserved extends NamedProperty {
       PropertyFindings findings) {
     boolean late = transfer.lastValidHeight() > 0 && transfer.lastValidHeight() < block.height();
     boolean again =
-        transfer.idempotent() && !paid.put(block.chain(), new Payment(sender, transfer.nonce()));
+        transfer.idempotent()
+            && paid.row(block.chain())
+                    .putIfAbsent(new Payment(sender, transfer.nonce()), block.height())
+                != null;
     if (late || again) {
       findings.violation(
           block.chain(),
@@ -132,14 +132,11 @@ final class CreditsConserved extends NamedProperty {
   }
 
   private void enter(ChainName chain, PublicKey owner, long height, long credits) {
-    past.row(chain)
-        .computeIfAbsent(owner, first -> new TreeMap<>(Map.of(0L, 0L)))
-        .put(height, credits);
+    past.row(chain).computeIfAbsent(owner, first -> new TreeMap<>()).put(height, credits);
   }
 
   private void compare(Event.BalanceServed claim, RunFacts run, PropertyFindings findings) {
-    NavigableMap<Long, Long> known = past.get(claim.chain(), claim.owner());
-    long expected = known == null ? 0 : known.floorEntry(claim.height()).getValue();
+    long expected = balance(claim.chain(), claim.owner(), claim.height()).orElse(0L);
     if (claim.credits() != expected || expected < 0) {
       findings.violation(
           claim.chain(),
@@ -155,11 +152,27 @@ final class CreditsConserved extends NamedProperty {
     }
   }
 
-  private Map<PublicKey, Long> opening(ChainName chain, GenesisParameters genesis) {
+  /** Returns the balance after a block, or empty if there was no such account yet. */
+  private Optional<Long> balance(ChainName chain, PublicKey owner, long height) {
+    return Optional.ofNullable(past.get(chain, owner))
+        .map(known -> known.floorEntry(height))
+        .map(Map.Entry::getValue);
+  }
+
+  private Map<PublicKey, Long> opening(ChainName chain, RunFacts run) {
+    GenesisParameters genesis = run.chain(chain).genesis().parameters();
     Map<PublicKey, Long> books = new HashMap<>();
-    Optional<ChainName> source = chain.previous().filter(any -> genesis.inherits());
-    source.map(passedOn::get).ifPresent(books::putAll);
-    source.ifPresent(old -> paid.putAll(chain, paidAtSplit.get(old)));
+    if (genesis.inherits() || genesis.restart().isPresent()) {
+      ChainName old = chain.previous().orElseThrow();
+      long last = run.restartOf(old).map(Anchor::height).orElse(splits.getOrDefault(old, 0L));
+      past.row(old)
+          .keySet()
+          .forEach(
+              owner -> balance(old, owner, last).ifPresent(credits -> books.put(owner, credits)));
+      Maps.filterValues(paid.row(old), height -> height <= last)
+          .keySet()
+          .forEach(payment -> paid.put(chain, payment, 0L));
+    }
     genesis.accounts().forEach(account -> books.put(account.owner(), account.balance()));
     books.forEach((owner, credits) -> enter(chain, owner, 0, credits));
     return books;

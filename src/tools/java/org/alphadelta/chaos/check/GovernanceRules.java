@@ -80,7 +80,7 @@ final class GovernanceRules extends NamedProperty {
 
   /** Records a transaction, and returns what is wrong with it. */
   private Optional<String> offence(Transaction transaction, FinalBlock block, RunFacts run) {
-    ChainParameters parameters = run.chain(block.chain()).genesis().parameters().chain();
+    ChainParameters parameters = run.chain(block.chain()).parameters(block.height());
     PublicKey sender = transaction.sender();
     if (transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
       proposals.put(

@@ -94,8 +94,12 @@ final class HonestHealth extends NamedProperty {
             Maps.toMap(run.chains(), chain -> chain.stored(node)),
             Maps.toMap(run.chains(), ObservedChain::height)));
     long millis = run.millis() - reports.getFirst().millis();
-    if (reports.size() >= MIN_REPORTS
-        && millis >= PATIENCE_MILLIS + 3 * run.scenario().network().blockInterval().toMillis()) {
+    long interval =
+        run.chains().stream()
+            .filter(chain -> chain.isFollowedBy(node))
+            .mapToLong(chain -> chain.parameters(chain.stored(node)).blockIntervalMillis())
+            .reduce(run.scenario().network().blockInterval().toMillis(), Math::max);
+    if (reports.size() >= MIN_REPORTS && millis >= PATIENCE_MILLIS + 3 * interval) {
       Optional<String> stuck = whyStuck(node, reports.removeFirst(), run);
       if (stuck.isPresent()) {
         findings.violation(

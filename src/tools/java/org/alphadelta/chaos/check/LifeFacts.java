@@ -77,8 +77,24 @@ final class LifeFacts {
             .getOrDefault(scenario.nodeOf(machine), PairName.SOURCE);
     return place
         .previous()
+        .filter(old -> !isRestart(place))
         .filter(old -> run.chain(ChainName.of(old, ChainKind.ALPHA)).split().isEmpty())
         .orElse(place);
+  }
+
+  /** Returns whether a restart that has begun creates these chains. */
+  boolean isRestart(PairName pair) {
+    return pair != PairName.SOURCE
+        && IntStream.rangeClosed(1, begun)
+            .anyMatch(
+                n ->
+                    scenario.life().get(n - 1).kind() == Operation.Kind.RESTART
+                        && scenario.stageAfter(n).pair() == pair);
+  }
+
+  /** Returns whether the restart that has created a pair has left a machine behind. */
+  boolean isOlderThan(PairName pair, String machine) {
+    return isRestart(pair) && place(machine).compareTo(pair) < 0;
   }
 
   /** Returns an excuse for a joiner whose pins are older than the keys of a lying quorum. */

@@ -1,6 +1,8 @@
 package org.alphadelta.chaos.check;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.SigningStep;
@@ -21,7 +23,13 @@ final class MinBlockInterval extends NamedProperty {
 
   private record Height(ChainName chain, long height) {}
 
+  /** A node has precommitted a block so soon after the first precommit for its parent. */
+  private record Gap(ObservedChain chain, long height, long millis, String node) {}
+
   private final Map<Height, Long> firstPrecommitMillis = new HashMap<>();
+
+  /** The gaps whose minimum is not known yet, because the block before them is reported late. */
+  private final List<Gap> waiting = new ArrayList<>();
 
   MinBlockInterval() {
     super(
@@ -37,15 +45,16 @@ final class MinBlockInterval extends NamedProperty {
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(block.chain());
+    waiting.removeIf(gap -> judge(gap, findings));
     if (run.isEngineOnly()
-        && least(chain) > 0
+        && least(chain, block.height()) > 0
         && block.height() > Math.max(1, quickBlocks(chain))
         && run.isSound(block.committee())) {
       long apart =
           chain.firstStoredMillis(block.height()).orElseThrow()
               - chain.firstStoredMillis(block.height() - 1).orElseThrow();
       findings.checked();
-      if (apart < least(chain)) {
+      if (apart < least(chain, block.height())) {
         report(chain, block.height(), apart, block.node(), findings);
       }
     }
@@ -55,7 +64,7 @@ final class MinBlockInterval extends NamedProperty {
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(sighting.chain());
     if (run.isEngineOnly()
-        || least(chain) == 0
+        || least(chain, sighting.height()) == 0
         || sighting.message().position().step() != SigningStep.PRECOMMIT) {
       return;
     }
@@ -68,9 +77,28 @@ final class MinBlockInterval extends NamedProperty {
         && sighting.shownBy().isPresent()
         && isUndisturbed(chain, height, run)) {
       findings.checked();
-      if (run.millis() - before < REAL_TOLERANCE * least(chain)) {
-        report(chain, height, run.millis() - before, sighting.shownBy().get(), findings);
-      }
+      waiting.add(new Gap(chain, height, run.millis() - before, sighting.shownBy().get()));
+      waiting.removeIf(gap -> judge(gap, findings));
+    }
+  }
+
+  @Override
+  public void atEnd(RunFacts run, PropertyFindings findings) {
+    waiting.forEach(gap -> check(gap, findings));
+  }
+
+  /** Checks a gap, or returns false if that is not possible yet. */
+  private static boolean judge(Gap gap, PropertyFindings findings) {
+    boolean isKnown = gap.height() <= gap.chain().height() + 1;
+    if (isKnown) {
+      check(gap, findings);
+    }
+    return isKnown;
+  }
+
+  private static void check(Gap gap, PropertyFindings findings) {
+    if (gap.millis() < REAL_TOLERANCE * least(gap.chain(), gap.height())) {
+      report(gap.chain(), gap.height(), gap.millis(), gap.node(), findings);
     }
   }
 
@@ -94,9 +122,9 @@ final class MinBlockInterval extends NamedProperty {
         : Math.min(genesis.deltaMinAlphaBlocks(), MAX_QUICK_BLOCKS);
   }
 
-  private static long least(ObservedChain chain) {
+  private static long least(ObservedChain chain, long height) {
     return chain.name().kind() == ChainKind.ALPHA
-        ? chain.genesis().parameters().chain().minBlockIntervalMillis()
+        ? chain.parameters(height).minBlockIntervalMillis()
         : 0;
   }
 
@@ -106,7 +134,7 @@ final class MinBlockInterval extends NamedProperty {
         chain.name(),
         height,
         "The block at %s came %s ms after its parent, but the minimum interval is %s ms."
-            .formatted(FindingPhrases.at(chain.name(), height), apartMillis, least(chain)),
+            .formatted(FindingPhrases.at(chain.name(), height), apartMillis, least(chain, height)),
         node);
   }
 }

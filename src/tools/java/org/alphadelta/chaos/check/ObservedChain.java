@@ -13,6 +13,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.ChainHead;
@@ -79,6 +80,16 @@ public final class ObservedChain {
   /** Returns the committee of a height. Above the next height, it is the newest known committee. */
   public Committee committee(long height) {
     return replay.at(height - 1).orElseGet(replay::newest).nextCommittee();
+  }
+
+  /**
+   * Returns the parameters of a height, or the newest known ones. {@link CommitteeModel} vouches
+   * for them up to a split, after which they stay.
+   */
+  ChainParameters parameters(long height) {
+    return committee(Math.min(height, split().orElse(height)))
+        .parameters()
+        .orElse(genesis.parameters().chain());
   }
 
   public Committee founders() {

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Receipt;
@@ -24,7 +25,10 @@ import org.alphadelta.ledger.SignedTransaction;
 
 /** The payers' commands in a life, and the transfers that the blocks really hold. */
 final class PaymentFacts {
-  /** A transfer in a final block. It {@code counts} unless that block is after the split. */
+  /**
+   * A transfer in a final block. It {@code counts} unless that block is after the split, or after
+   * the one from which a restart has begun.
+   */
   record Transfer(Hash id, ChainName chain, long height, boolean counts, Terms terms) {}
 
   /** All that ties a transfer to an order. {@code key} is the nonce of an idempotency key. */
@@ -83,7 +87,7 @@ final class PaymentFacts {
   }
 
   void follow(FinalBlock block, RunFacts run) {
-    boolean counts = block.height() <= run.chain(block.chain()).split().orElse(Long.MAX_VALUE);
+    boolean counts = counts(block.chain(), block.height(), run);
     for (SignedTransaction signed : block.copy().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.TransferPublic paid) {
         Terms terms =
@@ -100,6 +104,25 @@ final class PaymentFacts {
         }
       }
     }
+  }
+
+  private static boolean counts(ChainName chain, long height, RunFacts run) {
+    return height
+        <= run.restartOf(chain)
+            .map(Anchor::height)
+            .orElse(run.chain(chain).split().orElse(Long.MAX_VALUE));
+  }
+
+  /** Call this after a new genesis, which may leave out blocks that only lost nodes had. */
+  void discountLost(RunFacts run) {
+    transfers.replaceAll(
+        (id, one) ->
+            new Transfer(
+                id,
+                one.chain(),
+                one.height(),
+                counts(one.chain(), one.height(), run),
+                one.terms()));
   }
 
   private Stream<Command> running() {

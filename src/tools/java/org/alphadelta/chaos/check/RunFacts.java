@@ -26,9 +26,13 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.PeerMessage;
@@ -114,7 +118,7 @@ public final class RunFacts {
 
   /** Returns whether the history shows for certain that no approved upgrade leads to a pair. */
   boolean lacksApproval(PairName target) {
-    if (target.previous().isEmpty()) {
+    if (target.previous().isEmpty() || life.isRestart(target)) {
       return false;
     }
     ObservedChain alpha = chain(ChainName.of(target.previous().get(), ChainKind.ALPHA));
@@ -126,6 +130,15 @@ public final class RunFacts {
             alpha.frontier() < activation
                 && alpha.replay().firstWaiting().isEmpty()
                 && (isFinished() || (hasMessages() && alpha.lastBeforeSplit().size() > 1)));
+  }
+
+  /** Returns the block of a chain from which a restart has begun, if one has. */
+  Optional<Anchor> restartOf(ChainName old) {
+    return old.pair()
+        .next()
+        .map(next -> chains.get(ChainName.of(next, old.kind())))
+        .flatMap(next -> next.genesis().parameters().restart())
+        .map(AccountsRoot.Restart::block);
   }
 
   /** Returns the index of the current entry. */
@@ -294,6 +307,7 @@ public final class RunFacts {
         misused.add(e.message());
         see(e.chain(), List.of(e.message()), Optional.empty(), news);
       }
+      case Event.BlockShown e -> e.body().ifPresent(body -> shown(e, body, news));
       case Event.RuleFired e -> fired.merge(e.rule(), 1L, Long::sum);
       case Event.NodeStarted e -> started(e.node());
       case Event.NodeStopped e -> stopped(e);
@@ -365,6 +379,7 @@ public final class RunFacts {
           ChainName.of(created.pair(), kind),
           name -> new ObservedChain(name, created.genesis().of(kind), verifier, laterKeys));
     }
+    payments.discountLost(this);
   }
 
   private void started(String node) {
@@ -439,17 +454,26 @@ public final class RunFacts {
         .ifPresent(own -> see(stored.chain(), Signatures.in(own), Optional.empty(), news));
     if (isHonest(stored.node())) {
       chain.honestNodeStored(stored, millis);
-      for (ObservedChain one : chains.values()) {
-        one.name()
-            .previous()
-            .map(chains::get)
-            .ifPresent(old -> one.replay().inheritFrom(old.replay()));
-        one.replay().advance(alphaOf(one.name()).replay(), news.blocks()::add);
-      }
-      if (scenario.isLife()) {
-        news.blocks().forEach(this::findActivation);
-        news.blocks().forEach(block -> payments.follow(block, this));
-      }
+      execute(news);
+    }
+  }
+
+  private void shown(Event.BlockShown shown, Block body, News news) {
+    chain(shown.chain()).replay().offer(shown.node(), CommittedBlock.linked(body));
+    execute(news);
+  }
+
+  private void execute(News news) {
+    for (ObservedChain one : chains.values()) {
+      one.name()
+          .previous()
+          .map(chains::get)
+          .ifPresent(old -> one.replay().inheritFrom(old.replay()));
+      one.replay().advance(alphaOf(one.name()).replay(), news.blocks()::add);
+    }
+    if (scenario.isLife()) {
+      news.blocks().forEach(this::findActivation);
+      news.blocks().forEach(block -> payments.follow(block, this));
     }
   }
 

@@ -144,7 +144,13 @@ final class ValidBlocks extends NamedProperty {
         .filter(block -> !forked.contains(new Follower(block.node(), block.chain().pair())))
         .forEach(block -> report(block, findings));
     for (ObservedChain chain : run.chains()) {
-      if (chain.height() > 0 && chain.genesis().parameters().stored().isPresent()) {
+      if (chain.height() > 0
+          && chain
+              .genesis()
+              .parameters()
+              .stored()
+              .filter(root -> root.restart().isEmpty())
+              .isPresent()) {
         findings.unknown(
             "The blocks of "
                 + FindingPhrases.of(chain.name())

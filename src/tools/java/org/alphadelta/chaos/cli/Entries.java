@@ -124,6 +124,9 @@ final class Entries {
       case "lose-signer", "hijack" -> List.of("network.remote-signers = [v3]", life);
       case "lag" -> List.of("network.governors = 2", life);
       case "fail-over" -> List.of("network.clustered = [v3]", life);
+      case "set-parameters" -> List.of("life = [{ does = set-parameters, transfer-fee = 5 }]");
+      case "restart" ->
+          List.of("life = [{ does = restart, lost = [v3, v4], founders = [n1, n2] }]");
       case "role" -> List.of("network { governors = 2, validators = 2 }", life);
       default -> List.of(life);
     };

@@ -14,6 +14,7 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
@@ -97,6 +98,15 @@ public sealed interface Event {
 
   /** A validator has left a source chain, and must sign nothing above {@code lastHeight}. */
   record ChainLeft(String node, ChainName chain, long lastHeight) implements Event {}
+
+  /**
+   * A founder of a restart was shown an old block that may be final.
+   *
+   * @param body present for a last certified block that no node has stored, because only the stop
+   *     reports together certify it
+   */
+  record BlockShown(String node, ChainName chain, Hash block, Optional<Block> body)
+      implements Event {}
 
   /** A joiner has accepted a genesis. */
   record GenesisAccepted(String node, GenesisPairId pair) implements Event {}

@@ -68,6 +68,10 @@ final class EventWriter {
       case Event.DiskDamaged e -> line.put("node", e.node());
       case Event.ChainLeft e ->
           line.put("node", e.node()).put("chain", e.chain()).put("last_height", e.lastHeight());
+      case Event.BlockShown e -> {
+        line.put("node", e.node()).put("chain", e.chain()).put("block", e.block());
+        e.body().ifPresent(body -> earlier.write(line, "body", body.canonical()));
+      }
       case Event.GenesisAccepted e -> pairId(e.pair(), line.put("node", e.node()));
       case Event.ProposalDecided e ->
           line.put("node", e.node()).put("proposal", e.proposal()).put("approved", e.approved());

@@ -119,6 +119,12 @@ final class HistoryLineReader {
           new Event.SignerMisused(node, chain(line), messages.signature(line.object("signed")));
       case "disk-damaged" -> new Event.DiskDamaged(node);
       case "chain-left" -> new Event.ChainLeft(node, chain(line), line.number("last_height"));
+      case "block-shown" ->
+          new Event.BlockShown(
+              node,
+              chain(line),
+              line.hash("block"),
+              line.optional("body", field -> decode(line, field, Block.CODEC)));
       case "genesis-accepted" -> new Event.GenesisAccepted(node, pairId(line));
       case "proposal-decided" ->
           new Event.ProposalDecided(node, line.hash("proposal"), line.flag("approved"));

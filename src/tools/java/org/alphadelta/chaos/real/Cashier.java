@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.PaymentOrder;
@@ -39,10 +40,13 @@ final class Cashier {
 
   private final RunContext run;
   private final Crew crew;
+  private final Supplier<PairName> pinned;
   private final AtomicLong payments = new AtomicLong();
   private final Map<ChainName, Long> paidUpTo = new ConcurrentHashMap<>();
 
-  Cashier(RunContext run, Crew crew) {
+  /** {@code pinned} gives the chains whose pin file the payers have. */
+  Cashier(RunContext run, Crew crew, Supplier<PairName> pinned) {
+    this.pinned = pinned;
     this.run = run;
     this.crew = crew;
   }
@@ -153,6 +157,6 @@ final class Cashier {
   }
 
   private Path pins() {
-    return run.homes().pins(PairName.SOURCE);
+    return run.homes().pins(pinned.get());
   }
 }

@@ -12,6 +12,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
@@ -43,7 +44,7 @@ final class ChainWatch {
   private synchronized void follow(Event event) {
     Roster roster = run.homes().roster();
     if (event instanceof Event.OperationStarted) {
-      ofValidators.clear();
+      forgetTransactions();
     } else if (event
             instanceof Event.BlockStored(String node, ChainName chain, CommittedBlock stored)
         && roster.isHonest(node)) {
@@ -77,7 +78,7 @@ final class ChainWatch {
         .upgrade()
         .ifPresent(any -> activatedMillis.merge(chain.pair(), header.timeMillis(), Math::min));
     if (!header.committee().equals(header.nextCommittee())) {
-      changed.put(chain, header.height());
+      changed.put(chain, header.anchor().map(Anchor::height).orElse(header.height()));
     }
     for (SignedTransaction included : block.transactions()) {
       Transaction sent = included.transaction();
@@ -100,7 +101,7 @@ final class ChainWatch {
         .toList();
   }
 
-  /** Returns the last block of the committee before the present one, or 0. */
+  /** Returns the Alpha block that has named the present committee of a chain, or 0. */
   synchronized long lastChange(ChainName chain) {
     return changed.getOrDefault(chain, 0L);
   }
@@ -119,7 +120,14 @@ final class ChainWatch {
     return activatedMillis.getOrDefault(pair, Long.MAX_VALUE) < timeMillis;
   }
 
-  /** Returns a validator's newest final transaction of this kind during the present operation. */
+  synchronized void forgetTransactions() {
+    ofValidators.clear();
+  }
+
+  /**
+   * Returns a validator's newest final transaction of this kind during the present operation,
+   * unless it is forgotten.
+   */
   synchronized Optional<Transaction> included(String node, Class<? extends Payload> kind) {
     return ofValidators.reversed().stream()
         .filter(

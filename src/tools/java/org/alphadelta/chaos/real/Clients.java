@@ -14,6 +14,7 @@ import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -43,6 +44,11 @@ final class Clients implements AutoCloseable {
 
   private static final int SURGE_TRANSFERS = 75;
 
+  /** If a life changes the fees, one transfer in this many accepts only {@link #THRIFTY_FEE}. */
+  private static final int THRIFTY_EVERY = 4;
+
+  private static final long THRIFTY_FEE = 5;
+
   private record Account(ChainName chain, PublicKey key) {}
 
   private record Request(String node, ChainName chain, Hash transaction) {}
@@ -50,6 +56,7 @@ final class Clients implements AutoCloseable {
   private final RunContext run;
   private final Nodes nodes;
   private final Set<PublicKey> keys;
+  private final boolean feesChange;
   private final Map<Account, Long> nextSequences = new HashMap<>();
   private final Map<Request, Long> unanswered = new HashMap<>();
   private final ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();
@@ -63,6 +70,9 @@ final class Clients implements AutoCloseable {
     this.run = run;
     this.nodes = nodes;
     this.keys = run.homes().clients().stream().map(KeyPair::publicKey).collect(Collectors.toSet());
+    this.feesChange =
+        run.scenario().life().stream()
+            .anyMatch(one -> one.races() || one.kind() == Operation.Kind.SET_PARAMETERS);
     run.subscribe(this::follow);
   }
 
@@ -140,7 +150,7 @@ final class Clients implements AutoCloseable {
                 run.homes().id(chain),
                 sender.publicKey(),
                 sequence,
-                new Payload.TransferPublic(recipient, 1)),
+                new Payload.TransferPublic(recipient, 1).withMaxFee(maxFee(id, clients.size()))),
             sender);
     Request request = new Request(node.home().name(), chain, transfer.id());
     if (unanswered.putIfAbsent(request, id) == null) {
@@ -152,6 +162,11 @@ final class Clients implements AutoCloseable {
             run.loop().execute(() -> posted(id, request, error));
           });
     }
+  }
+
+  /** A transfer above its highest fee is refused, and the account's next turn replaces it. */
+  private long maxFee(long id, int accounts) {
+    return feesChange && (id + id / accounts) % THRIFTY_EVERY == 0 ? THRIFTY_FEE : Long.MAX_VALUE;
   }
 
   /** Asks a node for the sequence number that an account may have inherited, and then sends. */

@@ -1,20 +1,28 @@
 package org.alphadelta.chaos.real;
 
-import com.google.common.collect.Maps;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
@@ -25,6 +33,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.MissionFailed;
@@ -34,7 +43,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The operations that go through the chain: changes of the committee
+ * The operations that go through the chain: changes of the committee and its parameters
  * (docs/tasks/change-validators.md) and upgrades (docs/tasks/upgrade-a-network.md).
  */
 final class GovernanceOperations {
@@ -65,39 +74,104 @@ final class GovernanceOperations {
     return ChainName.of(crew.stage().pair(), kind);
   }
 
-  /** Returns when both chains have changed their committee. A newcomer must be running. */
-  void change(Change change) {
-    Map<ChainName, Long> before =
-        Maps.toMap(
-            List.of(chain(ChainKind.ALPHA), chain(ChainKind.DELTA)), crew.chains()::lastChange);
+  /**
+   * Returns when both chains have changed their committee. A newcomer must be running.
+   *
+   * @param rivalFee a transfer fee that wins its vote first, and may lapse the change
+   */
+  void change(Change change, OptionalLong rivalFee) {
+    Supplier<Hash> asking = asking(change);
+    rivalFee.ifPresent(
+        fee ->
+            elect(
+                voters("").getLast(),
+                parameters(List.of("--transfer-fee", fee)),
+                "",
+                Optional.empty()));
+    Hash id = asking.get();
+    if (rivalFee.isPresent() && decision(id).status() == ChangeStatus.LAPSED) {
+      id = asking.get();
+    }
+    awaitEffect(decision(id));
+  }
+
+  /** Returns how to put a change on chain with all its votes. The result is the change's id. */
+  private Supplier<Hash> asking(Change change) {
     String node = change.node();
     Address address = run.homes().addressOf(node, crew.stage().network());
-    switch (change.kind()) {
+    Function<List<Object>, Supplier<Hash>> proposal =
+        words -> () -> elect(voters(node).getFirst(), words, node, change.newcomer());
+    return switch (change.kind()) {
       case ADD ->
-          elect(
-              change,
+          proposal.apply(
               List.of(
                   "add",
                   application(node, HomeSetup.nameOptions(node)),
                   "--role",
                   change.role().label()));
-      case REMOVE -> elect(change, List.of("remove", address));
+      case REMOVE -> proposal.apply(List.of("remove", address));
       case REPLACE ->
-          elect(
-              change,
+          proposal.apply(
               List.of(
                   "replace", address, application(change.successor().orElseThrow(), List.of())));
-      case ROLE -> elect(change, List.of("role", address, change.role().label()));
-      case LEAVE ->
-          crew.send(
-              node, Payload.ProposeChange.class, () -> crew.type(node, "validator leave --yes"));
-      case ROTATE -> rotate(node);
+      case ROLE -> proposal.apply(List.of("role", address, change.role().label()));
+      case LEAVE -> () -> ask(node, () -> crew.type(node, "validator leave --yes"));
+      case ROTATE -> () -> rotate(node);
+    };
+  }
+
+  /** Returns when both chains have the new values. Some transfers wait while they take effect. */
+  void setParameters(Arguments values) {
+    List<Object> options = new ArrayList<>();
+    for (String name : values.values().keySet()) {
+      String unit = Deployment.PARAMETERS.contains(name) ? "blocks" : "";
+      options.addAll(List.of("--" + name, values.number(name).orElseThrow() + unit));
     }
-    before.forEach(
-        (chain, height) ->
-            crew.await(
-                "the new committee of " + chain.words(),
-                () -> crew.chains().lastChange(chain) > height));
+    ChangeJson decided =
+        decision(elect(voters("").getFirst(), parameters(options), "", Optional.empty()));
+    clients.surge();
+    awaitEffect(decided);
+  }
+
+  private static List<Object> parameters(List<Object> options) {
+    return Stream.concat(Stream.of("parameters", "--yes"), options.stream()).toList();
+  }
+
+  /**
+   * Returns a change that is no longer open, as the first honest validator that knows it sees it.
+   */
+  private Optional<ChangeJson> closed(Hash id) {
+    return crew.stage().signing().stream()
+        .sorted(Comparator.comparing(run.scenario().byzantine()::contains))
+        .flatMap(
+            node ->
+                crew
+                    .holder(node)
+                    .member()
+                    .ask("/v1/validators/changes/" + id.hex(), ChangeDetailJson.class)
+                    .stream())
+        .findFirst()
+        .map(ChangeDetailJson::change)
+        .filter(change -> change.status() != ChangeStatus.OPEN);
+  }
+
+  private ChangeJson decision(Hash id) {
+    return new Scene(run, crew, clients).await("the decision on the change", () -> closed(id));
+  }
+
+  private void awaitEffect(ChangeJson change) {
+    long effective =
+        change
+            .effectiveHeight()
+            .orElseThrow(
+                () ->
+                    new MissionFailed(
+                        "change", "the change is " + change.status() + ", against the votes"));
+    for (ChainKind kind : ChainKind.values()) {
+      crew.await(
+          "the new committee of " + chain(kind).words(),
+          () -> crew.chains().lastChange(chain(kind)) >= effective - 1);
+    }
   }
 
   private Path application(String node, List<String> options) {
@@ -121,42 +195,47 @@ final class GovernanceOperations {
         .toList();
   }
 
-  private void elect(Change change, List<Object> proposal) {
-    List<String> governors = governors(change.node());
-    String proposer = governors.getFirst();
-    clients.pauseAlpha(true);
-    Transaction sent =
-        crew.send(
-            proposer,
-            Payload.ProposeChange.class,
-            () -> crew.type(proposer, "validator propose %s", proposal));
-    Hash id =
-        ((Payload.ProposeChange) sent.payload())
-            .change()
-            .id(sent.chain(), sent.sender(), sent.sequence());
-    change
-        .newcomer()
-        .ifPresent(
-            node ->
-                crew.await(
-                    "the confirmation of " + node,
-                    () -> crew.chains().included(node, Payload.ConfirmSync.class).isPresent()));
-    governors.stream()
+  /** Returns as many governors as a change needs. */
+  private List<String> voters(String subject) {
+    return governors(subject).stream()
         .limit(Quorum.governanceNeeded(crew.stage().committee().governors().size()))
-        .forEach(
-            node ->
-                crew.send(
-                    node,
-                    Payload.VoteOnChange.class,
-                    () -> crew.type(node, "proposal vote %s yes --yes", id.hex())));
-    clients.pauseAlpha(false);
+        .toList();
   }
 
-  private void rotate(String node) {
+  /** Types a command until a block holds its change, and returns the id of that change. */
+  private Hash ask(String node, Supplier<Terminal.Outcome> command) {
+    crew.chains().forgetTransactions();
+    Transaction sent = crew.send(node, Payload.ProposeChange.class, command);
+    return ((Payload.ProposeChange) sent.payload())
+        .change()
+        .id(sent.chain(), sent.sender(), sent.sequence());
+  }
+
+  /** Returns when a proposal has won its vote, or is closed. */
+  private Hash elect(
+      String proposer, List<Object> proposal, String subject, Optional<String> newcomer) {
+    clients.pauseAlpha(true);
+    Hash id = ask(proposer, () -> crew.type(proposer, "validator propose %s", proposal));
+    BiPredicate<String, Class<? extends Payload>> isDone =
+        (node, kind) -> crew.chains().included(node, kind).isPresent() || closed(id).isPresent();
+    newcomer.ifPresent(
+        node ->
+            crew.await(
+                "the confirmation of " + node, () -> isDone.test(node, Payload.ConfirmSync.class)));
+    for (String node : voters(subject)) {
+      crew.bringAbout(
+          "a block with the vote of " + node,
+          () -> isDone.test(node, Payload.VoteOnChange.class),
+          () -> crew.type(node, "proposal vote %s yes --yes", id.hex()));
+    }
+    clients.pauseAlpha(false);
+    return id;
+  }
+
+  private Hash rotate(String node) {
     crew.services().signer(node).ifPresent(SignerHost::addKey);
-    crew.send(
+    return ask(
         node,
-        Payload.ProposeChange.class,
         () -> {
           Terminal.Outcome outcome = crew.type(node, "validator rotate-key --yes");
           Matcher request = KEY_REQUEST.matcher(outcome.err());
@@ -310,8 +389,14 @@ final class GovernanceOperations {
 
   private Terminal.Outcome submit(
       String proposer, Operation upgrade, Path folder, long spareBlocks) {
+    // The new genesis has taken the parameters in force.
     ChainParameters periods =
-        run.homes().genesis().read(crew.stage().pair()).alpha().parameters().chain();
+        run.homes()
+            .genesis()
+            .read(crew.stage().pair().next().orElseThrow())
+            .alpha()
+            .parameters()
+            .chain();
     long height =
         crew.chains().height(chain(ChainKind.ALPHA))
             + periods.votingPeriod()

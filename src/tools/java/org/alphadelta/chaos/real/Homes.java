@@ -147,7 +147,7 @@ final class Homes {
             one ->
                 one.kind() == Operation.Kind.JOIN
                     ? one.node().equals(name)
-                    : one.change().isPresent() && one.newcomers().contains(name))
+                    : !one.kind().proposes() && one.newcomers().contains(name))
         .findFirst();
   }
 
@@ -170,11 +170,11 @@ final class Homes {
   private NetworkId firstNetwork(String name) {
     Optional<Operation> arrival = arrival(name);
     Stage then = scenario.stageAfter(arrival.map(scenario.life()::indexOf).orElse(0));
-    boolean pinsFirst =
+    return then.network(
         arrival
-            .filter(one -> one.kind() == Operation.Kind.JOIN && then.pinned(one) == PairName.SOURCE)
-            .isPresent();
-    return pinsFirst ? scenario.deployment().startsAs() : then.network();
+            .filter(one -> one.kind() == Operation.Kind.JOIN)
+            .map(then::pinned)
+            .orElse(then.pair()));
   }
 
   /**
@@ -267,7 +267,8 @@ final class Homes {
     if (Stream.of(from, to).anyMatch(scenario.deployment().sentries()::containsKey)) {
       return false;
     }
-    if (scenario.deployment().sentries().keySet().containsAll(scenario.network().members())) {
+    if (scenario.deployment().sentries().keySet().containsAll(scenario.network().members())
+        && !comesWithRestart(to)) {
       return !from.equals(to) && scenario.deployment().allSentries().contains(to);
     }
     List<String> given = arrival(from).map(one -> one.arguments().list("peers")).orElse(List.of());
@@ -283,6 +284,15 @@ final class Homes {
       case OUTSIDER -> part(from) == Roster.Part.JOINER;
       case JOINER -> scenario.deployment().allSentries().contains(to) && findsAllPrivate(from);
     };
+  }
+
+  /** Returns whether a node arrives in a restart or after one. */
+  private boolean comesWithRestart(String name) {
+    return arrival(name)
+        .filter(
+            one ->
+                scenario.stageAfter(scenario.life().indexOf(one) + 1).founding() != PairName.SOURCE)
+        .isPresent();
   }
 
   /** Returns whether all running validators are behind sentries when a node arrives. */

@@ -56,7 +56,8 @@ record JournalFacts(Homes homes, NodeHome node) {
           homes
               .chain(offence.chain().genesis())
               .map(chain -> new Event.EvidenceRecorded(name, chain, offence.evidence()));
-      case NodeEvent.SignStateEnded ended ->
+      case NodeEvent.SignStateEnded ended
+          when ended.lastHeight() > 0 -> // 0 is a stop for a restart
           homes
               .chain(ended.chain().genesis())
               .map(chain -> new Event.ChainLeft(name, chain, ended.lastHeight()));

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
@@ -41,6 +42,9 @@ final class Life {
   private static final long WAIT_BLOCKS = 10;
   private static final long TRANSFER_CREDITS = 500;
 
+  /** The number of the operation is added, so that the fee differs from the one in force. */
+  private static final long RIVAL_FEE = 20;
+
   private final RunContext run;
   private final Crew crew;
   private final GovernanceOperations governance;
@@ -48,6 +52,7 @@ final class Life {
   private final Scene scene;
   private final Clients clients;
   private final Trading trading;
+  private final Restart restart;
 
   Life(RunContext run, Crew crew, Clients clients, Narrator narrator) {
     this.run = run;
@@ -56,6 +61,7 @@ final class Life {
     this.scene = new Scene(run, crew, clients);
     this.clients = clients;
     this.trading = new Trading(run, crew);
+    this.restart = new Restart(run, crew, clients);
     this.narrator = narrator;
   }
 
@@ -146,7 +152,12 @@ final class Life {
   private void perform(Operation operation, int number) {
     String node = operation.node();
     switch (operation.kind()) {
-      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE -> change(operation.change().orElseThrow());
+      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
+          change(
+              operation.change().orElseThrow(),
+              operation.races() ? OptionalLong.of(RIVAL_FEE + number) : OptionalLong.empty());
+      case SET_PARAMETERS -> governance.setParameters(operation.arguments());
+      case RESTART -> restart.perform(operation, number);
       case UPGRADE -> {
         governance.propose(operation, 0);
         governance.activate();
@@ -241,7 +252,7 @@ final class Life {
     crew.machines(node).forEach(crew::start);
   }
 
-  private void change(Change change) {
+  private void change(Change change, OptionalLong rivalFee) {
     change
         .newcomer()
         .ifPresent(
@@ -251,7 +262,7 @@ final class Life {
                 crew.awaitWorking(List.of(node));
               }
             });
-    governance.change(change);
+    governance.change(change, rivalFee);
     if (change.kind() == Change.Kind.ROTATE) {
       maintenance(change.node()).saveKeys();
     }

@@ -102,7 +102,7 @@ record Sentries(RunContext run) {
   void handOver(Crew crew) {
     Stage stage = crew.stage();
     List<NodeHome> due =
-        validators().stream()
+        stage.deployment().sentries().keySet().stream()
             .filter(
                 validator ->
                     of(validator).stream()

@@ -258,6 +258,13 @@ final class SignerHost {
     kill();
   }
 
+  /** Stops signing for good, and writes the report. */
+  void stopSigning(Path report) {
+    stop();
+    terminal.adn("signer stop --home %s --out %s --yes", home, report);
+    serve();
+  }
+
   Terminal.Outcome recover(Path pins, List<String> options) {
     return terminal.type("signer recover --home %s --pins %s %s --yes", home, pins, options);
   }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.real.Cashier.Bill;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Waiting;
@@ -48,7 +49,7 @@ final class Trading implements AutoCloseable {
   Trading(RunContext run, Crew crew) {
     this.run = run;
     this.crew = crew;
-    this.cashier = new Cashier(run, crew);
+    this.cashier = new Cashier(run, crew, () -> PairName.SOURCE);
     this.exchange = new ModelExchange(crew, cashier);
   }
 

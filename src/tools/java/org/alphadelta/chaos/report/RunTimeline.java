@@ -140,6 +140,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.MessageDelivered e -> {}
       case Event.MessageLost e -> {}
       case Event.ChainOpened e -> {}
+      case Event.BlockShown e -> {}
       case Event.SignerSigned e -> {}
       case Event.SignerMisused e -> {}
       case Event.HealthReported e -> {}

@@ -45,7 +45,9 @@ public record Deployment(
           new TreeMap<>(),
           new TreeMap<>());
 
-  static final List<String> PARAMETERS = List.of("voting-period", "notice", "freeze", "horizon");
+  /** The chain parameters that are counted in blocks. */
+  public static final List<String> PARAMETERS =
+      List.of("voting-period", "notice", "freeze", "horizon");
 
   public Deployment {
     tokens = List.copyOf(tokens);

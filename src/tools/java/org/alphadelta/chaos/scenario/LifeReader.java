@@ -54,6 +54,11 @@ final class LifeReader {
       list.refuse(
           "'lag', 'pay' and 'exchange' go on until 'settle'. Add { does = settle } after them.");
     }
+    if (life.stream().anyMatch(one -> one.kind() == Operation.Kind.RESTART)
+        && life.stream().anyMatch(one -> one.kind() == Operation.Kind.SETTLE)) {
+      list.refuse(
+          "A restart makes its own payments. Remove 'lag', 'pay', 'exchange' and 'settle'.");
+    }
     return List.copyOf(life);
   }
 

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Parameter.Type;
 import org.alphadelta.core.Labeled;
@@ -21,12 +22,24 @@ public record Operation(Kind kind, Arguments arguments) {
         newNode("node"),
         role(),
         Parameter.optional(
-            "early", Type.FLAG, "Starts the node with the founders. No upgrade may come before.")),
-    REMOVE("Votes a validator out of the committee, without its own vote.", node()),
-    REPLACE("Gives a validator's place to a new node.", node(), newNode("with")),
-    ROLE("Gives a validator another role.", node(), role()),
-    ROTATE("Rotates a validator's key, wherever the key lives.", node()),
-    LEAVE("Lets a validator leave the committee by itself.", node()),
+            "early", Type.FLAG, "Starts the node with the founders. No upgrade may come before."),
+        races()),
+    REMOVE("Votes a validator out of the committee, without its own vote.", node(), races()),
+    REPLACE("Gives a validator's place to a new node.", node(), newNode("with"), races()),
+    ROLE("Gives a validator another role.", node(), role(), races()),
+    ROTATE("Rotates a validator's key, wherever the key lives.", node(), races()),
+    LEAVE("Lets a validator leave the committee by itself.", node(), races()),
+    SET_PARAMETERS(
+        "Votes in new chain parameters, and waits until both chains have them. All other values stay.",
+        chainParameters()),
+    RESTART(
+        "Kills validators under load, and lets the others found a new network from the last certified blocks. Payments are repeated there. The life goes on without the old nodes.",
+        Parameter.required("lost", Type.NODES, "The validators whose keys are lost."),
+        Parameter.required(
+            "founders",
+            Type.WORDS,
+            "The new nodes of the first honest survivors. All of them govern."),
+        Parameter.optional("behind", Type.NODE, "A survivor that is killed a little earlier.")),
     UPGRADE("Does 'propose' and then 'activate'. An upgrade to mainnet is a handover.", upgrade()),
     PROPOSE(
         "Proposes an upgrade and votes on it. Alpha then slows down until 'activate'.", upgrade()),
@@ -154,6 +167,35 @@ public record Operation(Kind kind, Arguments arguments) {
           .oneOf(Stream.of(Role.values()).map(Role::label).toList());
     }
 
+    private static Parameter races() {
+      return Parameter.optional(
+          "races",
+          Type.FLAG,
+          "First wins a vote on another fee, whose notice period the change then meets. A change that lapses is proposed again.");
+    }
+
+    private static Parameter[] chainParameters() {
+      Function<String, Parameter> option =
+          name ->
+              Parameter.optional(
+                  name, Type.NUMBER, "As --" + name + " of 'adn validator propose parameters'.");
+      return Stream.concat(
+              Stream.of(
+                      "transfer-fee",
+                      "memo-byte-fee",
+                      "new-account-fee",
+                      "block-interval-ms",
+                      "min-block-interval-ms",
+                      "max-block-bytes")
+                  .map(option),
+              Deployment.PARAMETERS.stream()
+                  .map(
+                      name ->
+                          Parameter.optional(
+                              name, Type.NUMBER, "The new " + name + ", in blocks.")))
+          .toArray(Parameter[]::new);
+    }
+
     private static Parameter[] upgrade() {
       return new Parameter[] {
         Parameter.optional(
@@ -216,7 +258,15 @@ public record Operation(Kind kind, Arguments arguments) {
 
   /** Returns the new nodes that this operation brings into a committee. */
   public List<String> newcomers() {
-    return change().flatMap(Change::newcomer).map(List::of).orElse(arguments.list("newcomers"));
+    return change()
+        .flatMap(Change::newcomer)
+        .map(List::of)
+        .orElse(arguments.list(kind == Kind.RESTART ? "founders" : "newcomers"));
+  }
+
+  /** Returns whether a change of the committee races a vote on new parameters. */
+  public boolean races() {
+    return arguments.flag("races");
   }
 
   public Optional<NetworkId> target() {

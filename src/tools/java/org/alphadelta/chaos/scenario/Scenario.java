@@ -217,7 +217,12 @@ public record Scenario(
   /** Returns whether the life has payers or an exchange. */
   public boolean hasPayments() {
     return life.stream()
-        .anyMatch(one -> one.kind() == Operation.Kind.SETTLE || one.kind().needsSettling());
+        .map(Operation::kind)
+        .anyMatch(
+            kind ->
+                kind == Operation.Kind.SETTLE
+                    || kind == Operation.Kind.RESTART
+                    || kind.needsSettling());
   }
 
   /** Returns the network after the first so many operations of its life. */

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.scenario;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ import org.alphadelta.governance.Progression;
  * @param places the chains of each node that has been started. A cluster is one node here.
  * @param following the nodes that follow upgrades while they are not validators, as far as their
  *     build can. Sentries go with their validator instead.
- * @param older the chains that upgrades have left
+ * @param older the chains that upgrades have left since the last restart
  * @param backups the nodes that have a backup
  * @param proposed the upgrade that awaits its activation height
  * @param rejected whether an upgrade has failed, which must be the last one
@@ -64,6 +65,23 @@ public record Stage(
         Set.of(),
         Optional.empty(),
         false);
+  }
+
+  /** Returns the first chains of the present network: those of the last restart, if any. */
+  public PairName founding() {
+    return older.keySet().stream().min(Comparator.naturalOrder()).orElse(pair);
+  }
+
+  /** Returns whether a restart has left a node behind for good. */
+  public boolean isDead(String node) {
+    return place(node).compareTo(founding()) < 0;
+  }
+
+  /** Returns the running validators that a restart does not lose. */
+  public List<String> survivors(Operation restart) {
+    return signing().stream()
+        .filter(node -> !restart.arguments().list("lost").contains(node))
+        .toList();
   }
 
   /** Returns the nodes that have been started and not stopped. */
@@ -136,14 +154,32 @@ public record Stage(
       case PROPOSE -> proposing(operation);
       case UPGRADE -> proposing(operation).activated();
       case ACTIVATE -> activated();
+      case RESTART -> restarted(operation.newcomers());
       case STOP -> with(Sets.union(stopped, Set.of(node)), backups, proposed);
       case START, RESTORE, LOSE_DISK, MOVE ->
           with(Sets.difference(stopped, Set.of(node)), backups, proposed).withSentries(false);
       case FOLLOW -> following(node);
       case BACKUP -> with(stopped, Sets.union(backups, Set.of(backup(operation))), proposed);
       case DROP_CHAINS, TRANSFER, LOSE_SIGNER, HIJACK, FAIL_OVER, WAIT -> this;
-      case LAG, PAY, EXCHANGE, SETTLE -> this;
+      case SET_PARAMETERS, LAG, PAY, EXCHANGE, SETTLE -> this;
     };
+  }
+
+  private Stage restarted(List<String> founders) {
+    PairName next = pair.next().orElseThrow();
+    return new Stage(
+            next,
+            network,
+            committee,
+            deployment.withoutSentries(),
+            places,
+            Set.of(),
+            Map.of(),
+            Set.copyOf(places.keySet()),
+            Set.of(),
+            Optional.empty(),
+            false)
+        .placing(founders, next, committee.withCommittee(founders, List.of()), founders);
   }
 
   /** A late handover ends a cluster, like any other. */
@@ -205,7 +241,7 @@ public record Stage(
   public PairName pinned(Operation join) {
     return join.pins().equals("first")
             && (network != NetworkId.MAINNET || join.arguments().flag("stays"))
-        ? PairName.SOURCE
+        ? founding()
         : pair;
   }
 
@@ -353,6 +389,9 @@ public record Stage(
   /** Returns a sentence that says why an operation cannot come next, or empty if it can. */
   public Optional<String> problem(Operation operation) {
     String node = operation.node();
+    if (isDead(node)) {
+      return Optional.of(node + " belongs to the network before the restart. Choose a newer node.");
+    }
     Optional<String> idle =
         unless(
             running().contains(node),
@@ -367,11 +406,20 @@ public record Stage(
     return switch (operation.kind()) {
       case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
           changeProblem(operation.change().orElseThrow())
+              .or(() -> voteProblem().filter(any -> operation.races()))
               .or(
                   () ->
                       unless(
                           pair == PairName.SOURCE || !operation.arguments().flag("early"),
                           "A node that starts with the founders would miss the upgrade. Remove 'early'."));
+      case SET_PARAMETERS ->
+          voteProblem()
+              .or(
+                  () ->
+                      unless(
+                          !operation.arguments().values().isEmpty(),
+                          "Name a new value, as in 'transfer-fee = 5'."));
+      case RESTART -> restartProblem(operation);
       case UPGRADE, PROPOSE -> upgradeProblem(operation);
       case ACTIVATE ->
           unless(proposed.isPresent(), "Nothing is proposed. Put a 'propose' before this.")
@@ -412,7 +460,7 @@ public record Stage(
           idle.or(
               () ->
                   unless(
-                      place(node) != PairName.SOURCE,
+                      place(node) != founding(),
                       node + " has left no chains. Put an upgrade that it follows before this."));
       case FOLLOW ->
           idle.or(
@@ -506,6 +554,39 @@ public record Stage(
                     "This change would leave no governor. Add another governor first."));
   }
 
+  private Optional<String> voteProblem() {
+    return unless(
+            proposed.isEmpty(),
+            "New parameters would lapse the proposed upgrade. Put 'activate' before this.")
+        .or(() -> unless(approves(signing()), "Too few governors run. Start them first."));
+  }
+
+  private Optional<String> restartProblem(Operation restart) {
+    if (proposed.isPresent() || rejected || pair.next().isEmpty()) {
+      return Optional.of(
+          "A life has at most three upgrades and restarts, and no restart after a proposal that has not activated. Remove this one.");
+    }
+    List<String> survivors = survivors(restart);
+    return restart.arguments().list("lost").stream()
+        .flatMap(node -> outside(node).stream())
+        .findFirst()
+        .or(
+            () ->
+                unless(
+                    !Quorum.agreement(survivors.size(), committee.members().size()),
+                    "The survivors are still a quorum. Add to 'lost'."))
+        .or(
+            () ->
+                unless(
+                    restart.newcomers().size() <= survivors.size(),
+                    "Each founder needs a survivor's copy of the chains. Shorten 'founders'."))
+        .or(
+            () ->
+                unless(
+                    restart.arguments().text("behind").stream().allMatch(survivors::contains),
+                    "Only a survivor can be 'behind'."));
+  }
+
   private Optional<String> upgradeProblem(Operation upgrade) {
     NetworkId target = upgrade.target().orElse(network);
     if (proposed.isPresent()) {
@@ -513,7 +594,7 @@ public record Stage(
     }
     if (rejected || pair.next().isEmpty()) {
       return Optional.of(
-          "A life has at most three upgrades, and none after a rejected one. Remove this one.");
+          "A life has at most three upgrades and restarts, and none after a rejected upgrade. Remove this one.");
     }
     if (!Progression.allows(network, 0, target, target == network ? 1 : 0)) {
       return Optional.of(

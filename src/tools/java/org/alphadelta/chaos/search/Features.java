@@ -76,7 +76,8 @@ public final class Features implements Consumer<Entry> {
 
   /**
    * Returns the parts of an operation, which counts from 1. An activation is an "upgrade" or a
-   * "handover" for its Yes voters, and "staying" for the other running validators.
+   * "handover" for its Yes voters, and "staying" for the other running validators. A restart is a
+   * "lost-key" for the validators that it loses.
    */
   public static List<Part> parts(Scenario scenario, int number) {
     Operation operation = scenario.life().get(number - 1);
@@ -90,7 +91,9 @@ public final class Features implements Consumer<Entry> {
                 .toList()
             : List.of(operation.node())) {
       String name = after.rejected() != before.rejected() ? "rejection" : operation.kind().label();
-      if (after.pair() != before.pair()) {
+      if (operation.kind() == Operation.Kind.RESTART) {
+        name = operation.arguments().list("lost").contains(node) ? "lost-key" : name;
+      } else if (after.pair() != before.pair()) {
         String moving = after.network() == NetworkId.MAINNET ? "handover" : "upgrade";
         name = after.place(node) != after.pair() ? "staying" : moving;
       }
@@ -109,7 +112,9 @@ public final class Features implements Consumer<Entry> {
     has.put("public", stage.committee().validators().contains(node));
     has.put("pruned", stage.deployment().pruned().contains(node));
     has.put(stage.network().label(), true);
-    has.put("upgraded", stage.places().getOrDefault(node, stage.pair()) != PairName.SOURCE);
+    has.put("upgraded", stage.place(node) != stage.founding());
+    has.put("restarted", stage.founding() != PairName.SOURCE);
+    has.put("racing", soFar.getLast().races());
     has.put("stayer", stage.stayers().contains(node));
     has.put("observer", stage.observers().contains(node));
     has.put("sentry", stage.deployment().allSentries().contains(node));
@@ -120,6 +125,9 @@ public final class Features implements Consumer<Entry> {
     has.put("proposed", stage.proposed().isPresent());
     has.put(soFar.getLast().pins() + "-pins", soFar.getLast().kind() == Operation.Kind.JOIN);
     List<Operation> past = soFar.subList(0, soFar.size() - 1);
+    has.put(
+        "new-parameters",
+        past.stream().anyMatch(one -> one.kind() == Operation.Kind.SET_PARAMETERS));
     has.put("followed", past.contains(Operation.of(Operation.Kind.FOLLOW, node)));
     has.put("rotated", past.contains(Operation.of(Operation.Kind.ROTATE, node)));
     return Maps.filterValues(has, present -> present).keySet();

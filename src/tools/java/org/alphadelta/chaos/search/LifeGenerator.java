@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.fault.HostFault;
@@ -34,12 +35,16 @@ import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 
 /** Draws a life that correct nodes must get through: a deployment, operations, liars and faults. */
 public final class LifeGenerator {
   private static final int MAX_NODES = 9;
   private static final int MAX_OPERATIONS = 14;
+
+  /** The notice of a genesis covers all validators of its life, of which three may never start. */
+  private static final long LONGEST_NOTICE = Defaults.FREEZE + MAX_NODES + 3;
 
   /** A life is drawn anew when so many operations in a row do not fit. */
   private static final int MAX_DRAWS = 300;
@@ -71,6 +76,8 @@ public final class LifeGenerator {
           Map.entry(Kind.RESTORE, 4),
           Map.entry(Kind.LOSE_DISK, 3),
           Map.entry(Kind.JOIN, 3),
+          Map.entry(Kind.SET_PARAMETERS, 3),
+          Map.entry(Kind.RESTART, 2),
           Map.entry(Kind.DROP_CHAINS, 4));
 
   private static final List<Kind> KINDS =
@@ -170,8 +177,6 @@ public final class LifeGenerator {
         dice.oneIn(4) ? each(2, List.of(special.getFirst(), "n1", "n2")) : List.of();
     // One archive must have all blocks and a public address.
     int archives = 1 + pruned.size() + sentries.size();
-    // A fault may lose a vote, which its operator then sends again.
-    long votingPeriod = (hasFaults ? 30 : 12) + 3L * founders.size();
     return Stage.first(
         network,
         new Deployment(
@@ -182,7 +187,7 @@ public final class LifeGenerator {
             Deployment.DEFAULT.machines(),
             archives,
             List.of(),
-            new TreeMap<>(Map.of("voting-period", votingPeriod)),
+            new TreeMap<>(Map.of("voting-period", votingPeriod())),
             sentries));
   }
 
@@ -192,19 +197,9 @@ public final class LifeGenerator {
   }
 
   private Operation operation(Kind kind, Stage stage) {
-    Text newcomer =
-        new Text(
-            "n"
-                + (1
-                    + life.stream()
-                        .flatMap(
-                            one -> Stream.concat(Stream.of(one.node()), one.newcomers().stream()))
-                        .filter(name -> name.startsWith("n"))
-                        .distinct()
-                        .count()));
+    Text newcomer = new Text(newNames(1).getFirst());
     Arguments none = Arguments.NONE;
-    return new Operation(
-        kind,
+    Arguments drawn =
         switch (kind) {
           case ADD -> none.with("node", newcomer).with("role", word("governor", "public"));
           case ROLE -> node(stage.committee().members()).with("role", word("governor", "public"));
@@ -234,8 +229,65 @@ public final class LifeGenerator {
           case ACTIVATE -> none;
           case TRANSFER -> node(founders); // Only they have credits.
 
+          case SET_PARAMETERS -> values();
+          case RESTART -> disaster(stage);
           default -> subject(kind, stage);
-        });
+        };
+    boolean mayRace = new Operation(kind, drawn).change().isPresent();
+    return new Operation(kind, mayRace ? sometimes(5, "races", drawn) : drawn);
+  }
+
+  private List<String> newNames(int count) {
+    long taken =
+        life.stream()
+            .flatMap(one -> Stream.concat(Stream.of(one.node()), one.newcomers().stream()))
+            .filter(name -> name.startsWith("n"))
+            .distinct()
+            .count();
+    return LongStream.rangeClosed(taken + 1, taken + count).mapToObj(n -> "n" + n).toList();
+  }
+
+  /** No vote may shorten the periods of a test network, so these grow with the life. */
+  private Arguments values() {
+    long step = life.size();
+    Map<String, Long> values = new TreeMap<>(Map.of("memo-byte-fee", 2 + step));
+    List.of(
+            Map.of("transfer-fee", (long) dice.between(1, 10)),
+            Map.of("new-account-fee", (long) dice.between(1, 300)),
+            Map.of("max-block-bytes", (long) ChainParameters.MIN_BLOCK_BYTES * dice.between(1, 8)),
+            Map.of("voting-period", votingPeriod() + step, "notice", LONGEST_NOTICE + step))
+        .stream()
+        .filter(any -> dice.oneIn(2))
+        .forEach(values::putAll);
+    if (dice.oneIn(3)
+        && life.stream().allMatch(one -> one.arguments().number("block-interval-ms").isEmpty())) {
+      long interval = dice.among(List.of(2_000L, 4_000L, 10_000L));
+      values.putAll(Map.of("block-interval-ms", interval, "min-block-interval-ms", interval / 10));
+    }
+    return new Arguments(new TreeMap<>(Maps.transformValues(values, Arguments.Amount::new)));
+  }
+
+  private Arguments disaster(Stage stage) {
+    List<String> lost = dice.part(stage.committee().members());
+    List<String> survivors =
+        honest(stage.signing()).stream().filter(node -> !lost.contains(node)).toList();
+    Arguments drawn =
+        Arguments.NONE
+            .with("lost", new Arguments.Words(lost))
+            .with(
+                "founders",
+                new Arguments.Words(
+                    newNames(
+                        Math.max(
+                            1, Math.min(survivors.size(), MAX_NODES - stage.places().size())))));
+    return survivors.isEmpty() || dice.oneIn(2)
+        ? drawn
+        : drawn.with("behind", new Text(dice.among(survivors)));
+  }
+
+  /** A fault may lose a vote, which its operator then sends again. */
+  private long votingPeriod() {
+    return (hasFaults ? 30 : 12) + 3L * founders.size();
   }
 
   /** Prefers the nodes that have been through something, so that operations pile up on one node. */
@@ -308,7 +360,7 @@ public final class LifeGenerator {
 
   private List<Rule> rules(Stage stage, Operation operation) {
     List<RuleDraft> rules = new ArrayList<>();
-    for (String liar : liars) {
+    for (String liar : liars.stream().filter(one -> !stage.isDead(one)).toList()) {
       lies(liar, stage, operation).forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
     }
     if (hasFaults && dice.oneIn(2)) {

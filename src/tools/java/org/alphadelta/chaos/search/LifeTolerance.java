@@ -13,7 +13,7 @@ import org.alphadelta.core.chain.NetworkId;
 /**
  * Tells which operations must succeed after a part of a life, whatever the faulty nodes do.
  *
- * @param keepers the founders that have every block since the first genesis
+ * @param keepers the founders that have every block since the first genesis of the present network
  */
 record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
   private static final Set<Kind> WIPING =
@@ -35,11 +35,12 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
   }
 
   LifeTolerance after(Operation operation) {
-    boolean forgets = WIPING.contains(operation.kind()) && stage.pair() != PairName.SOURCE;
+    boolean forgets = WIPING.contains(operation.kind()) && stage.pair() != stage.founding();
+    List<String> kept = forgets ? Reductions.except(keepers, operation.node()) : keepers;
     return new LifeTolerance(
         stage.after(operation),
         faulty,
-        forgets ? Reductions.except(keepers, operation.node()) : keepers);
+        operation.kind() == Kind.RESTART ? operation.newcomers() : kept);
   }
 
   /** The newest chains may halt for lack of validators, but must never depend on a liar. */
@@ -54,7 +55,8 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
     boolean mayBegin = after.pair() != stage.pair() || !stage.hasQuorum();
     return (stage.hasQuorum() || resumes)
         && isPossible(operation)
-        && stage.deployment().sentries().values().stream()
+        && (!operation.races() || stage.approves(honest(stage.signing())))
+        && after.deployment().sentries().values().stream()
             .allMatch(sentries -> honest(sentries).stream().anyMatch(after.running()::contains))
         && (after.hasQuorum()
             ? decides(after, after.pair(), "")
@@ -68,7 +70,8 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
     boolean elects = stage.approves(honest(stage.signing()));
     return switch (operation.kind()) {
       case ADD, REPLACE -> elects && hasSource("", stage.pair());
-      case REMOVE -> elects;
+      case REMOVE, SET_PARAMETERS -> elects;
+      case RESTART -> honest(stage.survivors(operation)).size() >= operation.newcomers().size();
       case ROLE -> honest && elects;
       case UPGRADE, PROPOSE -> upgrades(operation);
       case JOIN, FOLLOW -> honest && hasSource(node, stage.after(operation).place(node));
@@ -103,7 +106,7 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
                         && !stage.deployment().sentries().containsKey(other))
             .toList();
     return serving.stream().anyMatch(other -> stage.place(other) == place)
-        && (stage.pair() == PairName.SOURCE
+        && (stage.pair() == stage.founding()
             || serving.stream().filter(keepers::contains).anyMatch(stage.signing()::contains));
   }
 
