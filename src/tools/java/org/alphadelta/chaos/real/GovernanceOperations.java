@@ -134,7 +134,7 @@ final class GovernanceOperations {
   }
 
   private static List<Object> parameters(List<Object> options) {
-    return Stream.concat(Stream.of("parameters", "--yes"), options.stream()).toList();
+    return Stream.concat(Stream.<Object>of("parameters"), options.stream()).toList();
   }
 
   /**

@@ -86,11 +86,21 @@ final class Restart {
     List<Bill> paid = bills("before-" + number);
     List<Bill> underWay = bills("during-" + number);
     paid.forEach(bill -> insist(bill, survivors));
+    Draws draws = new Draws(run.scenario().seed()).of(number);
+    Optional<String> behind = restart.arguments().text("behind");
+    clients.surge();
+    behind.ifPresent(node -> crew.machines(node).forEach(crew::kill));
+    Waiting.until(Duration.ofMillis(draws.below(DISASTER_MILLIS)), () -> false);
+    String server =
+        survivors.stream()
+            .filter(node -> !behind.equals(Optional.of(node)))
+            .findFirst()
+            .orElse(survivors.getFirst());
     List<Thread> payers =
         underWay.stream()
-            .map(bill -> run.loop().inBackground("payer", () -> pay(bill, survivors.getLast())))
+            .map(bill -> run.loop().inBackground("payer", () -> pay(bill, server)))
             .toList();
-    strike(lost, restart.arguments().text("behind"), new Draws(run.scenario().seed()).of(number));
+    strike(lost, draws);
 
     Founding founding = new Founding(before.after(restart).pair(), restart.newcomers(), survivors);
     List<String> reporting =
@@ -146,10 +156,7 @@ final class Restart {
   }
 
   /** A simulated node dies at one of its next syncs, which is in the middle of a height. */
-  private void strike(List<String> lost, Optional<String> behind, Draws draws) {
-    clients.surge();
-    behind.ifPresent(node -> crew.machines(node).forEach(crew::kill));
-    Waiting.until(Duration.ofMillis(draws.below(DISASTER_MILLIS)), () -> false);
+  private void strike(List<String> lost, Draws draws) {
     List<NodeHome> machines = lost.stream().flatMap(node -> crew.machines(node).stream()).toList();
     for (NodeHome machine : machines) {
       AtomicInteger syncs = new AtomicInteger(draws.of(machine.name()).below(MAX_SYNCS));
