@@ -281,7 +281,7 @@ public final class ValidatorText {
             needed ->
                 lines.add(
                     field(
-                        "needed", needed + " whose builds confirm the version after the notice")));
+                        "needed", needed + " to confirm the version after the notice")));
     detail.change().confirmed().forEach(one -> lines.add(field("confirmed", one.toString())));
     detail.tally().stream()
         .flatMap(tally -> tally.unconfirmed().stream())

@@ -21,7 +21,8 @@ export async function committeeCards() {
     ...pending.map((change) => get(route`/v1/validators/changes/${change.change_id}`)),
   ]);
   const past = history.changes.filter(({ status }) => !['open', 'scheduled'].includes(status));
-  return html`${card('Committee', html`${lag(alpha, delta)} ${members(alpha)} ${inForce(alpha)}`)}
+  return html`${card('Committee', html`${lag(alpha, delta)}
+      <div class="stack">${members(alpha)} ${inForce(alpha)}</div>`)}
     ${card('Validator changes', html`${details.map(pendingChange)}
       ${past.length ? pastChanges(past, history.next_skip) : nothing}
       ${past.length || details.length ? nothing : empty('The validators have not changed.')}`)}`;
@@ -107,8 +108,8 @@ function progress(change, tally) {
 }
 
 function confirmations({ confirmed }, { confirmations_needed: needed, unconfirmed }) {
-  return html`<p>After the notice, ${format.count(needed, 'validator')} must confirm that their builds
-    have the new version. ${listed('Confirmed', confirmed)} ${listed('Not confirmed', unconfirmed)}</p>`;
+  return html`<p>After the notice, ${format.count(needed, 'validator')} must confirm the new version
+    of the rules. ${listed('Confirmed', confirmed)} ${listed('Not confirmed', unconfirmed)}</p>`;
 }
 
 function listed(title, addresses) {
