@@ -56,8 +56,7 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
                 "minimum block interval",
                 one -> Quantities.number(one.chain().minBlockIntervalMillis()) + " ms"),
             period("voting period", one -> one.chain().votingPeriod(), ""),
-            period(
-                "notice", one -> one.chain().notice(), ", at least, from a vote to its effect"),
+            period("notice", one -> one.chain().notice(), ", at least, from a vote to its effect"),
             period("freeze", one -> one.chain().freeze(), ", from readiness to an upgrade"),
             period(
                 "horizon",

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "validator",
     description =
-        "List and change the validators and the chains' parameters, and rotate a validator's key.",
+        "List and change the validators and the parameters, and rotate a validator's key.",
     footer = "  adn validator list --home node1")
 public final class ValidatorCommand extends CommandGroup {
   private ValidatorCommand() {}

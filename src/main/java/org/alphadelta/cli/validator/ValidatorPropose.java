@@ -215,7 +215,7 @@ final class ValidatorPropose extends CommandGroup {
       footer = "  adn validator propose parameters --transfer-fee 2 --home node1")
   private static final class SetParameters extends Propose {
     @Mixin private final ChainParameterOptions values = new ChainParameterOptions();
-    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+    
 
     SetParameters(CliContext context) {
       super(context);

@@ -279,9 +279,7 @@ public final class ValidatorText {
         .map(needed -> Quantities.counted(needed, "validator"))
         .ifPresent(
             needed ->
-                lines.add(
-                    field(
-                        "needed", needed + " to confirm the version after the notice")));
+                lines.add(field("needed", needed + " to confirm the version after the notice")));
     detail.change().confirmed().forEach(one -> lines.add(field("confirmed", one.toString())));
     detail.tally().stream()
         .flatMap(tally -> tally.unconfirmed().stream())
