@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.FeedApi.InclusionProofJson;
+import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -72,14 +73,16 @@ public interface ChainApi {
 
   /**
    * A validator set. {@code tolerates} is the number of Byzantine validators that the set can
-   * withstand, or "none" for zero.
+   * withstand, or "none" for zero. {@code parameters} is present once a vote has replaced those of
+   * the genesis.
    */
   record CommitteeJson(
       Hash hash,
       int size,
       String tolerates,
       GovernorBound governorBound,
-      List<MemberJson> members) {
+      List<MemberJson> members,
+      @JsonInclude(NON_ABSENT) Optional<ParametersJson> parameters) {
     public static CommitteeJson of(NetworkId network, Committee committee) {
       List<MemberJson> members =
           Json.list(
@@ -96,7 +99,8 @@ public interface ChainApi {
           committee.size(),
           tolerance(committee.tolerates()),
           committee.governorBound(),
-          members);
+          members,
+          committee.parameters().map(ParametersJson::of));
     }
   }
 

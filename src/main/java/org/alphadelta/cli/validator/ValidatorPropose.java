@@ -10,7 +10,6 @@ import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.RationaleOptions;
 import org.alphadelta.cli.genesis.ApplicationFile;
 import org.alphadelta.cli.genesis.ChainParameterOptions;
@@ -215,7 +214,6 @@ final class ValidatorPropose extends CommandGroup {
       footer = "  adn validator propose parameters --transfer-fee 2 --home node1")
   private static final class SetParameters extends Propose {
     @Mixin private final ChainParameterOptions values = new ChainParameterOptions();
-    
 
     SetParameters(CliContext context) {
       super(context);
