@@ -60,6 +60,13 @@ final class FoundingDefences {
               RESTART + "forgedVotesAndStrangersCountForNothing",
               edit("cli.genesis.DeadChain", ".filter(this::isValid)", "")),
           row(
+              "RESTART_INVENTED_PAYMENT",
+              RESTART + "aLiarCannotInventAPayment",
+              edit(
+                  "cli.genesis.DeadChain",
+                  "instanceof BlockVerdict.Valid",
+                  "instanceof BlockVerdict")),
+          row(
               "RESTART_OWN_REPORT",
               RESTART + "noFoundersReportCanBeLeftOutOrReplaced",
               edit("cli.genesis.FoundingFile", ".bytes(2, own.canonical())", "")),
