@@ -67,6 +67,15 @@ final class FoundingDefences {
                   "instanceof BlockVerdict.Valid",
                   "instanceof BlockVerdict")),
           row(
+              "RESTART_GENESIS_RECEIPT",
+              "cli.wallet.PaymentTest#aReceiptOfTheOldNetworkCountsEvenBeforeTheFirstBlockOfARestart",
+              edit(
+                  "cli.client.ProvenChain", "genesis.parameters().restart().isPresent()", "false")),
+          row(
+              "RESTART_PROPOSAL_BUDGET",
+              "actor.genesis.AccountsDownloadTest#aRestartHasRoomForTheLargestReceiptsAndAProposalHasNone",
+              edit("actor.genesis.AccountsDownload", "wanted.budgeted() ? 0 :", "")),
+          row(
               "RESTART_OWN_REPORT",
               RESTART + "noFoundersReportCanBeLeftOutOrReplaced",
               edit("cli.genesis.FoundingFile", ".bytes(2, own.canonical())", "")),

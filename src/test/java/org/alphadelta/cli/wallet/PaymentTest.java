@@ -20,13 +20,18 @@ import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
@@ -105,6 +110,30 @@ class PaymentTest extends WalletFixture {
     }
     assertThat(node.offeredNumbers()).containsExactly(0L);
     assertThat(node.received()).isEqualTo(250);
+  }
+
+  @Test
+  void aReceiptOfTheOldNetworkCountsEvenBeforeTheFirstBlockOfARestart() throws Exception {
+    JsonNode paid = node.pay("key", ONCE).json();
+    TestChains old = node.chains();
+    var last = new AccountsRoot.Restart(old.alpha.chain(), new Anchor(5, old.alpha.hash()), 1);
+    var accounts = new AccountsRoot(old.alpha.state().accountsRoot(), 2, Optional.of(last));
+    GenesisPair pair =
+        GenesisGenerator.pair(
+            ScriptedNode.FIRST.alpha().parameters().with(accounts),
+            ScriptedNode.FIRST.delta().parameters(),
+            Optional.empty());
+    ChainOrigin alpha = GenesisGenerator.origin(pair.alpha(), old.alpha.state().trees().getFirst());
+    node.stored.set(
+        0,
+        new ScriptedNode.Generation(
+            pair, new TestChains(List.of(alpha, GenesisGenerator.origin(pair.delta())))));
+
+    JsonNode again = node.pay("key", ONCE + ONE_POLL).json();
+
+    assertThat(again.path("transaction")).isEqualTo(paid.path("transaction"));
+    assertThat(again.path("chain")).isEqualTo(paid.path("chain"));
+    assertThat(node.offered).hasSize(1);
   }
 
   @Test
