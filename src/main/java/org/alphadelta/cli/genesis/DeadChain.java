@@ -32,6 +32,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.StopReport;
@@ -169,10 +170,15 @@ final class DeadChain {
 
   /**
    * Executes the next blocks, as far as the precommits of all reports together certify them. Fails
-   * with exit code 3 at an invalid block.
+   * with exit code 3 at an invalid block, and with 11 if this build lacks its rules.
    */
   void catchUp(AlphaView alpha) {
     for (Optional<CertifiedBlock> next = next(); next.isPresent(); next = next()) {
+      RulesVersion.check(head.parameters().rulesVersion())
+          .ifPresent(
+              why -> {
+                throw OperatorError.of(ExitCode.WRONG_BUILD, why);
+              });
       requireAnchor(next.get().block().header().anchor(), alpha);
       head =
           switch (Ledger.apply(head, next.get(), alpha, VERIFIER)) {
@@ -257,7 +263,10 @@ final class DeadChain {
       ofMembers(votes)
           .map(SignedVote::vote)
           .filter(vote -> vote.type() == VoteType.PRECOMMIT && vote.height() > told)
-          .filter(vote -> vote.validator().equals(report.getKey()) && !listed.contains(vote))
+          .filter(
+              vote ->
+                  vote.validator().equals(report.getKey())
+                      && listed.stream().noneMatch(own -> covers(own, vote)))
           .map(
               vote ->
                   lenientFormat(
@@ -266,6 +275,15 @@ final class DeadChain {
           .forEach(found::add);
     }
     return found.stream().distinct().toList();
+  }
+
+  /** An honest validator may forget a precommit once it has made a later one at that height. */
+  private static boolean covers(Vote listed, Vote shown) {
+    return listed.equals(shown)
+        || (listed.type() == VoteType.PRECOMMIT
+            && listed.validator().equals(shown.validator())
+            && listed.height() == shown.height()
+            && listed.round() > shown.round());
   }
 
   /** Returns the height of a shown block that may be of a later committee, and so is unproven. */

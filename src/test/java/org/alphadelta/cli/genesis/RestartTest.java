@@ -19,7 +19,9 @@ import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Anchor;
@@ -177,6 +179,22 @@ class RestartTest {
     assertThat(refused(3))
         .contains("restart.alpha = 3 " + next.hash().hex())
         .doesNotContain("omits");
+  }
+
+  @Test
+  void aPrecommitOfAForgottenRoundFramesNobody() throws IOException {
+    Block next = chains.build(chains.alpha);
+    Vote last = new Vote(VoteType.PRECOMMIT, 3, 9, Optional.of(next.hash()), Actors.v(1));
+    var votes =
+        List.of(new SignedVote(last, Actors.pair(1).sign(last.signingBytes(chains.alpha.chain()))));
+    write(
+        "alice",
+        new StopReport(
+            List.of(ChainEnd.of(chains.alpha.chain(), List.of(), votes, List.of(Actors.pair(1)))),
+            false));
+    report("bob", List.of(2), List.of(next), 1);
+
+    assertThat(found().exitsWith(0).err()).doesNotContain("omits");
   }
 
   @Test
