@@ -336,7 +336,7 @@ final class ProposalDefences {
           row(
               "PROPOSAL_OUTLINE_COUNT",
               "actor.genesis.ProposalFilesIT#aLargeTreeThatClaimsToBeOneAccountEndsAtItsOutline",
-              edit("actor.genesis.AccountsDownload", ".count() > count)", ".count() < 0)")),
+              edit("actor.genesis.AccountsDownload", ".count() > maxEntries())", ".count() < 0)")),
           row(
               "PROPOSAL_OUTLINE_WIDTH",
               "actor.genesis.ProposalFilesIT#aWideOutlineIsNotStoredAndAFalseCountDoesNotBlockTheTrueOne",

@@ -199,7 +199,7 @@ final class StateDefences {
           row(
               "ACCOUNTS_SEQUENCE",
               "actor.genesis.DishonestStatePeerTest#anAccountThatHasAlreadySentATransactionIsUnusable",
-              edit("genesis.AccountsCheck", "|| account.nextSequence() != 0", "")),
+              edit("genesis.AccountsCheck", "|| (account.nextSequence() != 0 && !isRestart)", "")),
           row(
               "ACCOUNTS_SUPPLY",
               "actor.genesis.DishonestStatePeerTest#balancesThatOverflowTogetherAreUnusable",

@@ -233,7 +233,7 @@ final class DeadChain {
           && store.hash(height).filter(not(certificate.value()::equals)).isPresent()) {
         throw OperatorError.no(
             lenientFormat(
-                "%s is another %s block %s than yours. See docs/runbooks/double-signing.md.",
+                "%s is another %s block %s than yours. See docs/runbooks/double-signing.md#two-certified-histories.",
                 source, head.kind(), height));
       }
     }
