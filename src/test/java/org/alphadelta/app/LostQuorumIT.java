@@ -1,14 +1,12 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.CharStreams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NotInMainnetBuild
 class LostQuorumIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+
   private static final List<String> SURVIVORS = List.of("alice", "bob");
   private static final String PAYEE = new Address(NetworkId.MAINNET, Actors.v(1)).toString();
 
@@ -106,7 +104,7 @@ class LostQuorumIT {
             .toList();
     assertThat(hashes).containsExactly(hashes.getFirst(), hashes.getFirst());
     type("adn genesis import", name -> "");
-    SURVIVORS.forEach(name -> start(name, directory.resolve(name + "-new")));
+    SURVIVORS.forEach(name -> start(old(name).name(), directory.resolve(name + "-new")));
   }
 
   /** An observer with nothing but the new pin file fetches the accounts from its peer. */
@@ -121,7 +119,7 @@ class LostQuorumIT {
             place.p2pPort(),
             place.restPort())
         .exitsWith(0);
-    start("joiner", home);
+    start(place.name(), home);
     awaitBlocks(place);
     return place;
   }
@@ -164,8 +162,8 @@ class LostQuorumIT {
     network.start(name, release.command("start", "--home", home.toString()));
   }
 
-  private static void awaitBlocks(LiveMember node) {
-    await().atMost(PATIENCE).until(() -> node.height(ChainKind.DELTA) > 0);
+  private void awaitBlocks(LiveMember node) {
+    new Mainnet(network).await(node, "blocks", () -> node.height(ChainKind.DELTA) > 0);
   }
 
   /** Pays with Alice's old validator key. */
