@@ -33,9 +33,7 @@ public class ChainParameterOptions {
           TRANSFER_FEE,
           ChainParameters.defaultMinBlockIntervalMillis(BLOCK_INTERVAL),
           MEMO_BYTE_FEE,
-          NEW_ACCOUNT_FEE,
-          RulesVersion.newest(),
-          ChainParameters.MAX_BLOCK_BYTES);
+          NEW_ACCOUNT_FEE);
 
   @Option(
       names = "--block-interval-ms",
@@ -182,7 +180,7 @@ public class ChainParameterOptions {
         minBlockInterval.orElse(minimumFor(interval, base)),
         memoByteFee.orElse(base.memoByteFee()),
         newAccountFee.orElse(base.newAccountFee()),
-        rulesVersion.orElse(base.rulesVersion()),
+        rulesVersion.orElse(inForce.isPresent() ? base.rulesVersion() : RulesVersion.newest()),
         maxBlockBytes.orElse(base.maxBlockBytes()));
   }
 
