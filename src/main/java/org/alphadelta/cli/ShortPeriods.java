@@ -32,7 +32,7 @@ public final class ShortPeriods {
             length ->
                 "The voting period is "
                     + length
-                    + ". People may be unable to vote in time, even on a longer period.")
+                    + ". People may be unable to vote in time, and a repair needs a vote too.")
         .or(
             () ->
                 describe(ChainParameters::notice, before, after)
