@@ -35,6 +35,7 @@ class NoTestSwitchTest {
           "Credits",
           "DatabaseLease",
           "GovernorSnapshotStore",
+          "InBlocks",
           "InSeconds",
           "LogAppender",
           "TagSerializer");

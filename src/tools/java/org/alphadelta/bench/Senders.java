@@ -29,7 +29,7 @@ final class Senders {
    * The smallest transfer size in bytes. It leaves space for any sequence number and the header of
    * a memo field.
    */
-  static final int MIN_BYTES = 200;
+  static final int MIN_BYTES = 210;
 
   static final int MAX_BYTES = 1_024;
 

@@ -16,9 +16,9 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Progression;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -88,7 +88,7 @@ public record SourcePair(GenesisPair pair, Committee members) {
   public Optional<String> shortPeriods(GenesisParameters target) {
     return ShortPeriods.warning(
         Optional.of(members.parametersOr(pair.alpha().parameters().chain()))
-            .filter(any -> target.network() != NetworkId.MAINNET),
+            .filter(any -> !Progression.isFinal(target.network())),
         target.chain());
   }
 }
