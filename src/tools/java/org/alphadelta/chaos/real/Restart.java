@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import java.util.Objects;
 import static java.util.function.Predicate.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -290,7 +291,7 @@ final class Restart {
           .shell("cp -R %s %s", folder.resolve(first), run.homes().genesis().folder(pair));
       GenesisPair genesis = run.homes().genesis().read(pair);
       crew.record(new Event.GenesisCreated(pair, genesis));
-      for (JsonNode end : results.get(first).path("restart")) {
+      for (JsonNode end : Objects.requireNonNull(results.get(first)).path("restart")) {
         record(first, end);
       }
       results.forEach(
