@@ -44,7 +44,7 @@ final class Cashier {
   private final AtomicLong payments = new AtomicLong();
   private final Map<ChainName, Long> paidUpTo = new ConcurrentHashMap<>();
 
-  /** {@code pinned} gives the chains whose pin file the payers have. */
+  /** {@code pinned} gives the chains whose pin file the payers have. Their keys are no older. */
   Cashier(RunContext run, Crew crew, Supplier<PairName> pinned) {
     this.pinned = pinned;
     this.run = run;
@@ -68,6 +68,10 @@ final class Cashier {
             bill.credits(),
             timeout.toSeconds() + "s");
     bill.key().ifPresent(key -> words.addAll(Terminal.words(KEY, key)));
+    int since = run.homes().pair(pinned.get()).generation();
+    if (since > 0) {
+      words.addAll(Terminal.words("--key-since %s", since));
+    }
     record(
         new Event.PaymentStarted(
             id,
