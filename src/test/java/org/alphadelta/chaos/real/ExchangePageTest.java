@@ -19,7 +19,7 @@ class ExchangePageTest {
                 .map(
                     line ->
                         line.substring("$ adn ".length())
-                            .replaceAll("\\$[A-Z]+|pins\\.json|hot\\.key|\\d+", "%s")))
+                            .replaceAll("\\$[A-Z]+|pins\\.json|hot\\.key|\\d+s?", "%s")))
         .containsOnly(
             Cashier.HISTORY + " " + Cashier.CURSOR,
             Cashier.TRANSFER + " " + Cashier.KEY,
