@@ -277,10 +277,6 @@ final class FeedCheck {
     }
     boolean newAccount = entry.fee() == transfer.fee(prices, true);
     long fee = transfer.fee(prices, newAccount);
-    Optional<Rejection> unknownRules = RulesVersion.check(prices.rulesVersion());
-    if (fee != entry.fee() && unknownRules.isPresent()) {
-      throw new OperatorError(ExitCode.WRONG_BUILD, unknownRules.get().sentence());
-    }
     Function<String, FeedEntryJson> rebuilt =
         cursor ->
             TransferEntryJson.of(
