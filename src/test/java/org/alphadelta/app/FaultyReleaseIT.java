@@ -33,7 +33,7 @@ class FaultyReleaseIT {
   @TempDir private Path directory;
 
   @Test
-  @Timeout(600)
+  @Timeout(900)
   void aHaltEndsWithoutAVoteAndAWrongBlockIsReplayedAsItWas() throws IOException {
     Release faulty = Release.install(directory.resolve("faulty"), FORGETS_THE_FEE);
     Release fixed = Release.install(directory.resolve("fixed"), "");

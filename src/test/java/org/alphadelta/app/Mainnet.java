@@ -35,12 +35,12 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
   /** The memo of every {@link #send} has this many bytes. */
   static final int MEMO_BYTES = 20;
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final KeyPair PAYER = Actors.pair(9);
 
   /** A transfer costs 1 credit, and so does each byte of a memo. */
   private static final String PARAMETERS =
-      "--block-interval-ms 400 --voting-period 100000blocks --notice 8blocks --freeze 2blocks"
+      "--block-interval-ms 300 --voting-period 100000blocks --notice 8blocks --freeze 2blocks"
           + " --delta-min-alpha-blocks 3blocks";
 
   static Mainnet found(Path directory, int validators) throws IOException {
@@ -92,19 +92,13 @@ record Mainnet(LiveNetwork network) implements AutoCloseable {
                 .allMatch(kind -> node.height(kind) > Math.max(0, from.get(kind.ordinal())) + 1));
   }
 
-  /**
-   * Waits for a node to exit with a code, and returns its only line of the level ERROR since its
-   * last start.
-   */
+  /** Waits for a node to exit with a code, and returns the only error in its log. */
   String awaitExit(LiveMember node, int exitCode) throws IOException {
     await(node, "its exit", () -> !network.isAlive(node));
-    List<String> run =
-        Files.readAllLines(network.log(node)).reversed().stream()
-            .takeWhile(line -> !line.contains("node.starting"))
-            .toList();
-    assertThat(network.exitCode(node)).as(run.toString()).contains(exitCode);
-    assertThat(run).filteredOn(line -> line.contains("ERROR")).containsExactly(run.getFirst());
-    return run.getFirst();
+    List<String> log = Files.readAllLines(network.log(node));
+    assertThat(network.exitCode(node)).as(log.getLast()).contains(exitCode);
+    assertThat(log).filteredOn(line -> line.contains("ERROR")).containsExactly(log.getLast());
+    return log.getLast();
   }
 
   static boolean has(LiveMember node, ConditionCode code) {

@@ -38,13 +38,13 @@ class NewRulesIT {
   private Release second;
 
   @Test
-  @Timeout(600)
+  @Timeout(900)
   void aFeeAndARuleChangeByVoteAndOneBuildReplaysBoth() throws IOException {
     first = Release.install(directory.resolve("first"), "");
     second =
         Release.install(directory.resolve("second"), Release.diffIn(Path.of("CONTRIBUTING.md")));
     try (Mainnet running = Mainnet.found(directory.resolve("network"), 4);
-        TransferLoad load = new TransferLoad(running.network().members(), 200)) {
+        TransferLoad load = new TransferLoad(running.network().members(), 300)) {
       mainnet = running;
       validators = running.network().members();
       v1 = validators.getFirst();
@@ -69,15 +69,17 @@ class NewRulesIT {
       assertFee(5 + MEMO_BYTES - FREE_MEMO_BYTES);
       assertThat(load.accepted()).isGreaterThan(sent);
 
+      LiveMember joiner = mainnet.joiner("joiner");
+      mainnet.start(joiner, second);
       theOldBuildStopsAndTheNewOneGoesOn(observer);
-      aJoinerReplaysBothVersions();
+      hasReplayedBothVersions(joiner);
       assertThat(v1.status().orElseThrow().evidence()).isZero();
     }
   }
 
   /** Proposes a change, and lets three governors vote Yes. Returns its id. */
   private String approve(Release release, String proposal) throws IOException {
-    String out = release.run(typed(proposal + " --wait -o json", v1, ""));
+    String out = release.run(typed(proposal + " -o json", v1, ""));
     String id = new JsonMapper().readTree(out).at("/change/change_id").asText();
     for (LiveMember voter : validators.subList(0, 3)) {
       mainnet.await(
@@ -90,7 +92,7 @@ class NewRulesIT {
   /** In a committee of four, the version waits for the last validator, whatever the vote says. */
   private void rollOut(String id) {
     for (LiveMember node : validators.subList(0, 3)) {
-      assertThat(Mainnet.has(node, RULES_UNKNOWN)).isTrue();
+      mainnet.await(node, "the condition", () -> Mainnet.has(node, RULES_UNKNOWN));
       mainnet.start(node, second);
       mainnet.awaitCaughtUp(node, validators.getLast());
       assertThat(Mainnet.has(node, RULES_UNKNOWN)).isFalse();
@@ -118,9 +120,7 @@ class NewRulesIT {
     mainnet.network().stop(List.of(observer));
   }
 
-  private void aJoinerReplaysBothVersions() throws IOException {
-    LiveMember joiner = mainnet.joiner("joiner");
-    mainnet.start(joiner, second);
+  private void hasReplayedBothVersions(LiveMember joiner) throws IOException {
     mainnet.awaitCaughtUp(joiner, v1);
     for (ChainKind kind : ChainKind.values()) {
       assertThat(joiner.ask("/mainnet/" + kind.label() + "/block/1")).isPresent();

@@ -3,8 +3,10 @@ package org.alphadelta.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Suppliers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,8 +31,11 @@ record Release(OtherBuilds installed) {
   private static final Path ROOT = Path.of(System.getProperty("adn.basedir", ""));
   private static final Path SOURCES = ROOT.resolve("src/main/java/org/alphadelta");
 
-  /** The short-lived nodes would spend more on a class-data archive and on C2 than they gain. */
-  private static final String JAVA_OPTIONS = "-Xshare:auto -XX:TieredStopAtLevel=1";
+  /** Most of the time goes into starts, and a class-data archive would cost more than it saves. */
+  private static final String JAVA_OPTIONS =
+      "-Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
+  private static final Supplier<Path> BUILT = Suppliers.memoize(Release::build);
 
   private static final Pattern DIFF = Pattern.compile("(?s)```diff\n(.*?)```");
   private static final Pattern FILE = Pattern.compile("(?m)^--- (.*)\n((?:(?!--- ).*\n)*)");
@@ -49,9 +55,7 @@ record Release(OtherBuilds installed) {
    *     hunk
    */
   static Release install(Path directory, String diff) throws IOException {
-    Path built = ROOT.resolve("target/mainnet");
-    new Release(new OtherBuilds(ROOT.resolve("adn"), JAVA_OPTIONS))
-        .run("version"); // builds it if need be
+    Path built = BUILT.get();
     Path jars = Files.createDirectories(directory.resolve("mainnet"));
     Directories.copy(built.resolve("lib").toRealPath(), jars.resolve("lib"));
     Directories.copy(ROOT.resolve("conf"), directory.resolve("conf"));
@@ -62,6 +66,16 @@ record Release(OtherBuilds installed) {
     Path launcher = Files.copy(ROOT.resolve("deploy/packaging/adn"), directory.resolve("adn"));
     assertThat(launcher.toFile().setExecutable(true)).isTrue();
     return new Release(new OtherBuilds(launcher, JAVA_OPTIONS));
+  }
+
+  /** The checkout's launcher builds the jar, unless it is up to date. */
+  private static Path build() {
+    try {
+      new Release(new OtherBuilds(ROOT.resolve("adn"), JAVA_OPTIONS)).run("version");
+      return ROOT.resolve("target/mainnet");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns the changed text of one file of a diff. */
