@@ -148,6 +148,8 @@ class HelpExamplesIT {
     files.put(
         "answers.json",
         Files.writeString(directory.resolve("answers.json"), account + "\n" + block));
+    // That argument may also be a URL, so the converter of paths does not see it.
+    words.put("(?<=proof verify )answers.json", directory.resolve("answers.json").toString());
     prepareWallet(sole);
     files.put("node1-monday", directory.resolve("monday"));
     tree.type("adn backup create " + files.get("node1-monday") + " --home " + sole.home())
