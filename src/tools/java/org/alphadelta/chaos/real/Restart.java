@@ -113,7 +113,7 @@ final class Restart {
                         && run.homes().roster().isHonest(node))
             .toList();
     reporting.forEach(founding::stopSigning);
-    reporting.forEach(node -> crew.machines(node).forEach(crew::start));
+    reporting.forEach(node -> crew.start(run.homes().node(node)));
     crew.insist("the genesis of the restart", founding::attempt);
     payers.forEach(payer -> crew.await("the end of a payment", () -> !payer.isAlive()));
 
@@ -193,17 +193,19 @@ final class Restart {
       this.folder = run.homes().genesis().folder(pair).resolveSibling("founding-" + pair.label());
     }
 
-    /** Leaves the node stopped. */
+    /** Leaves the node stopped. A cluster goes back to its first machine. */
     void stopSigning(String node) {
       crew.machines(node).reversed().forEach(crew::stop);
-      for (NodeHome machine : crew.machines(node)) {
-        reports.add(machine.beside("stop"));
-        note(
-            run.terminal()
-                .on(machine.build())
-                .type("signer stop --home %s --out %s --yes", machine.path(), reports.getLast())
-                .orThrow());
+      NodeHome kept = run.homes().node(node);
+      Terminal build = run.terminal().on(kept.build());
+      if (crew.stage().isClustered(node)) {
+        build.adn("cluster migrate --back --home %s --yes", kept.path());
       }
+      reports.add(kept.beside("stop"));
+      note(
+          build
+              .type("signer stop --home %s --out %s --yes", kept.path(), reports.getLast())
+              .orThrow());
       crew.services()
           .signer(node)
           .ifPresent(
