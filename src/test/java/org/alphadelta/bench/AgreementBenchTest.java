@@ -28,7 +28,7 @@ class AgreementBenchTest {
       value = {
         "agreement --window 0 | --window: found 0, expected 1 to 50000",
         "agreement --window 50 --accounts 49 | --accounts: found 49, expected 50",
-        "agreement --bytes 96 | --bytes: found 96, expected 200 to 1024",
+        "agreement --bytes 96 | --bytes: found 96, expected 210 to 1024",
         "agreement --then 5 | --then: found 5, expected a load like 1000,p2p,256",
         "agreement --stopped 2 | --stopped: found 2, expected 0 to 1",
         "agreement --rate 5 --overload 2 | --rate allows no later load",

@@ -89,7 +89,7 @@ class LifeTest {
           life = [{ does = hijack, node = v1 }] | has no remote signer
       life = [{ does = leave, node = v1 }, { does = rotate, node = v1 }] | v1 is not a validator at this point
       life = [{ does = upgrade, target = mainnet }, { does = upgrade }] | No upgrade leads from mainnet
-      life = [{ does = upgrade, no = [v1, v2] }, { does = upgrade }] | none after a rejected one
+      life = [{ does = upgrade, no = [v1, v2] }, { does = upgrade }] | none after a rejected upgrade
       life = [{ does = add, node = v1 }] | Two nodes are named 'v1'
       life = [{ does = add, node = V5 }] | cannot name a node
       life = [{ does = wait }], joiners = [j1] | Remove 'joiners'

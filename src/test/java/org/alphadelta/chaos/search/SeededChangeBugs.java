@@ -48,7 +48,7 @@ enum SeededChangeBugs {
       new SourceEdit(ChangeSchedule.class, "&& !proposal.awaitsConfirmation()", "")),
   REQUEST_DOES_NOT_WAIT(
       "committee-rules",
-      new SourceEdit(ChangeSchedule.class, "request -> !voting ||", "request -> true ||"));
+      new SourceEdit(ChangeSchedule.class, "(!voting || height", "(true || height"));
 
   @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list of records.
   private final List<SourceEdit> edits;
