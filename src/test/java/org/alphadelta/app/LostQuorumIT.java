@@ -17,6 +17,7 @@ import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
@@ -60,6 +61,16 @@ class LostQuorumIT {
         old.kill(lost);
         Directories.delete(lost.home());
       }
+      // The new nodes take the ports of the old ones.
+      type(
+          "adn init",
+          name ->
+              "--p2p-port %s --rest-port %s --admin-port 0"
+                  .formatted(old(name).p2pPort(), old(name).restPort()));
+      for (LiveMember survivor : members.subList(0, 2)) {
+        mainnet.await(
+            survivor, "the stall", () -> Mainnet.has(survivor, ConditionCode.CHAIN_STALLED));
+      }
       old.stop(members.subList(0, 2));
       restart();
 
@@ -78,7 +89,6 @@ class LostQuorumIT {
     }
   }
 
-  /** The new nodes take the ports of the old ones. */
   private void restart() throws Exception {
     List<String> founding = new ArrayList<>(List.of("network = mainnet", "governors = alice, bob"));
     List<String> stopped = type("adn signer stop", name -> "--yes");
@@ -91,11 +101,6 @@ class LostQuorumIT {
           .ifPresent(founding::add);
     }
     Files.write(directory.resolve("founding.txt"), founding);
-    type(
-        "adn init",
-        name ->
-            "--p2p-port %s --rest-port %s --admin-port 0"
-                .formatted(old(name).p2pPort(), old(name).restPort()));
     type("adn validator apply", name -> "");
     List<String> hashes =
         type("adn genesis found", name -> "--yes").stream()
@@ -148,7 +153,7 @@ class LostQuorumIT {
     List<String> outputs = new ArrayList<>();
     for (Process process : processes) {
       outputs.add(CharStreams.toString(process.inputReader()));
-      System.out.println(outputs.getLast());
+
       assertThat(process.waitFor()).as(outputs.getLast()).isZero();
     }
     return outputs;
