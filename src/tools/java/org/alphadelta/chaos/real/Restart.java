@@ -153,7 +153,13 @@ final class Restart {
   }
 
   private int pay(Bill bill, String node) {
-    return cashier.pay(bill, node, PAYMENT_TIMEOUT, new StringWriter());
+    StringWriter err = new StringWriter();
+    int exitCode = cashier.pay(bill, node, PAYMENT_TIMEOUT, err);
+    if (exitCode == ExitCode.FAILURE && err.toString().contains("\tat ")) {
+      // A second try would hide the bug.
+      throw new MissionFailed("command", "a payment crashed: " + err);
+    }
+    return exitCode;
   }
 
   /** A simulated node dies at one of its next syncs, which is in the middle of a height. */
