@@ -204,7 +204,7 @@ class LocalNetworkIT {
         "genesis create --from %s --yes --out %s --block-interval-ms 200 %s",
         home(), next, differences);
     adn("proposal draft %s/terms --params %<s --home %s --activation-height 100000", next, home());
-    return adn("proposal submit %s --yes/terms --home %s --wait", next, home())
+    return adn("proposal submit %s/terms --yes --home %s --wait", next, home())
         .path("proposal_id")
         .asText();
   }
