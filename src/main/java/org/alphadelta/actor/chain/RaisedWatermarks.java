@@ -36,8 +36,15 @@ public record RaisedWatermarks(Supplier<List<SignRecord>> records) {
     return new RaisedWatermarks(() -> stored);
   }
 
-  /** Returns the last height at which the validator may not vote in the first round, or 0. */
+  /**
+   * Returns the last height at which the validator may not vote in the first round, or 0. After
+   * {@code adn signer stop}, that is {@code Long.MAX_VALUE}.
+   */
   public long withheldHeight(ChainId chain) {
+    if (records.get().stream()
+        .anyMatch(one -> one.chain().equals(chain) && one.lastHeight().equals(Optional.of(0L)))) {
+      return Long.MAX_VALUE;
+    }
     return records.get().stream()
         .filter(SignRecord::isRaised)
         .filter(record -> record.chain().equals(chain))

@@ -254,6 +254,12 @@ final class ChainRules {
               "%s needs this validator's key %s, whose file is missing; restore it into keys/ and restart the node",
               chain.name(), own.missingKey().get().brief()));
     }
+    if (own.withheldHeight() == Long.MAX_VALUE) {
+      return Optional.of(
+          "this validator never signs on "
+              + chain.name()
+              + " again, as after 'adn signer stop'; see docs/runbooks/lost-quorum.md");
+    }
     if (chain.height() < own.withheldHeight()) {
       return Optional.of(
           lenientFormat(

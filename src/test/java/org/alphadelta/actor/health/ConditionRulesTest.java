@@ -21,9 +21,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.actor.chain.RaisedWatermarks;
+import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
@@ -133,6 +139,15 @@ class ConditionRulesTest {
     assertThat(
             codes(with(old, "signing", Optional.of(new Facts.Signing(1, 0, 0, Optional.empty())))))
         .containsExactly(NODE_BEHIND);
+  }
+
+  @Test
+  void aValidatorThatHasStoppedForARestartSaysSo() {
+    ChainId alpha = Pairs.testnet(4).id().chain(ChainKind.ALPHA);
+    SignRecord stopped = SignRecord.fresh(alpha, new ValidatorId(Actors.v(1))).stoppedAfter(0);
+    long withheld = new RaisedWatermarks(() -> List.of(stopped)).withheldHeight(alpha);
+    Facts.Signing own = new Facts.Signing(100, 0, withheld, Optional.empty());
+    assertThat(codes(chain("signing", Optional.of(own)))).containsExactly(NOT_SIGNING);
   }
 
   @Test
