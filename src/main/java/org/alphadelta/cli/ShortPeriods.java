@@ -18,15 +18,26 @@ public final class ShortPeriods {
   /** An hour, less the 10 % by which traffic may shorten any period. */
   private static final Duration LEAST = Duration.ofMinutes(54);
 
+  private static final Duration SLOWEST_BLOCKS = Duration.ofMinutes(1);
+
   private ShortPeriods() {}
 
   /**
-   * Returns a warning if the voting period or the notice can pass in less than an hour.
+   * Returns a warning if the voting period or the notice can pass in less than an hour, or if
+   * blocks are more than a minute apart, so that a period has hardly a block for the votes.
    *
    * @param before the parameters in force, or empty for a new network. A period that becomes no
    *     shorter gets no warning, so that test networks can keep theirs.
    */
   public static Optional<String> warning(Optional<ChainParameters> before, ChainParameters after) {
+    long interval = after.blockIntervalMillis();
+    if (interval > SLOWEST_BLOCKS.toMillis()
+        && before.filter(old -> old.blockIntervalMillis() >= interval).isEmpty()) {
+      return Optional.of(
+          "The block interval is "
+              + Quantities.time(interval / 1000.0)
+              + ". Every transfer and every vote may wait that long, also the vote on a repair.");
+    }
     return describe(ChainParameters::votingPeriod, before, after)
         .map(
             length ->

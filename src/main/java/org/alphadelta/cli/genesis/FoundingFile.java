@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.genesis.ChainParameterOptions.ForGenesis;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -263,6 +264,10 @@ public record FoundingFile(
     Optional<Rejection> invalid = GenesisGenerator.check(pair);
     if (invalid.isPresent()) {
       throw OperatorError.usage(path + ": " + invalid.get().sentence());
+    }
+    Optional<Rejection> unknown = pair.checkRulesKnown();
+    if (unknown.isPresent()) {
+      throw new OperatorError(ExitCode.WRONG_BUILD, path + ": " + unknown.get().message());
     }
     return pair;
   }

@@ -98,8 +98,10 @@ class GenesisFoundTest {
     Path home = homes.resolve("node");
     edit("500", "500;voting-period = 2");
     apply(file, "alice", home, directory).isRefused(2, "with a unit");
-    edit("500", "500;voting-period = 2 blocks");
+    edit("500", "500;block-interval = 2m");
     Files.delete(directory.resolve("alice"));
+    apply(file, "alice", home, directory).exitsWith(ExitCode.NOT_CONFIRMED);
+    edit("500", "500;voting-period = 2 blocks");
     apply(file, "alice", home, directory).exitsWith(ExitCode.NOT_CONFIRMED);
     String consenting = "validator apply --founding %s --name alice --home %s --out %s --yes";
     new Cli().type(consenting, file, home, directory.resolve("alice")).exitsWith(0);
@@ -155,6 +157,7 @@ class GenesisFoundTest {
         "500 | 9223372036854775807 | overflows",
         "500 | 500;block-interval = 2 | line 5",
         "500 | 500;notice = 2h | notice",
+        "500 | 500;rules-version = 2000 | Version 2000",
         "dave | b0b | b0b",
         "dave | bob | bob",
         "network | # | network"
