@@ -415,6 +415,7 @@ class BadInputIT {
         Adn.run(
             "proposal",
             "submit",
+            "--yes",
             terms.toString(),
             "--params",
             validator().genesis(1).toString(),
