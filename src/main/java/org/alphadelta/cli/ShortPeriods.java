@@ -20,11 +20,14 @@ public final class ShortPeriods {
 
   private static final Duration SLOWEST_BLOCKS = Duration.ofMinutes(1);
 
+  private static final Duration LONGEST_NOTICE = Duration.ofDays(30);
+
   private ShortPeriods() {}
 
   /**
-   * Returns a warning if the voting period or the notice can pass in less than an hour, or if
-   * blocks are more than a minute apart, so that a period has hardly a block for the votes.
+   * Returns a warning if the voting period or the notice can pass in less than an hour. Also warns
+   * of the opposite slips: blocks that are more than a minute apart, and a notice of more than 30
+   * days.
    *
    * @param before the parameters in force, or empty for a new network. A period that becomes no
    *     shorter gets no warning, so that test networks can keep theirs.
@@ -37,6 +40,14 @@ public final class ShortPeriods {
           "The block interval is "
               + Quantities.time(interval / 1000.0)
               + ". Every transfer and every vote may wait that long, also the vote on a repair.");
+    }
+    double notice = seconds(after.notice(), after);
+    if (notice > LONGEST_NOTICE.toSeconds()
+        && before.filter(old -> seconds(old.notice(), old) >= notice).isEmpty()) {
+      return Optional.of(
+          "The notice is "
+              + Quantities.blocks(after.notice(), interval)
+              + ". Every change of parameters waits that long, also a repair.");
     }
     return describe(ChainParameters::votingPeriod, before, after)
         .map(
@@ -54,30 +65,33 @@ public final class ShortPeriods {
                                 + ". People may be unable to react before a decision takes effect."));
   }
 
+  private static double seconds(long blocks, ChainParameters chain) {
+    return blocks / 1000.0 * chain.blockIntervalMillis();
+  }
+
   private static Optional<String> describe(
       ToLongFunction<ChainParameters> period,
       Optional<ChainParameters> before,
       ChainParameters after) {
-    ToDoubleFunction<ChainParameters> idle =
-        chain -> period.applyAsLong(chain) / 1000.0 * chain.blockIntervalMillis();
+    ToDoubleFunction<ChainParameters> idle = chain -> seconds(period.applyAsLong(chain), chain);
     ToDoubleFunction<ChainParameters> busy =
         chain -> period.applyAsLong(chain) / 1000.0 * chain.minBlockIntervalMillis();
     boolean shrinks =
         Stream.of(idle, busy)
             .anyMatch(
-                seconds ->
+                length ->
                     before
-                        .filter(old -> seconds.applyAsDouble(old) <= seconds.applyAsDouble(after))
+                        .filter(old -> length.applyAsDouble(old) <= length.applyAsDouble(after))
                         .isEmpty());
     if (!shrinks || busy.applyAsDouble(after) >= LEAST.toSeconds()) {
       return Optional.empty();
     }
-    String length = Quantities.blocks(period.applyAsLong(after), after.blockIntervalMillis());
+    String text = Quantities.blocks(period.applyAsLong(after), after.blockIntervalMillis());
     return Optional.of(
         idle.applyAsDouble(after) < LEAST.toSeconds()
-            ? length
+            ? text
             : lenientFormat(
                 "%s, but traffic can shorten it to %s",
-                length, Quantities.time(busy.applyAsDouble(after))));
+                text, Quantities.time(busy.applyAsDouble(after))));
   }
 }

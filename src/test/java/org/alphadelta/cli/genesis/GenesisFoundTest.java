@@ -101,6 +101,8 @@ class GenesisFoundTest {
     edit("500", "500;block-interval = 2m");
     Files.delete(directory.resolve("alice"));
     apply(file, "alice", home, directory).exitsWith(ExitCode.NOT_CONFIRMED);
+    edit("500", "500;notice = 31d;horizon = 90d");
+    apply(file, "alice", home, directory).exitsWith(ExitCode.NOT_CONFIRMED);
     edit("500", "500;voting-period = 2 blocks");
     apply(file, "alice", home, directory).exitsWith(ExitCode.NOT_CONFIRMED);
     String consenting = "validator apply --founding %s --name alice --home %s --out %s --yes";
