@@ -95,10 +95,16 @@ final class SignerRecover extends ContextCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     SignerHome signer = SignerHome.of(home.path());
+    HomeLayout layout = signer.exists() ? signer.layout() : new HomeLayout(home.path());
+    if (SigningHold.of(layout).stopped().isSet()) {
+      throw OperatorError.no(
+          home.path()
+              + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
+    }
     if (signer.exists()) {
       return recover(StateOwner.of(signer));
     }
-    SigningHold.of(new HomeLayout(home.path())).requireWhole();
+    SigningHold.of(layout).requireWhole();
     NodeConfig config = HomeFiles.config(home.existing(), context);
     if (config.hasRemoteSigner()) {
       return report(

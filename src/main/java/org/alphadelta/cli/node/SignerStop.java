@@ -84,6 +84,9 @@ final class SignerStop extends ContextCommand {
     if (Files.exists(out)) {
       throw OperatorError.usage(out + " exists. Give a new file with --out.");
     }
+    if (!Files.isWritable(out.toAbsolutePath().resolveSibling("."))) {
+      throw OperatorError.usage(out + " is in no writable directory. Give another --out.");
+    }
     SignerHome signer = SignerHome.of(home.path());
     return signer.exists() ? stop(signer) : stop(HomeFiles.config(home.existing(), context));
   }

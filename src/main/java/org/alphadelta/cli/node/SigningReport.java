@@ -47,7 +47,11 @@ final class SigningReport {
   }
 
   private static List<String> text(SignRecord record) {
-    String mark = record.lastHeight().map(h -> "signs nothing above height " + h).orElse("none");
+    String mark =
+        record
+            .lastHeight()
+            .map(h -> h == 0 ? "never signs here again" : "signs nothing above height " + h)
+            .orElse("none");
     return List.of(
         "chain       " + record.chain(),
         "  key       " + new Address(record.chain().network(), record.validator().firstKey()),

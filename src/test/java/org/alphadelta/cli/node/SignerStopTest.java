@@ -165,6 +165,9 @@ class SignerStopTest {
   void neitherARecoveryNorAnUpgradeLetsTheValidatorSignAgain() throws IOException {
     HomeLayout home = node();
     stop(home.home(), "one.stop", "--yes").exitsWith(0);
+    new Cli()
+        .type("signer recover --home %s --accept-double-signing --yes", home.home())
+        .isRefused(3, "lost-quorum.md");
     SigningOrigin origin = new SigningOrigin(disk, home, SELF);
     origin.recover(Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(9, 0, SigningStep.NONE))));
     assertThat(origin.start(LATER)).isTrue();
@@ -179,6 +182,7 @@ class SignerStopTest {
   void nothingChangesBesideARunningNodeOrWithoutConsent() throws IOException {
     HomeLayout home = node();
     stop(home.home(), "one.stop", "").exitsWith(6);
+    stop(home.home(), "missing/one.stop", "--yes").isRefused(2, "--out");
     HomeLock running = HomeLock.require(home);
     try (running) {
       stop(home.home(), "one.stop", "--yes").exitsWith(10);
