@@ -66,6 +66,7 @@ final class DeadChain {
   private final Map<Hash, Block> bodies = new HashMap<>();
   private final Map<Hash, Path> shownBy = new HashMap<>();
   private final List<SignedVote> votes = new ArrayList<>();
+  private final List<Path> damaged = new ArrayList<>();
 
   /** The votes that each stopped key has declared to be complete, once for each of its reports. */
   private final List<Map.Entry<PublicKey, List<SignedVote>>> declared = new ArrayList<>();
@@ -127,7 +128,18 @@ final class DeadChain {
     votes.addAll(valid);
     valid.forEach(one -> shownBy.putIfAbsent(one.vote().value().orElseThrow(), file));
     end.blocks().stream().filter(Block::matchesHeader).forEach(one -> bodies.put(one.hash(), one));
-    end.stoppedKeys(VERIFIER).forEach(key -> declared.add(Map.entry(key, valid)));
+    List<PublicKey> stopped = end.stoppedKeys(VERIFIER);
+    stopped.forEach(key -> declared.add(Map.entry(key, valid)));
+    if (valid.size() < end.votes().size()
+        || stopped.size() < end.stopped().size()
+        || !end.blocks().stream().allMatch(Block::matchesHeader)) {
+      damaged.add(file);
+    }
+  }
+
+  /** Returns the reports with a part that does not verify. Their other parts count. */
+  List<Path> damaged() {
+    return List.copyOf(damaged);
   }
 
   private boolean isValid(SignedVote signed) {
@@ -185,7 +197,7 @@ final class DeadChain {
             case LedgerStep.Applied applied -> applied.storeIn(store);
             case LedgerStep.Refused refused -> throw invalid(refused.rejection());
             case LedgerStep.Contradicted wrong -> throw invalid(wrong.rejection());
-            case LedgerStep.Waits waits -> throw lacks(head.nextHeight(), "Certified in a report");
+            case LedgerStep.Waits waits -> throw lacks(head.nextHeight(), "A report certifies");
           };
     }
     requireAnchor(head.anchor(), alpha);
@@ -224,7 +236,7 @@ final class DeadChain {
   void requireComplete(Anchor chosen) {
     for (CommitCertificate certificate : precommits(votes).filter(this::isQuorum).toList()) {
       long height = certificate.height();
-      String source = "Certified in " + shownBy.get(certificate.value());
+      String source = shownBy.get(certificate.value()) + " certifies";
       if (height > head.height()) {
         throw lacks(height, source);
       }
@@ -233,12 +245,12 @@ final class DeadChain {
           && store.hash(height).filter(not(certificate.value()::equals)).isPresent()) {
         throw OperatorError.no(
             lenientFormat(
-                "%s is another %s block %s than yours. See docs/runbooks/double-signing.md#two-certified-histories.",
+                "%s another %s block %s than yours. See docs/runbooks/double-signing.md#two-certified-histories.",
                 source, head.kind(), height));
       }
     }
     if (chosen.height() > head.height()) {
-      throw lacks(chosen.height(), "Named in the founding file");
+      throw lacks(chosen.height(), "The founding file names");
     }
   }
 
@@ -246,7 +258,7 @@ final class DeadChain {
     return new OperatorError(
         ExitCode.CANNOT_TELL,
         lenientFormat(
-            "%s is %s block %s, but the old home ends at block %s. %s",
+            "%s %s block %s, but the old home ends at block %s. %s",
             source, head.kind(), height, head.height(), DeadNetwork.FETCH));
   }
 

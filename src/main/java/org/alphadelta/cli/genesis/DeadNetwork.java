@@ -92,7 +92,8 @@ record DeadNetwork(List<GenesisPair> pairs, DeadChain alpha, DeadChain delta) {
   }
 
   private static OperatorError incomplete() {
-    return new OperatorError(ExitCode.CANNOT_TELL, "The old home lacks a chain. " + FETCH);
+    return new OperatorError(
+        ExitCode.CANNOT_TELL, "The home that --old-home names lacks a chain. " + FETCH);
   }
 
   List<DeadChain> chains() {
@@ -127,6 +128,9 @@ record DeadNetwork(List<GenesisPair> pairs, DeadChain alpha, DeadChain delta) {
    * last. Fails with exit code 3 if they are not, and with 4 if this copy is behind.
    */
   void requireEndAt(FoundingFile.Restart chosen, Shell shell) {
+    for (Path file : chains().stream().flatMap(one -> one.damaged().stream()).distinct().toList()) {
+      shell.say("warning: " + file + " has an invalid signature or block. Ask for the original.");
+    }
     chains().forEach(chain -> chain.catchUp(alpha.asAlpha()));
     for (DeadChain chain : chains()) {
       Anchor block = chosen.block(chain.head().kind());

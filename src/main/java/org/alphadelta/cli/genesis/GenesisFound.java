@@ -232,11 +232,11 @@ final class GenesisFound extends ContextCommand {
                 () ->
                     OperatorError.no(
                         lenientFormat(
-                            "%s was not signed for the values in %s%s. Agree on one founding file and one version of adn, and have its sender apply again.",
+                            "%s was not signed for the values in %s. Agree on one founding file and one version of adn, and have its sender apply again.%s",
                             path,
                             file,
                             oldHome.isPresent()
-                                ? ", or its sender's report is not among --stopped"
+                                ? " But first check that its sender's report is among --stopped."
                                 : "")));
     Application application = json.application();
     if (!application.verify(founding, Ed25519.verifier())) {

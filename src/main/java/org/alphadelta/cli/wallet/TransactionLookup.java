@@ -132,7 +132,7 @@ record TransactionLookup(ProvenChains chains) {
       throw new OperatorError(
           ExitCode.CANNOT_TELL,
           lenientFormat(
-              "The transaction is signed for %s, but the node runs %s. Nothing was sent. Use a node of that chain.",
+              "The transaction is signed for %s, but the node runs %s. Nothing was sent. Use a node of that chain. If its network has been restarted, the file is void: check whether it had paid, and sign a new one.",
               signedFor, chains.running(signedFor.kind())));
     }
   }

@@ -178,7 +178,7 @@ class RestartTest {
     report("bob", List.of(2), List.of(next), 2);
     assertThat(refused(3))
         .contains("restart.alpha = 3 " + next.hash().hex())
-        .doesNotContain("omits");
+        .doesNotContain("omits", "invalid signature");
   }
 
   @Test
@@ -194,7 +194,7 @@ class RestartTest {
             false));
     report("bob", List.of(2), List.of(next), 1);
 
-    assertThat(found().exitsWith(0).err()).doesNotContain("omits");
+    assertThat(found().exitsWith(0).err()).doesNotContain("omits", "invalid signature");
   }
 
   @Test
@@ -209,7 +209,9 @@ class RestartTest {
         new StopReport(
             List.of(new ChainEnd(chains.alpha.chain(), List.of(next), votes, stopped)), false));
 
-    JsonNode alpha = found().json().at("/restart/0");
+    Cli.Outcome built = found();
+    assertThat(built.err()).contains("invalid signature");
+    JsonNode alpha = built.json().at("/restart/0");
 
     assertThat(alpha.at("/later_blocks/0/precommits").toString())
         .isEqualTo("[\"" + address(2) + "\"]");
@@ -242,7 +244,7 @@ class RestartTest {
     chains.alpha = chains.alphaHeads.get(2);
     chains.alphaTo(4);
     choose("");
-    assertThat(refused(4)).contains("founding file is alpha block 4");
+    assertThat(refused(4)).contains("founding file names alpha block 4");
   }
 
   @Test
@@ -250,7 +252,7 @@ class RestartTest {
     chains.alphaTo(4);
     report("exchange", List.of(), List.of(chains.alphaBlocks.getLast().block()), 2, 3, 4);
 
-    assertThat(refused(4)).contains("exchange is alpha block 4");
+    assertThat(refused(4)).contains("exchange certifies alpha block 4");
   }
 
   @Test
