@@ -52,6 +52,8 @@ class LeftBehindIT {
       upgrade.activate();
       await("the notice", () -> has(stayed, ConditionCode.LEFT_BEHIND));
       await("the new Alpha", () -> moved.upgradeStep().equals("alpha-started"));
+      // The journal has that step before the chain is open.
+      await("its opening", () -> moved.ask("/network/alpha/height/latest").isPresent());
       assertThat(follow(stayed)).isEqualTo(ExitCode.NOT_CONFIRMED);
       assertThat(stayed.has("succession", "activated")).isFalse();
       Path pins = directory.resolve("new-pins.json");
