@@ -27,9 +27,11 @@ class RunbooksIT {
       List.of("not-signing", "node-behind", "peers", "firewall", "time", "resources", "new-binary");
 
   /**
-   * These need a stopped node or a cluster. LostDiskIT, LeftChainsIT and ClusterGuideIT type them.
+   * These need a stopped node, a cluster or a saved fork. LostDiskIT, LeftChainsIT, ClusterGuideIT
+   * and ForkSearchTest type them.
    */
-  private static final String ELSEWHERE = "adn (start|signer recover|block drop|cluster) .*";
+  private static final String ELSEWHERE =
+      "adn (start|signer recover|block drop|cluster|proof verify --fork both.fork) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;
@@ -88,6 +90,7 @@ class RunbooksIT {
               Runbook.arguments(
                   command
                       .replace("node1.jsonl", export.toString())
+                      .replace("genesis.pair", directory.resolve("genesis.pair").toString())
                       .replace("node1", validator.home().toString())
                       .replace("http://10.0.0.2:4180", validator.node().rest())
                       .replace(" ID yes", " ID yes --yes")
@@ -99,10 +102,15 @@ class RunbooksIT {
       }
       assertThat(outcome.exitCode())
           .as("%s: %s%n%s", page.file(), command, outcome)
-          .isEqualTo(
-              command.startsWith("adn upgrade preflight")
-                  ? ExitCode.PREFLIGHT_FAILS
-                  : ExitCode.DONE);
+          .isEqualTo(exitCode(command));
     }
+  }
+
+  /** This validator has a blocked upgrade, and no fork. */
+  private static int exitCode(String command) {
+    if (command.startsWith("adn proof verify --fork")) {
+      return ExitCode.CANNOT_TELL;
+    }
+    return command.startsWith("adn upgrade preflight") ? ExitCode.PREFLIGHT_FAILS : ExitCode.DONE;
   }
 }
