@@ -131,7 +131,7 @@ public record ForkProof(
     }
     List<Header> blocks =
         finalBlocks.values().stream().sorted(Comparator.comparingLong(Header::height)).toList();
-    // A stranger can sign anything twice with keys that it has just made.
+    // Anybody can make a key and sign twice with it, so only committee members count.
     List<Culprit> culprits =
         culprits(chain, shown, commits, verifier).stream()
             .filter(culprit -> committees.stream().anyMatch(one -> one.contains(culprit.key())))
