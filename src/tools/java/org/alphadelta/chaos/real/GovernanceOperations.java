@@ -81,13 +81,19 @@ final class GovernanceOperations {
    */
   void change(Change change, OptionalLong rivalFee) {
     Supplier<Hash> asking = asking(change);
-    rivalFee.ifPresent(
-        fee ->
-            elect(
-                voters("").getLast(),
-                parameters(List.of("--transfer-fee", fee)),
-                "",
-                Optional.empty()));
+    if (rivalFee.isPresent()) {
+      String rival = voters("").getLast();
+      Hash fee =
+          elect(
+              rival,
+              parameters(List.of("--transfer-fee", rivalFee.getAsLong())),
+              "",
+              Optional.empty());
+      // A validator has one open change at a time, so it cannot race against itself.
+      if (List.of(change.node(), voters(change.node()).getFirst()).contains(rival)) {
+        decision(fee);
+      }
+    }
     Hash id = asking.get();
     if (rivalFee.isPresent() && decision(id).status() == ChangeStatus.LAPSED) {
       id = asking.get();
