@@ -84,6 +84,14 @@ class Contents(unittest.TestCase):
             for link in re.findall(r"\]\(([\w./-]*(?:examples|verifier)/[\w./-]+)", content.decode()):
                 self.assertTrue(os.path.normpath(Path(page).parent / link) in self.packages[tarball], f"{page}: {link}")
 
+    def test_the_documents_include_the_generated_reference(self):
+        for package in (name for name in self.packages if not name.endswith(".oci.tar")):
+            pages = {Path(path).name: content for path, content in self.files(package, "/docs/reference/").items()}
+            self.assertIn(b"\n## adn proposal vote\n", pages["commands.md"])
+            self.assertIn(b"\n## adn chaos show equivocate-votes\n", pages["chaos-catalogue.md"])
+            self.assertIn("/readyz", json.loads(pages["openapi.json"])["paths"])
+            self.assertIn("/v1/admin/votes", json.loads(pages["admin-openapi.json"])["paths"])
+
     def test_no_library_announces_a_security_provider(self):
         """The runtime would create it at the first use of TLS, and so load the native Ed25519 library in every command."""
         for package in self.packages:

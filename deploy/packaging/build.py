@@ -91,6 +91,13 @@ def javadoc(jdk, folder):
     return read_tree(folder)
 
 
+def reference(jdk, folder):
+    """Returns the copies of `--help`, of the chaos catalogue and of the OpenAPI documents."""
+    output(jdk / "bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Duser.language=en", "-Duser.country=US",
+           "-cp", SOURCES / "target/network-upgrades/adn-tools.jar", HERE / "Reference.java", folder, env={})
+    return read_tree(folder)
+
+
 class Packages:
     """Lays out the packages. The public methods return a file name, its content and its SBOM."""
 
@@ -104,6 +111,7 @@ class Packages:
             build: {shell: text(launch(jdk, build, "completion", shell)) for shell in COMPLETIONS} for build in builds
         }
         api = pool.submit(javadoc, jdk, scratch / "javadoc")
+        pages = pool.submit(reference, jdk, scratch / "reference")
         self.jars = {build: read(SOURCES / "target" / build / "adn.jar") for build in builds}
         self.lib = {name: read(SOURCES / "target/mainnet/lib" / name) for name in class_path(self.jars["mainnet"])}
         self.libraries = Libraries(maven_bom, self.lib)
@@ -111,7 +119,7 @@ class Packages:
         output(jdk / "bin/javac", "-Xlint:all,-restricted", "-Werror", "-XDstringConcat=inline", "-d", scratch / "entry",
                HERE / "image/Entry.java")
         self.entry = read_tree(scratch / "entry")
-        self.runtime, self.javadoc = runtime.result(), api.result()
+        self.runtime, self.javadoc, self.reference = runtime.result(), api.result(), pages.result()
         base, self.system_components = system(self.runtime.libraries())
         # Both images share these layers, and so do releases with the same JDK and libraries.
         shared = (base, under("usr/lib/adn/runtime", self.runtime.tree), under("usr/lib/adn/lib", self.lib))
@@ -148,7 +156,7 @@ class Packages:
 
     def _documents(self, flavour):
         """Returns the pages and the examples. The wallet finds its verifier at the same path as in a checkout."""
-        tree = {path.name: read(path) for path in SOURCES.glob("*.md")}
+        tree = {path.name: read(path) for path in SOURCES.glob("*.md")} | under("docs/reference", self.reference)
         for folder in ("docs", "spec", "examples", "src/main/proto", "src/main/resources/org/alphadelta/console/verifier"):
             tree |= under(folder, read_tree(SOURCES / folder))
         if "network-upgrades" in flavour.builds:

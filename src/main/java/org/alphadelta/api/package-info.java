@@ -5,8 +5,7 @@
  *
  * <p>This package reaches the node only through {@link org.alphadelta.actor.node.NodePort} and
  * {@link org.alphadelta.actor.node.ValidatorPort}. Start with {@link org.alphadelta.api.RestServer}
- * and {@link org.alphadelta.api.http.HttpOperation}. {@code docs/reference/rest.md} has an example
- * of each route.
+ * and {@link org.alphadelta.api.http.HttpOperation}.
  */
 @NullMarked
 package org.alphadelta.api;

@@ -73,10 +73,10 @@ public final class GeneratedClient implements AutoCloseable {
   }
 
   /** Sends the GET examples, which must cover every such route but the endless event stream. */
-  public void readEveryRoute(RestDocExamples examples, Map<String, String> places)
+  public void readEveryRoute(SampleRequests examples, Map<String, String> places)
       throws IOException {
-    for (RestDocExamples.Example example : examples.readOnly().examples()) {
-      URI target = URI.create(RestDocExamples.filled(example.target(), places));
+    for (SampleRequests.Example example : examples.readOnly().examples()) {
+      URI target = URI.create(SampleRequests.filled(example.target(), places));
       if (isReadable(port.operation("GET", target.getPath()).orElseThrow())) {
         call("GET", target, Json.parse("{}"), example.status());
       }

@@ -235,7 +235,7 @@ final class SmallWorld {
     return TestChains.certify(chain(kind), new Block(header, transactions), keys);
   }
 
-  /** Returns the values for the placeholders in the examples of {@code docs/reference/rest.md}. */
+  /** Returns the values for the placeholders in {@link SampleRequests}. */
   Map<String, String> places() {
     return Map.of(
         "proposal", proposal.id().hex(),

@@ -17,7 +17,7 @@ import org.alphadelta.ExampleWallet;
 import org.alphadelta.NodeJs;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.GeneratedClient;
-import org.alphadelta.api.RestDocExamples;
+import org.alphadelta.api.SampleRequests;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
@@ -35,20 +35,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fetches every example of docs/reference/rest.md from a node that has a transfer, a proposal and a
- * vote in its chain. Also runs the example wallet against that node.
+ * Sends the {@link SampleRequests} to a node that has a transfer, a proposal and a vote in its
+ * chain. Also runs the example wallet against that node.
  */
 @NotInMainnetBuild
 class RestExamplesIT {
-  private static final RestDocExamples EXAMPLES =
-      RestDocExamples.read(Path.of("docs/reference/rest.md"));
+  private static final SampleRequests EXAMPLES = SampleRequests.all();
 
   @TempDir private static Path directory;
   private static final List<String> mismatches = new ArrayList<>();
   private static Optional<SoleValidator> started = Optional.empty();
   private static Map<String, String> places = Map.of();
 
-  /** Sends the documented POST requests. Their mismatches are collected and asserted in a test. */
+  /** Sends the POST requests. Their mismatches are collected and asserted in a test. */
   @BeforeAll
   static void bringEverythingIntoTheChain() throws IOException {
     SoleValidator validator = SoleValidator.onDemand(directory);
@@ -122,17 +121,17 @@ class RestExamplesIT {
 
   private static void postAdmin(String target, Map<String, String> filled) {
     SoleValidator validator = started.orElseThrow();
-    for (RestDocExamples example : EXAMPLES.adminPort().at(target).each()) {
+    for (SampleRequests example : EXAMPLES.adminPort().at(target).each()) {
       mismatches.addAll(
           example.differences(validator.admin(), Optional.of(validator.token()), filled));
     }
   }
 
-  /** Sends a transfer in each documented form, and returns the id of the last transfer. */
+  /** Sends a transfer in each form, and returns the id of the last transfer. */
   private static String transfer() {
     SoleValidator validator = started.orElseThrow();
     String last = "";
-    for (RestDocExamples example : EXAMPLES.at("/network/transaction/broadcast").each()) {
+    for (SampleRequests example : EXAMPLES.at("/network/transaction/broadcast").each()) {
       long next = validator.nextSequence();
       SignedTransaction transfer = validator.transfer(validator.alpha());
       mismatches.addAll(
@@ -154,12 +153,12 @@ class RestExamplesIT {
   }
 
   @Test
-  void acceptsEveryDocumentedPostRequest() {
+  void acceptsEveryPostRequest() {
     assertThat(mismatches).isEmpty();
   }
 
   @Test
-  void thePublicPortAnswersAsDocumented() {
+  void thePublicPortMatchesItsSchemas() {
     SoleValidator validator = started.orElseThrow();
     assertThat(
             EXAMPLES
@@ -170,7 +169,7 @@ class RestExamplesIT {
   }
 
   @Test
-  void theAdminPortAnswersAsDocumented() {
+  void theAdminPortMatchesItsSchemas() {
     SoleValidator validator = started.orElseThrow();
     assertThat(
             EXAMPLES

@@ -1,22 +1,16 @@
 package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.alphadelta.api.routes.SampleMetrics;
-import org.alphadelta.chaos.cli.CataloguePage;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.toolbox.CommandTree;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /**
  * Checks that the reference pages match the code. Run with {@code -Dadn.docs.write=true} to
@@ -61,42 +55,8 @@ class ReferencePagesTest {
   }
 
   @Test
-  void commandsPageHoldsTheHelpOfEveryCommand() throws Exception {
-
-    StringBuilder page =
-        new StringBuilder(
-            """
-            # Commands
-
-            This page shows the `--help` text of each command. It is generated from the code.
-
-            Every command accepts `-o text|json`. Results go to stdout, and messages go to stderr.
-            [Use the command line](../tasks/command-line.md) has the habits that all commands share.
-            """);
-    CommandLine root = new CommandTree().root();
-    assumeTrue(
-        !"mainnet".equals(System.getProperty("adn.build")), "this build lacks 'adn upgrade'");
-    page.append('\n');
-    root.getSubcommands().keySet().stream()
-        .sorted()
-        .forEach(name -> page.append("[" + name + "](#adn-" + name + ")\n"));
-    append(page, root);
-    same("commands.md", page.toString());
-  }
-
-  @Test
   void conditionsPageListsEveryCondition() throws Exception {
     same("conditions.md", ConditionsPage.text());
-  }
-
-  @Test
-  void chaosCatalogueListsEveryEntry() throws Exception {
-    same("chaos-catalogue.md", CataloguePage.text());
-  }
-
-  @Test
-  void operationsMatrixHasAScenarioInEveryCell() throws Exception {
-    same("operations-matrix.md", OperationsMatrixPage.text(DOCS.resolve("../../.ci/lives")));
   }
 
   @Test
@@ -160,17 +120,6 @@ class ReferencePagesTest {
     for (Field field : ExitCode.class.getDeclaredFields()) {
       assertThat(page).contains("| " + field.getInt(null) + " |");
     }
-  }
-
-  private static void append(StringBuilder page, CommandLine command) {
-    page.append("\n## ").append(command.getCommandSpec().qualifiedName()).append("\n\n```\n");
-    page.append(
-        Stream.of(command.getUsageMessage(CommandLine.Help.Ansi.OFF).split("\n", -1))
-            .map(String::stripTrailing)
-            .collect(Collectors.joining("\n"))
-            .strip());
-    page.append("\n```\n");
-    command.getSubcommands().values().forEach(sub -> append(page, sub));
   }
 
   private static void same(String name, String expected) throws Exception {

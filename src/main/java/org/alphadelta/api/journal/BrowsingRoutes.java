@@ -21,7 +21,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 
-/** The routes that search, explain and verify a journal. See docs/reference/rest.md. */
+/** The routes that search, explain and verify a journal. */
 public final class BrowsingRoutes {
   private static final int DEFAULT_EVENTS = 50;
   private static final int MAX_EVENTS = 200;

@@ -1,6 +1,8 @@
 package org.alphadelta.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -9,8 +11,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -24,32 +24,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
 
 /**
- * Sends the example requests of {@code docs/reference/rest.md} to a running node. Both the real and
- * the documented response must match the OpenAPI schema of the route. An example is a fenced block
- * that follows a comment with its request:
+ * Sends the requests of {@code requests.txt} to a running node, and checks each response against
+ * the OpenAPI schema of its route. A line of that file reads:
  *
- * <pre>{@code <!-- GET /v1/proposals/{proposal} status=404 -->}</pre>
+ * <pre>{@code GET /v1/proposals/{proposal} status=404}</pre>
  *
  * <p>The caller supplies the placeholders in braces. The options are {@code status} (default: 200
- * for GET, 202 for POST), {@code body} (JSON) and {@code octets} (a binary body in hexadecimal). A
- * text block is an excerpt of the metrics, and is compared by their names.
+ * for GET, 202 for POST), {@code body} (JSON) and {@code octets} (a binary body in hexadecimal).
  */
-public final class RestDocExamples {
-  private static final Pattern EXAMPLE =
-      Pattern.compile(
-          "<!-- (GET|POST) (\\S+)((?: \\S+=\\S+)*) -->\\s*```(json|text)\\n(.*?)```",
-          Pattern.DOTALL);
+public final class SampleRequests {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final List<Example> examples;
 
-  /** A documented request and its response. {@code options} come from the comment. */
-  public record Example(
-      String method, String target, Map<String, String> options, String kind, String answer) {
+  public record Example(String method, String target, Map<String, String> options) {
+    static Example parse(String line) {
+      String[] words = (line + " ").split(" ", 3);
+      return new Example(words[0], words[1], parseOptions(words[2]));
+    }
+
     boolean isAdmin() {
       return target.startsWith("/v1/admin/");
     }
@@ -64,74 +60,51 @@ public final class RestDocExamples {
     }
   }
 
-  private RestDocExamples(List<Example> examples) {
+  private SampleRequests(List<Example> examples) {
     this.examples = List.copyOf(examples);
   }
 
-  public static RestDocExamples read(Path document) {
-    String text;
+  public static SampleRequests all() {
     try {
-      text = Files.readString(document);
+      return new SampleRequests(
+          Resources.readLines(Resources.getResource(SampleRequests.class, "requests.txt"), UTF_8)
+              .stream()
+              .filter(line -> !line.startsWith("#"))
+              .map(Example::parse)
+              .toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    List<Example> found = new ArrayList<>();
-    Matcher matcher = EXAMPLE.matcher(text);
-    while (matcher.find()) {
-      found.add(
-          new Example(
-              matcher.group(1),
-              matcher.group(2),
-              options(matcher.group(3)),
-              matcher.group(4),
-              matcher.group(5)));
-    }
-    long comments = Pattern.compile("<!-- (GET|POST) ").matcher(text).results().count();
-    if (comments != found.size()) {
-      throw new IllegalStateException(
-          document
-              + " has "
-              + comments
-              + " commented examples, of which "
-              + found.size()
-              + " can be read");
-    }
-    return new RestDocExamples(found);
   }
 
   public List<Example> examples() {
     return examples;
   }
 
-  public RestDocExamples publicPort() {
+  public SampleRequests publicPort() {
     return only(example -> !example.isAdmin());
   }
 
-  public RestDocExamples adminPort() {
+  public SampleRequests adminPort() {
     return only(Example::isAdmin);
   }
 
   /** Returns only the GET examples. */
-  public RestDocExamples readOnly() {
+  public SampleRequests readOnly() {
     return only(example -> example.method().equals("GET"));
   }
 
-  /** Returns the examples whose target is written exactly like this in the document. */
-  public RestDocExamples at(String target) {
+  /** Returns the examples whose target is written exactly like this. */
+  public SampleRequests at(String target) {
     return only(example -> example.target().equals(target));
   }
 
   /** Returns each successful example as a set of its own. */
-  public List<RestDocExamples> each() {
+  public List<SampleRequests> each() {
     return examples.stream()
         .filter(example -> example.status() < 300)
-        .map(example -> new RestDocExamples(List.of(example)))
+        .map(example -> new SampleRequests(List.of(example)))
         .toList();
-  }
-
-  /** Returns the examples that need only the given placeholders. */
-  public RestDocExamples fillable(Set<String> values) {
-    return only(example -> values.containsAll(placeholders(example)));
   }
 
   /**
@@ -159,43 +132,11 @@ public final class RestDocExamples {
       Example example, HttpResponse<Stream<String>> answer, List<String> found) {
     String body = body(answer);
     if (answer.statusCode() != example.status()) {
-      found.add(
-          example
-              + ": status "
-              + answer.statusCode()
-              + ", documented "
-              + example.status()
-              + ": "
-              + body);
-    } else if (example.kind().equals("text")) {
-      Set<String> documented = metrics(example.answer());
-      Set<String> actual = metrics(body);
-      if (!actual.containsAll(documented)) {
-        found.add(example + ": metrics " + actual + ", documented " + documented);
-      }
+      found.add(example + ": status " + answer.statusCode() + ": " + body);
     } else {
-      String documented = unabbreviated(example.answer());
-      ApiSchemas.violations(answer, body).forEach(v -> found.add(example + ", response: " + v));
-      ApiSchemas.violations(answer, documented)
-          .forEach(v -> found.add(example + ", example: " + v));
-      if (!keys(documented).equals(keys(body))) {
-        found.add(example + ": keys " + keys(body) + ", documented " + keys(documented));
-      }
+      ApiSchemas.violations(answer, body)
+          .forEach(violation -> found.add(example + ": " + violation));
     }
-  }
-
-  /** Replaces the document's shortened hashes and addresses with values of the right form. */
-  private static String unabbreviated(String json) {
-    return json.replaceAll("\"[0-9a-f]+\\.{3}[0-9a-f]*\"", '"' + "0".repeat(64) + '"')
-        .replace("...", "");
-  }
-
-  /** Returns the keys that tell the alternatives of a schema apart. */
-  private static List<String> keys(String body) {
-    JsonNode json = Json.parse(body);
-    return Stream.of(json, json.path("value"))
-        .flatMap(node -> node.propertyStream().map(Map.Entry::getKey))
-        .toList();
   }
 
   private static HttpResponse<Stream<String>> fetch(
@@ -238,11 +179,11 @@ public final class RestDocExamples {
     }
   }
 
-  private RestDocExamples only(Predicate<Example> wanted) {
-    return new RestDocExamples(examples.stream().filter(wanted).toList());
+  private SampleRequests only(Predicate<Example> wanted) {
+    return new SampleRequests(examples.stream().filter(wanted).toList());
   }
 
-  private static Map<String, String> options(String text) {
+  private static Map<String, String> parseOptions(String text) {
     Map<String, String> options = new TreeMap<>();
     for (String option : text.strip().split(" ", -1)) {
       int equals = option.indexOf('=');
@@ -265,12 +206,5 @@ public final class RestDocExamples {
     return PLACEHOLDER
         .matcher(template)
         .replaceAll(place -> Matcher.quoteReplacement(values.getOrDefault(place.group(1), "")));
-  }
-
-  private static Set<String> metrics(String text) {
-    return text.lines()
-        .filter(line -> !line.isBlank() && !line.startsWith("#"))
-        .map(line -> line.split("[{ ]", 2)[0])
-        .collect(Collectors.toSet());
   }
 }

@@ -1,0 +1,104 @@
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.actor.node.NodeFeed;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.api.RestServer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.HttpOperation;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.routes.AdminRoutes;
+import org.alphadelta.app.Main;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.toolbox.ToolboxMain;
+import picocli.CommandLine;
+
+/**
+ * Writes the packages' copies of {@code --help}, of the chaos catalogue and of the OpenAPI
+ * documents into a directory. build.py runs this file with the tools jar on the class path.
+ */
+final class Reference {
+  private final StringWriter output = new StringWriter();
+  private final CommandLine adn;
+
+  private Reference() {
+    PrintWriter out = new PrintWriter(output, true);
+    PrintWriter err = new PrintWriter(System.err, true);
+    Shell shell = new Shell(out, err, Map.of(), Optional.empty(), new SecureRandom());
+    adn = ToolboxMain.commands(Main.context(shell));
+  }
+
+  public static void main(String[] arguments) throws IOException {
+    Path folder = Files.createDirectories(Path.of(arguments[0]));
+    Reference reference = new Reference();
+    Files.writeString(folder.resolve("commands.md"), "# Commands\n" + help(reference.adn));
+    Files.writeString(folder.resolve("chaos-catalogue.md"), reference.catalogue());
+
+    NodePort node = absentNode();
+    Files.writeString(
+        folder.resolve("openapi.json"),
+        openApi(RestServer.endpoints(node, NodeEvents.codecs(), List.of())));
+    Files.writeString(
+        folder.resolve("admin-openapi.json"), openApi(new AdminRoutes(node, node).endpoints()));
+  }
+
+  private static String help(CommandLine command) {
+    StringBuilder page =
+        new StringBuilder(
+            section(
+                command.getCommandSpec().qualifiedName(),
+                command.getUsageMessage(CommandLine.Help.Ansi.OFF)));
+    command.getSubcommands().values().forEach(subcommand -> page.append(help(subcommand)));
+    return page.toString();
+  }
+
+  private String catalogue() throws IOException {
+    StringBuilder page = new StringBuilder("# Chaos catalogue\n");
+    page.append(section("adn chaos list", run("chaos", "list")));
+    for (JsonNode entry : new ObjectMapper().readTree(run("chaos", "list", "-o", "json"))) {
+      String name = entry.path("name").asText();
+      page.append(section("adn chaos show " + name, run("chaos", "show", name)));
+    }
+    return page.toString();
+  }
+
+  private String run(String... arguments) {
+    output.getBuffer().setLength(0);
+    if (adn.execute(arguments) != 0) {
+      throw new IllegalStateException("adn " + String.join(" ", arguments) + " has failed");
+    }
+    return output.toString();
+  }
+
+  private static String section(String title, String text) {
+    return "\n## " + title + "\n\n```\n" + text.strip() + "\n```\n";
+  }
+
+  /** The last route of a port serves the port's OpenAPI document. */
+  private static String openApi(List<HttpOperation> routes) {
+    Call call =
+        new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
+    Bytes body = routes.getLast().handler().handle(call).toCompletableFuture().join().body();
+    return Json.parse(body.utf8()).toPrettyString() + "\n";
+  }
+
+  /** Routes describe themselves without a node. Only the event stream needs its feed. */
+  private static NodePort absentNode() {
+    return (NodePort)
+        Proxy.newProxyInstance(
+            NodePort.class.getClassLoader(),
+            new Class<?>[] {NodePort.class},
+            (node, method, arguments) -> method.getName().equals("feed") ? new NodeFeed() : null);
+  }
+}
