@@ -81,24 +81,29 @@ final class GovernanceOperations {
    */
   void change(Change change, OptionalLong rivalFee) {
     Supplier<Hash> asking = asking(change);
-    if (rivalFee.isPresent()) {
-      String rival = voters("").getLast();
-      Hash fee =
-          elect(
-              rival,
-              parameters(List.of("--transfer-fee", rivalFee.getAsLong())),
-              "",
-              Optional.empty());
-      // A validator has one open change at a time, so it cannot race against itself.
-      if (List.of(change.node(), voters(change.node()).getFirst()).contains(rival)) {
-        decision(fee);
+    if (rivalFee.isEmpty()) {
+      awaitEffect(decision(asking.get()));
+      return;
+    }
+    String rival = voters("").getLast();
+    Hash fee =
+        elect(
+            rival,
+            parameters(List.of("--transfer-fee", rivalFee.getAsLong())),
+            "",
+            Optional.empty());
+    // A validator has one open change at a time, so it cannot race against itself.
+    boolean sameSender = List.of(change.node(), voters(change.node()).getFirst()).contains(rival);
+    if (!sameSender && closed(fee).isEmpty()) {
+      ChangeJson raced = decision(asking.get());
+      if (raced.status() != ChangeStatus.LAPSED) {
+        awaitEffect(raced);
+        return;
       }
     }
-    Hash id = asking.get();
-    if (rivalFee.isPresent() && decision(id).status() == ChangeStatus.LAPSED) {
-      id = asking.get();
-    }
-    awaitEffect(decision(id));
+    // The chain accepts no other change until the approved one is in effect.
+    awaitEffect(decision(fee));
+    awaitEffect(decision(asking.get()));
   }
 
   /** Returns how to put a change on chain with all its votes. The result is the change's id. */
