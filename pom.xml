@@ -1461,6 +1461,43 @@
     </profile>
 
     <profile>
+      <!-- Mutation tests of the pure packages, with a report in target/dev/pit-reports: .ci/full defences. -->
+      <id>mutations</id>
+      <properties>
+        <adn.pure>org.alphadelta.core.*,org.alphadelta.consensus.*,org.alphadelta.governance.*,org.alphadelta.ledger.*,org.alphadelta.genesis.*</adn.pure>
+        <adn.mutated>${adn.pure}</adn.mutated>
+        <adn.mutated.tests>${adn.pure}</adn.mutated.tests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>${adn.mutated}</targetClasses>
+              <targetTests>${adn.mutated.tests}</targetTests>
+              <excludedGroups>slow,campaign,full</excludedGroups>
+              <!-- The ways in which a check gets lost: it is skipped, is off by one, or always gives the same answer. -->
+              <mutators>REMOVE_CONDITIONALS,VOID_METHOD_CALLS,CONDITIONALS_BOUNDARY,MATH,TRUE_RETURNS,FALSE_RETURNS,EMPTY_RETURNS</mutators>
+              <argLine>${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <outputFormats>HTML,CSV</outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
       <!--
         Static checks. They run after the quick tests and write no classes, so `mvn test` does not wait for them. -Dadn.quick skips
         them.

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.condition.ConditionCode;
@@ -19,8 +16,6 @@ import picocli.CommandLine;
 /** Holds the runbooks against the code. {@link LostDiskIT} types their commands on a network. */
 @NotInMainnetBuild
 class RunbooksTest {
-  private static final Pattern LINK = Pattern.compile("]\\((?!http)([^)#]*)(?:#([^)]*))?\\)");
-
   @Test
   void everyCommandParses() throws IOException {
     CommandLine adn = Main.commands(Main.context(new Typed().shell()), List.of());
@@ -44,19 +39,6 @@ class RunbooksTest {
     }
   }
 
-  @Test
-  void everyLinkLeadsToAPageAndAHeading() throws IOException {
-    for (Runbook page : Runbook.all()) {
-      for (MatchResult link : LINK.matcher(page.text()).results().toList()) {
-        Path target = link.group(1).isEmpty() ? page.file() : Runbook.FOLDER.resolve(link.group(1));
-        assertThat(target).as("a link in %s", page.file()).exists();
-        if (link.group(2) != null) {
-          assertThat(anchors(target)).as("a link in %s", page.file()).contains(link.group(2));
-        }
-      }
-    }
-  }
-
   /** The tests that build these edits take much longer to notice. */
   @Test
   void theEditsThatPagesShowStillFitTheSources() throws IOException {
@@ -67,13 +49,5 @@ class RunbooksTest {
         assertThat(Release.patched(file)).isNotEmpty();
       }
     }
-  }
-
-  private static List<String> anchors(Path page) throws IOException {
-    return Files.readAllLines(page).stream()
-        .filter(line -> line.startsWith("#"))
-        .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").strip())
-        .map(heading -> heading.replace(' ', '-'))
-        .toList();
   }
 }

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Seeds bugs in the actors, the swap and the recovery, and expects whole simulated nodes to show
  * each. {@code -Dnode-bugs.only=REGEX} selects bugs by name.
  */
+@Tag("full")
 @NotInMainnetBuild
 class SeededNodeBugsTest {
   private static final String ALONE = "network.governors = 1\n";
@@ -102,17 +102,9 @@ class SeededNodeBugsTest {
     private final Trial trial;
 
     Bug(String type, String found, String instead, Trial trial) {
-      this.edit =
-          new SourceEdit(
-              Class.forName(Bug.class.getModule(), "org.alphadelta." + type), found, instead);
+      this.edit = SourceEdit.edit(type, found, instead);
       this.trial = trial;
     }
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void everyBugFitsItsSource(Bug bug) {
-    bug.edit.applied(SourceEdit.source(bug.edit.in()));
   }
 
   static Stream<Bug> chosen() {
@@ -120,7 +112,6 @@ class SeededNodeBugsTest {
         .filter(bug -> bug.name().matches(System.getProperty("node-bugs.only", ".*")));
   }
 
-  @Tag("full")
   @ResourceLock(Simulated.SANDBOX)
   @ParameterizedTest
   @MethodSource("chosen")

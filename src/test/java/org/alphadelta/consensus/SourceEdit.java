@@ -18,6 +18,16 @@ import java.util.stream.Stream;
 public record SourceEdit(Class<?> in, String found, String instead) {
   private static final List<String> FOLDERS = List.of("main", "upgrade", "tools");
 
+  /** Returns an edit of a class whose name is relative to {@code org.alphadelta}. */
+  public static SourceEdit edit(String in, String found, String instead) {
+    try {
+      ClassLoader loader = SourceEdit.class.getClassLoader();
+      return new SourceEdit(Class.forName("org.alphadelta." + in, false, loader), found, instead);
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException("the class " + in + " has moved; update this edit", e);
+    }
+  }
+
   /** Returns the unedited source of a class. */
   public static String source(Class<?> of) {
     String file = of.getName().replace('.', '/') + ".java";

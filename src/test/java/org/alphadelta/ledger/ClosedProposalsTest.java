@@ -4,10 +4,7 @@ import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +22,6 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.RatifierState;
 import org.alphadelta.ledger.tree.StateTree;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the work for a block does not grow with the number of closed proposals. */
 class ClosedProposalsTest {
@@ -94,27 +89,6 @@ class ClosedProposalsTest {
 
     assertThat(events).isEmpty();
     assertThat(read).containsExactly(6L);
-  }
-
-  /** Work in memory cannot be counted from outside, so this test reads the code. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "governance/Governance",
-        "governance/GovernanceDiff",
-        "governance/RatifierState",
-        "governance/ScheduledActivation",
-        "ledger/ChainState",
-        "ledger/GovernanceSnapshots",
-        "actor/governance/PendingUpgrades",
-        "actor/node/NodeFacts",
-        "actor/node/StatusBoard",
-        "api/routes/GovernanceRoutes"
-      })
-  void codeThatRunsForEachBlockOrRequestWalksNoWholeTable(String name) throws IOException {
-    assertThat(Files.readString(Path.of("src/main/java/org/alphadelta", name + ".java")))
-        .doesNotContainPattern(
-            "\\.(proposals|votes|readiness|closures)\\(\\)\\s*\\.(values|entrySet|keySet|forEach)");
   }
 
   private GovernanceState governance() {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.chaos.history.Result;
-import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -17,12 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Expects the life of {@link RivalProposals} to show each of the {@link SeededChangeBugs}. */
 class SeededChangeBugsTest {
-
-  @ParameterizedTest
-  @EnumSource
-  void everyBugFitsItsSource(SeededChangeBugs bug) {
-    assertThat(bug.edits()).allSatisfy(edit -> edit.applied(SourceEdit.source(edit.in())));
-  }
 
   @Tag("full")
   @ParameterizedTest

@@ -1,7 +1,6 @@
 package org.alphadelta.consensus.engine;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.round.DriverStep;
@@ -260,28 +259,14 @@ public enum SeededBugs {
     this.edits = List.of(edits);
   }
 
-  public String rule() {
-    return rule;
-  }
-
-  public String mistake() {
-    return mistake;
-  }
-
   /** Returns the production code with this bug compiled in. */
   public EditedProduct product() {
     return EditedProduct.of(edits);
   }
 
-  public List<SourceEdit> edits() {
-    return edits;
-  }
-
-  /** Returns whether a story tests the rule that this bug breaks. */
-  public boolean breaksRuleOf(String story) {
-    return Stream.of(rule.split(", "))
-        .map(r -> r.startsWith("L") ? r : r.startsWith("(") ? "addition" : "rule" + r + "_")
-        .anyMatch(story::contains);
+  @Override
+  public String toString() {
+    return name() + " (rule " + rule + "): " + mistake;
   }
 
   private static SourceEdit edit(Class<?> in, String found, String instead) {

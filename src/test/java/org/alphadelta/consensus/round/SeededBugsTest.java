@@ -2,14 +2,9 @@ package org.alphadelta.consensus.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -23,23 +18,18 @@ import org.alphadelta.consensus.engine.SeededBugs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Introduces known bugs one at a time and expects the Twins runs and the simulation to detect them.
- * {@link SourceEditTest} does the same for the stories.
- *
- * <p>The full table in {@code docs/background/seeded-bugs.md} takes minutes. {@code
- * -Dseeded-bugs.out=FILE} writes it, and {@code -Dseeded-bugs.only=A,B} selects bugs.
+ * Seeds known bugs in consensus, one at a time, and expects the stories, the Twins runs and the
+ * searches to detect them. {@code -Dseeded-bugs.only=REGEX} selects bugs by name.
  */
 @Tag("full")
 class SeededBugsTest {
-  private static final String ONLY = System.getProperty("seeded-bugs.only", "");
-  private static final String OUT = System.getProperty("seeded-bugs.out", "");
-  private static final long HEIGHTS = Long.getLong("seeded-bugs.heights", 5_000);
+  private static final long HEIGHTS = 5_000;
   private static final long FEW_HEIGHTS = 2_000;
   private static final int MAX_RULES = 5;
 
@@ -56,41 +46,20 @@ class SeededBugsTest {
           SeededBugs.PROPOSAL_ENDS_PAUSE,
           SeededBugs.POLKA_DOES_NOT_END_PAUSE);
 
-  private record Row(
-      SeededBugs bug,
-      Optional<String> storyboard,
-      Optional<String> twins,
-      Optional<BugHunt.Catch> explored) {
-    static Row of(SeededBugs bug) {
-      EditedProduct product = bug.product();
-      List<String> stories = Net.STORYBOARDS.notices(product);
-      return new Row(
-          bug,
-          stories.stream().filter(bug::breaksRuleOf).findFirst().or(stories.stream()::findFirst),
-          Net.TWINS.notices(product).stream().findFirst(),
-          ONLY_IN_STORIES.contains(bug)
-              ? Optional.empty()
-              : BugHunt.EXPLORE.in(product, 1, HEIGHTS, Shrinker.TIME_LIMIT));
-    }
+  static Stream<SeededBugs> chosen() {
+    return Stream.of(SeededBugs.values())
+        .filter(bug -> bug.name().matches(System.getProperty("seeded-bugs.only", ".*")));
+  }
 
-    String line() {
-      return String.join(
-          " | ",
-          "| " + bug.rule(),
-          bug.mistake(),
-          storyboard.map(story -> "`" + story + "`").orElse("-"),
-          twins.orElse("-"),
-          explored
-                  .map(
-                      c ->
-                          String.join(
-                              " | ",
-                              "" + c.heights(),
-                              "" + c.rules(),
-                              "" + c.shrinking().toSeconds(),
-                              c.violation()))
-                  .orElse("- | - | - | -")
-              + " |");
+  @ParameterizedTest
+  @MethodSource("chosen")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void everyBugIsCaughtAndShrinksToAFewRules(SeededBugs bug) {
+    EditedProduct product = bug.product();
+    assertThat(Net.STORYBOARDS.notices(product)).isNotEmpty();
+    if (!ONLY_IN_STORIES.contains(bug)) {
+      assertThat(BugHunt.EXPLORE.in(product, 1, HEIGHTS, Shrinker.TIME_LIMIT))
+          .hasValueSatisfying(found -> assertThat(found.rules()).isLessThanOrEqualTo(MAX_RULES));
     }
   }
 
@@ -138,31 +107,6 @@ class SeededBugsTest {
         .hasSizeGreaterThanOrEqualTo(3);
   }
 
-  static boolean isTableWanted() {
-    return !ONLY.isEmpty() || !OUT.isEmpty();
-  }
-
-  @Test
-  @EnabledIf("isTableWanted")
-  @Timeout(value = 2, unit = TimeUnit.HOURS)
-  void everyMistakeIsCaughtAndShrinksToAFewRules() throws IOException {
-    // One bug after the other, because exploring and shrinking use all cores.
-    List<Row> rows = chosen().stream().map(Row::of).toList();
-    List<String> table = new ArrayList<>();
-    table.add(
-        "| rule | bug | scenario that fails | twins schedules | explored heights | rules | seconds | violation |");
-    table.add("|---|---|---|---|---|---|---|---|");
-    rows.forEach(row -> table.add(row.line()));
-    table.forEach(System.out::println);
-    if (!OUT.isEmpty()) {
-      Files.write(Path.of(OUT), table);
-    }
-    assertThat(rows).allMatch(row -> row.storyboard().isPresent());
-    assertThat(rows)
-        .filteredOn(row -> !ONLY_IN_STORIES.contains(row.bug()))
-        .allMatch(row -> row.explored().filter(found -> found.rules() <= MAX_RULES).isPresent());
-  }
-
   @Test
   void anEditThatChangesNothingIsNotAccused() {
     String same = "return Quorum.agreement(weight, total);";
@@ -173,11 +117,5 @@ class SeededBugsTest {
     for (BugHunt hunt : BugHunt.values()) {
       assertThat(hunt.in(product, 1, FEW_HEIGHTS, Duration.ZERO)).as("%s", hunt).isEmpty();
     }
-  }
-
-  private static List<SeededBugs> chosen() {
-    return Stream.of(SeededBugs.values())
-        .filter(b -> ONLY.isEmpty() || List.of(ONLY.split(",")).contains(b.name()))
-        .toList();
   }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.engine.EngineStage;
@@ -154,6 +155,52 @@ class SignRecordTest {
     assertThat(PREVOTED.raisedTo(new Position(5, 2, SigningStep.PRECOMMIT)).ordinal())
         .isEqualTo(PREVOTED.ordinal());
     assertThat(raised().ordinal()).isZero();
+  }
+
+  @Test
+  void tellsARaisedWatermarkFromASignedOneAndFromAStub() {
+    assertThat(raised().isRaised()).isTrue();
+    assertThat(List.of(FRESH, PREVOTED, PREVOTED.atSigner())).noneMatch(SignRecord::isRaised);
+    assertThat(PREVOTED.atSigner().isAtSigner()).isTrue();
+    assertThat(raised().isAtSigner()).isFalse();
+  }
+
+  @Test
+  void saysWhereInAHeightTheWatermarkWasRaised() {
+    assertThat(raised().isRaisedWithin(7)).isTrue();
+    assertThat(raised().isRaisedWithin(8)).isFalse();
+    assertThat(PREVOTED.isRaisedWithin(5)).isFalse();
+    assertThat(FRESH.covering(7).isRaisedWithin(7)).isFalse();
+    assertThat(FRESH.raisedTo(new Position(7, 0, SigningStep.NONE)).isAtStartOfHeight()).isTrue();
+    assertThat(List.of(FRESH, raised())).noneMatch(SignRecord::isAtStartOfHeight);
+  }
+
+  @Test
+  void coveringBarsWholeHeightsAndLowersNothing() {
+    SignRecord covered = FRESH.covering(1);
+    assertThat(word(covered.judge(vote(PRECOMMIT, 1, 99, NIL)))).isEqualTo("sign-below-watermark");
+    assertThat(word(covered.judge(proposal(2, 0, A)))).isEqualTo("fresh");
+    assertThat(covered.covering(1)).isEqualTo(covered);
+    assertThat(PREVOTED.covering(4)).isEqualTo(PREVOTED);
+    assertThat(FRESH.covering(0)).isEqualTo(FRESH);
+  }
+
+  @Test
+  void refusesAStateThatContradictsItself() {
+    Position at = PREVOTED.watermark();
+    Optional<OwnMessage> last = PREVOTED.last();
+    assertImpossible(raised().watermark(), last, 1, Optional.empty());
+    assertImpossible(at, last, 0, Optional.empty());
+    assertImpossible(at, Optional.empty(), -1, Optional.empty());
+    assertImpossible(at, last, 1, Optional.of(-1L));
+    assertImpossible(at, last, 1, Optional.of(Long.MAX_VALUE));
+  }
+
+  private static void assertImpossible(
+      Position watermark, Optional<OwnMessage> last, long ordinal, Optional<Long> mark) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> new SignRecord(FRESH.chain(), FRESH.validator(), watermark, last, ordinal, mark));
   }
 
   private static SignRecord raised() {

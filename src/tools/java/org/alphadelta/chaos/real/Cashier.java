@@ -25,12 +25,12 @@ import org.alphadelta.ledger.Mappings;
 
 /** Types the commands of docs/tasks/run-an-exchange.md, and records each payment. Thread-safe. */
 final class Cashier {
-  static final String HISTORY = "account history %s --node %s --pins %s -o json";
-  static final String BALANCE = "account show %s --node %s --pins %s -o json";
-  static final String TRANSFER =
+  private static final String HISTORY = "account history %s --node %s --pins %s -o json";
+  private static final String BALANCE = "account show %s --node %s --pins %s -o json";
+  private static final String TRANSFER =
       "tx transfer --key %s --node %s --pins %s --chain %s --to %s --amount %s --wait --timeout %s -o json";
-  static final String CURSOR = "--cursor %s";
-  static final String KEY = "--idempotency-key %s";
+  private static final String CURSOR = "--cursor %s";
+  private static final String KEY = "--idempotency-key %s";
 
   /** More credits than any account has. */
   static final long TOO_MUCH = 2 * ScenarioGenesisFiles.CREDITS;

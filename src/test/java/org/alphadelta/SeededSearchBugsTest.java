@@ -1,0 +1,241 @@
+package org.alphadelta;
+
+import static org.alphadelta.consensus.SourceEdit.edit;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.SourceEdit;
+import org.alphadelta.consensus.engine.EditedProduct;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/**
+ * Seeds bugs in the actors and the swap, which PIT does not mutate. The replay of the specification
+ * and the trust search must find each by themselves. {@code -Dsearch-bugs.only=REGEX} selects bugs
+ * by name.
+ */
+@Tag("full")
+@NotInMainnetBuild
+class SeededSearchBugsTest {
+  private static final String SWAP = "spec.SwapSpecTest";
+  private static final String SEARCH = "trust.TrustSearchTest#";
+  private static final String VETERAN =
+      SEARCH + "aNodeUnderAttackBuildsItsCertificatesAndStartsAgain";
+  private static final String JOINER =
+      SEARCH + "aJoinerAcceptsOnlyTheTruthAndFinishesOrAsksForAPin";
+  private static final String MEMBER =
+      SEARCH + "aNewMemberAwaitsTheUpgradeAndInheritsTheTrueAccounts";
+  private static final String TRUST = "genesis.Trust";
+  private static final String CHECK = "History whole = claim.with(header);";
+
+  private static final Set<String> PASSED_UNEDITED = new HashSet<>();
+
+  /**
+   * @param test {@code Class} or {@code Class#method}, below {@code org.alphadelta}
+   */
+  record Bug(String name, String test, List<SourceEdit> edits) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private static List<Bug> forTheReplay() {
+    return List.of(
+        bug(
+            "SPEC_CLOSING_BLOCK_SKIPPED",
+            SWAP,
+            edit("ledger.AnchorRules", "anchor.height() > cap", "false")),
+        bug(
+            "SPEC_MARK_TOO_HIGH",
+            SWAP,
+            edit(
+                "actor.chain.PairLifecycle",
+                "head.split().orElseThrow()",
+                "head.split().orElseThrow() + 1")),
+        bug(
+            "SPEC_MARK_IGNORED",
+            SWAP,
+            edit("consensus.signing.SignRecord", "height > last", "height > last + 1")),
+        bug(
+            "SPEC_LEAVES_DELTA_EARLY",
+            SWAP,
+            edit("actor.chain.PairDeparture", "closedElsewhere && !closed", "!closed")),
+        bug(
+            "SPEC_START_BEFORE_MARK",
+            SWAP,
+            edit("actor.node.DeferredUpgradeCommands", "leaving.add(source);", "")),
+        bug(
+            "SPEC_NEWEST_ACCOUNTS_INHERITED",
+            SWAP,
+            edit("genesis.SourceAccounts", "last.get().header().height()", "blocks.height()")),
+        bug(
+            "SPEC_ANY_CHANGE_PROVES_ACCOUNTS",
+            SWAP,
+            edit(
+                "ledger.ChainTrust",
+                "&& header.upgrade().isPresent() && header.height()",
+                "&& header.height()")),
+        bug(
+            "SPEC_STAYER_MOVES",
+            SWAP,
+            edit("swap.SwapRules", "if (!ownYes && !c.chosen())", "if (false)")),
+        bug(
+            "SPEC_RESTART_FORGETS_MARK",
+            SWAP,
+            edit("swap.SwapWork", "state.line().forEach(files::leave);", "")),
+        bug(
+            "SPEC_RESTART_FORGETS_DELTA",
+            SWAP,
+            edit(
+                "swap.SwapWork",
+                "compareTo(UpgradeStep.DELTA_STARTED) >= 0",
+                "compareTo(UpgradeStep.DELTA_STARTED) > 0")),
+        bug(
+            "SPEC_POINTER_BEFORE_GENESIS",
+            SWAP,
+            edit(
+                "swap.SwapFiles",
+                "directory(upgrade.target()).ensure(pair);",
+                "pointAt(upgrade.target()); directory(upgrade.target()).ensure(pair);")));
+  }
+
+  private static List<Bug> forTheTrustSearch() {
+    return List.of(
+        bug(
+            "SEARCH_FALSE_CHUNK_HASH",
+            VETERAN,
+            edit(
+                "actor.genesis.AttestationPool",
+                "|| !held.isNamedBy(attestation.attestation())",
+                "")),
+        bug(
+            "SEARCH_SECOND_ATTESTATION",
+            JOINER,
+            edit(
+                "genesis.AttestationTally",
+                "Quorum.governance(answer.by().size(), total)",
+                "Quorum.governance(answer.governors().stream().filter(key -> answers.values().stream()"
+                    + ".filter(one -> one.governors().contains(key)).count() == 1).count(), total)")),
+        bug(
+            "SEARCH_DELTA_OF_DEPARTED_KEYS",
+            JOINER,
+            edit(
+                "ledger.sync.PairSnapshot",
+                "return fits",
+                "return anchor.height() >= alpha.header().height()"),
+            edit(
+                TRUST, CHECK, "if (header.anchor().isPresent()) return Optional.empty();" + CHECK)),
+        bug(
+            "SEARCH_SNAPSHOT_ABOVE_SPLIT",
+            JOINER,
+            edit(
+                TRUST,
+                CHECK,
+                "if (history(header.chain()).filter(one -> one.split()"
+                    + ".filter(at -> at.height() < header.height()).isPresent()"
+                    + " && one.changes().equals(claim.changes())).isPresent()) return Optional.empty();"
+                    + CHECK)),
+        bug(
+            "SEARCH_EVIDENCE_AT_START",
+            VETERAN,
+            edit(
+                "actor.genesis.HeldCertificates",
+                "evidence.keep(rival);",
+                "evidence.keep(rival); files.keep(rival);"),
+            edit(
+                "home.Takeover",
+                "store.get();",
+                "Trust.of(pinned).withCertificates(new CertificateStore(disk, home).all(), verifier);")),
+        bug(
+            "SEARCH_RETIRED_IN_SAME_FILE",
+            SEARCH + "proofVerifyAcceptsOnlyTheTruth",
+            edit("cli.node.SavedHistory", "client.show(signers, Optional.of(last));", "")),
+        bug(
+            "SEARCH_FIRST_INHERITANCE_WINS",
+            MEMBER,
+            edit("actor.genesis.InheritanceSearch", "members.vouchFor(source.root())", "true")),
+        bug(
+            "SEARCH_ATTESTS_AT_IMPORT",
+            MEMBER,
+            edit("actor.genesis.GenesisBootstrap", "acceptance.awaitsUpgrade(candidate)", "false")),
+        bug(
+            "SEARCH_NO_POLL_AFTER_ABSENCE",
+            JOINER,
+            edit("actor.chain.BlockFetcher", "trust.awaitsPoll(head.chain())", "false")));
+  }
+
+  static Stream<Bug> chosen() {
+    return Stream.concat(forTheReplay().stream(), forTheTrustSearch().stream())
+        .filter(bug -> bug.name().matches(System.getProperty("search-bugs.only", ".*")));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("chosen")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void itsSearchPassesWithoutTheBugAndFailsWithIt(Bug bug) throws ClassNotFoundException {
+    if (!PASSED_UNEDITED.contains(bug.test())) {
+      assertThat(run(bug.test(), EditedProduct.of(List.of())).getFailures())
+          .map(TestExecutionSummary.Failure::getException)
+          .isEmpty();
+      PASSED_UNEDITED.add(bug.test());
+    }
+    assertThat(run(bug.test(), EditedProduct.of(bug.edits())).getTestsFailedCount()).isPositive();
+  }
+
+  private static Bug bug(String name, String test, SourceEdit... edits) {
+    return new Bug(name, test, List.of(edits));
+  }
+
+  private static TestExecutionSummary run(String test, ClassLoader product)
+      throws ClassNotFoundException {
+    LauncherConfig plain =
+        LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build();
+    SummaryGeneratingListener listener = new SummaryGeneratingListener();
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    // Akka loads the classes that its configuration names with the thread's class loader.
+    thread.setContextClassLoader(product);
+    try {
+      LauncherFactory.create(plain)
+          .execute(
+              LauncherDiscoveryRequestBuilder.request()
+                  .selectors(selectors(test, product))
+                  .filters(
+                      EngineFilter.includeEngines("junit-jupiter"), TagFilter.excludeTags("full"))
+                  .build(),
+              listener);
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+    return listener.getSummary();
+  }
+
+  private static List<DiscoverySelector> selectors(String test, ClassLoader loader)
+      throws ClassNotFoundException {
+    String[] name = test.split("#", 2);
+    Class<?> type = loader.loadClass("org.alphadelta." + name[0]);
+    return name.length == 1
+        ? List.of(selectClass(type))
+        : Stream.of(type.getDeclaredMethods())
+            .filter(method -> method.getName().equals(name[1]))
+            .<DiscoverySelector>map(method -> selectMethod(type, method))
+            .toList();
+  }
+}
