@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
@@ -28,6 +28,7 @@ import org.alphadelta.store.disk.StoreDamage;
  *     step of its last signature
  * @param machines the names of the validator's machines
  */
+@Encoded(name = "witness", maxBytes = RollbackDetector.LIMIT)
 public record RollbackDetector(
     @Field(1) String system,
     @Field(2) String timeline,
@@ -40,9 +41,9 @@ public record RollbackDetector(
   static final String CAUSE = "failover or restore: ";
 
   private static final int MAX = 1_000;
-  private static final int LIMIT = 1 << 20;
+  static final int LIMIT = 1 << 20;
 
-  static final Codec<RollbackDetector> CODEC = Codec.of(RollbackDetector.class, "witness", LIMIT);
+  static final Codec<RollbackDetector> CODEC = Codec.of(RollbackDetector.class);
 
   public RollbackDetector {
     signed = List.copyOf(signed);
@@ -138,10 +139,5 @@ public record RollbackDetector(
   /** Splits a text into its non-empty lines. */
   static List<String> lines(String text) {
     return Arrays.stream(text.split("\n", -1)).filter(line -> !line.isEmpty()).toList();
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -3,12 +3,10 @@ package org.alphadelta.genesis;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -23,8 +21,6 @@ import org.alphadelta.core.codec.Field;
 public record AccountsRoot(
     @Field(1) Hash root, @Field(2) long count, @Field(3) Optional<Restart> restart)
     implements Canonical {
-  public static final Codec<AccountsRoot> CODEC =
-      Codec.of(AccountsRoot.class, "accounts root", Codec.SMALL_BYTES);
 
   public AccountsRoot {
     checkArgument(count >= 1, "found %s accounts, expected at least one", count);
@@ -42,26 +38,14 @@ public record AccountsRoot(
    */
   public record Restart(@Field(1) ChainId chain, @Field(2) Anchor block, @Field(3) long receipts)
       implements Canonical {
-    public static final Codec<Restart> CODEC =
-        Codec.of(Restart.class, "restart", Codec.SMALL_BYTES);
 
     public Restart {
       checkArgument(receipts >= 0, "found %s receipts", receipts);
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 
   public long receipts() {
     return restart.map(Restart::receipts).orElse(0L);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -17,6 +18,7 @@ import org.alphadelta.core.codec.Field;
  * and generation. New nodes rely on such statements to trust a genesis. The manifests give the size
  * and chunk hashes of each genesis file.
  */
+@Encoded(maxBytes = Attestation.MAX_BYTES)
 public record Attestation(
     @Field(1) GenesisPairId pair,
     @Field(2) Manifest alpha,
@@ -29,8 +31,7 @@ public record Attestation(
    */
   public static final int MAX_BYTES = 60 * 1024;
 
-  public static final Codec<Attestation> CODEC =
-      Codec.of(Attestation.class, "attestation", MAX_BYTES);
+  public static final Codec<Attestation> CODEC = Codec.of(Attestation.class);
 
   public static Attestation of(GenesisPair pair, PublicKey governor) {
     return new Attestation(
@@ -51,10 +52,5 @@ public record Attestation(
 
   public Bytes signingBytes() {
     return Purpose.ATTESTATION.signingBytes(pair.chain(ChainKind.ALPHA), canonical());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -1,25 +1,21 @@
 package org.alphadelta.genesis;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /** A genesis block: its header and the parameters it was generated from. */
+@Encoded(maxBytes = Genesis.MAX_BYTES)
 public record Genesis(@Field(1) GenesisHeader header, @Field(2) GenesisParameters parameters)
     implements Canonical {
   public static final int MAX_BYTES = (int) Manifest.MAX_SIZE;
 
-  public static final Codec<Genesis> CODEC = Codec.of(Genesis.class, "genesis", MAX_BYTES);
+  public static final Codec<Genesis> CODEC = Codec.of(Genesis.class);
 
   public Hash hash() {
     return header.hash();
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

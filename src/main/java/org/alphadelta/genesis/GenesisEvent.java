@@ -1,11 +1,11 @@
 package org.alphadelta.genesis;
 
 import java.util.List;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -19,16 +19,14 @@ public sealed interface GenesisEvent extends Canonical {
    * The operator imported this Alpha and Delta genesis, and it has the network, generation and
    * governors that the operator trusts.
    */
-  record GenesisImported(@Field(1) GenesisPairId pair) implements GenesisEvent {
-    public static final Codec<GenesisImported> CODEC =
-        Codec.of(GenesisImported.class, "genesis imported", Codec.SMALL_BYTES);
-  }
+  record GenesisImported(@Field(1) GenesisPairId pair) implements GenesisEvent {}
 
   /**
    * This node accepted an Alpha and Delta genesis because enough trusted governors attested it.
    * {@code pinned} is the total number of trusted governors, and {@code attestations} are those
    * that were counted.
    */
+  @Encoded(maxBytes = GenesisAccepted.MAX_BYTES)
   record GenesisAccepted(
       @Field(1) GenesisPairId pair,
       @Field(2) int pinned,
@@ -38,9 +36,6 @@ public sealed interface GenesisEvent extends Canonical {
     public static final int MAX_BYTES =
         Committee.MAX_MEMBERS * Attestation.MAX_BYTES + Codec.SMALL_BYTES;
 
-    public static final Codec<GenesisAccepted> CODEC =
-        Codec.of(GenesisAccepted.class, "genesis accepted", MAX_BYTES);
-
     public GenesisAccepted {
       attestations = List.copyOf(attestations);
     }
@@ -49,19 +44,16 @@ public sealed interface GenesisEvent extends Canonical {
   /**
    * This node, as a governor, signed an attestation that vouches for this Alpha and Delta genesis.
    */
+  @Encoded(maxBytes = Attestation.MAX_BYTES)
   record GenesisAttested(@Field(1) GenesisPairId pair, @Field(2) SignedAttestation attestation)
-      implements GenesisEvent {
-    public static final Codec<GenesisAttested> CODEC =
-        Codec.of(GenesisAttested.class, "genesis attested", Attestation.MAX_BYTES);
-  }
+      implements GenesisEvent {}
 
   /**
    * A governor signed two conflicting genesis attestations for one network and generation. Each
    * still counts for the genesis that it names.
    */
+  @Encoded(maxBytes = DoubleAttestation.MAX_BYTES)
   record AttestedTwice(@Field(1) DoubleAttestation evidence) implements GenesisEvent {
-    public static final Codec<AttestedTwice> CODEC =
-        Codec.of(AttestedTwice.class, "attested twice", DoubleAttestation.MAX_BYTES);
 
     @Override
     public GenesisPairId pair() {
@@ -73,20 +65,7 @@ public sealed interface GenesisEvent extends Canonical {
    * This node's stored copy of the Alpha and Delta genesis failed verification at start-up and was
    * moved to the quarantine directory. The node fetches the genesis again.
    */
+  @Encoded(maxBytes = 8 * Codec.SMALL_BYTES)
   record CacheQuarantined(@Field(1) GenesisPairId pair, @Field(2) String reason)
-      implements GenesisEvent {
-    public static final Codec<CacheQuarantined> CODEC =
-        Codec.of(CacheQuarantined.class, "cache quarantined", 8 * Codec.SMALL_BYTES);
-  }
-
-  @Override
-  default Bytes canonical() {
-    return switch (this) {
-      case GenesisImported e -> GenesisImported.CODEC.encode(e);
-      case GenesisAccepted e -> GenesisAccepted.CODEC.encode(e);
-      case GenesisAttested e -> GenesisAttested.CODEC.encode(e);
-      case AttestedTwice e -> AttestedTwice.CODEC.encode(e);
-      case CacheQuarantined e -> CacheQuarantined.CODEC.encode(e);
-    };
-  }
+      implements GenesisEvent {}
 }

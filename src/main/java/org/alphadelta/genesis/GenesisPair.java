@@ -1,7 +1,6 @@
 package org.alphadelta.genesis;
 
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -9,12 +8,14 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * The Alpha and Delta genesis blocks of one network and generation. {@link GenesisGenerator}
  * verifies that they belong together.
  */
+@Encoded(maxBytes = GenesisPair.MAX_BYTES)
 public record GenesisPair(@Field(1) Genesis alpha, @Field(2) Genesis delta) implements Canonical {
   /**
    * The size limit for encoding the Alpha and Delta genesis together. It is effectively unlimited,
@@ -22,8 +23,7 @@ public record GenesisPair(@Field(1) Genesis alpha, @Field(2) Genesis delta) impl
    */
   public static final int MAX_BYTES = Integer.MAX_VALUE;
 
-  public static final Codec<GenesisPair> CODEC =
-      Codec.of(GenesisPair.class, "genesis pair", MAX_BYTES);
+  public static final Codec<GenesisPair> CODEC = Codec.of(GenesisPair.class);
 
   public GenesisPairId id() {
     return new GenesisPairId(
@@ -40,11 +40,6 @@ public record GenesisPair(@Field(1) Genesis alpha, @Field(2) Genesis delta) impl
   /** Returns the initial committee, which is the same for the Alpha and the Delta chain. */
   public Committee committee() {
     return alpha.parameters().committee();
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   /** Returns why this build cannot run these chains, if it lacks their version of the rules. */

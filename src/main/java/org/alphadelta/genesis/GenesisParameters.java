@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -20,6 +19,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -32,6 +32,7 @@ import org.alphadelta.core.codec.Field;
  * @param inherits whether the chain starts from the accounts that its predecessor has at the
  *     upgrade (see {@link Inheritance}); if so, there are neither listed nor stored accounts
  */
+@Encoded(maxBytes = Genesis.MAX_BYTES)
 public record GenesisParameters(
     @Field(1) NetworkId network,
     @Field(2) int generation,
@@ -52,8 +53,7 @@ public record GenesisParameters(
   /** The maximum number of accounts that a genesis can list. */
   public static final int MAX_ACCOUNTS = 200_000;
 
-  public static final Codec<GenesisParameters> CODEC =
-      Codec.of(GenesisParameters.class, "genesis parameters", Genesis.MAX_BYTES);
+  public static final Codec<GenesisParameters> CODEC = Codec.of(GenesisParameters.class);
 
   public GenesisParameters {
     GenesisHeader.requireNotNegative(generation, deltaMinAlphaBlocks);
@@ -157,10 +157,5 @@ public record GenesisParameters(
 
   public Cid cid() {
     return Cid.ofContent(canonical());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

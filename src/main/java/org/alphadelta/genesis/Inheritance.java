@@ -18,6 +18,7 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.governance.HistoryBudget;
@@ -48,9 +49,14 @@ public sealed interface Inheritance extends Canonical {
           "inheritance",
           MAX_BYTES,
           Family.of(Inheritance.class)
-              .with(1, "from_source", FromSource.class, FromSource.codec())
-              .with(2, "from_first_block", FromFirstBlock.class, FromFirstBlock.codec())
+              .with(1, FromSource.class)
+              .with(2, FromFirstBlock.class)
               .complete());
+
+  @Override
+  default Bytes canonical() {
+    return CODEC.encode(this);
+  }
 
   /**
    * Returns the claimed root of the accounts tree. It means nothing until {@link #check} passes.
@@ -77,6 +83,7 @@ public sealed interface Inheritance extends Canonical {
    * @param changes the source Alpha's validator changes, oldest first. Delta has made the same
    *     changes before its closing block, so they prove the signers of both blocks.
    */
+  @Encoded(name = "inheritance from source", maxBytes = MAX_BYTES)
   record FromSource(
       @Field(1) GenesisHeader source,
       @Field(2) Committee founders,
@@ -98,10 +105,6 @@ public sealed interface Inheritance extends Canonical {
     /** Returns the history of the source Alpha that this proof claims. */
     public History history() {
       return History.of(source.chain(), changes, Optional.of(activation.header()));
-    }
-
-    private static Codec<FromSource> codec() {
-      return Codec.of(FromSource.class, "inheritance from source", MAX_BYTES);
     }
 
     @Override
@@ -159,26 +162,17 @@ public sealed interface Inheritance extends Canonical {
                   + ".")
           .or(() -> alpha.checkClosing(delta, block));
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** Block 1 of the chain that inherits, certified by that chain's genesis committee. */
+  @Encoded(
+      name = "inheritance from first block",
+      maxBytes = Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES)
   record FromFirstBlock(@Field(1) Header header, @Field(2) CommitCertificate certificate)
       implements Inheritance {
     public FromFirstBlock {
       checkArgument(
           header.inherited().isPresent(), "block %s names no inherited accounts", header.height());
-    }
-
-    private static Codec<FromFirstBlock> codec() {
-      return Codec.of(
-          FromFirstBlock.class,
-          "inheritance from first block",
-          Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES);
     }
 
     @Override
@@ -196,11 +190,6 @@ public sealed interface Inheritance extends Canonical {
       GenesisHeader heir = target.of(kind()).header();
       ChainTrust trust = new ChainTrust(heir.chain(), target.committee(), verifier);
       return checkInherits(heir).or(() -> trust.checkHeader(header, certificate, Optional.empty()));
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -13,6 +12,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.History;
 
@@ -22,6 +22,7 @@ import org.alphadelta.ledger.History;
  * @param own the histories that this node has executed, or has relied on to reach its chains
  * @param shown the longest histories that others have proven, at most two for each chain
  */
+@Encoded(maxBytes = KnownHistories.MAX_BYTES)
 public record KnownHistories(
     @Field(value = 1, max = MAX_HISTORIES) List<History> own,
     @Field(value = 2, max = MAX_HISTORIES) List<History> shown)
@@ -33,8 +34,7 @@ public record KnownHistories(
   /** The size limit in bytes. It has room for two rival histories of 128 full test chains. */
   public static final int MAX_BYTES = 256 << 20;
 
-  public static final Codec<KnownHistories> CODEC =
-      Codec.of(KnownHistories.class, "known histories", MAX_BYTES);
+  public static final Codec<KnownHistories> CODEC = Codec.of(KnownHistories.class);
 
   public KnownHistories {
     own = List.copyOf(own);
@@ -97,10 +97,5 @@ public record KnownHistories(
 
   private static List<History> replacing(List<History> all, Predicate<History> old, History added) {
     return Stream.concat(all.stream().filter(old.negate()), Stream.of(added)).toList();
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -8,13 +8,14 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * The size of a genesis file in bytes and the hashes of its chunks. Every chunk but the last has
  * {@link #CHUNK_BYTES}.
  */
+@Encoded(maxBytes = Attestation.MAX_BYTES)
 public record Manifest(@Field(1) long size, @Field(value = 2, max = MAX_CHUNKS) List<Hash> chunks)
     implements Canonical {
   public static final int CHUNK_BYTES = 256 * 1024;
@@ -26,9 +27,6 @@ public record Manifest(@Field(1) long size, @Field(value = 2, max = MAX_CHUNKS) 
   public static final long MAX_SIZE = 200L << 20;
 
   public static final int MAX_CHUNKS = (int) (MAX_SIZE / CHUNK_BYTES);
-
-  public static final Codec<Manifest> CODEC =
-      Codec.of(Manifest.class, "manifest", Attestation.MAX_BYTES);
 
   public Manifest {
     chunks = List.copyOf(chunks);
@@ -55,10 +53,5 @@ public record Manifest(@Field(1) long size, @Field(value = 2, max = MAX_CHUNKS) 
 
   public static Hash chunkHash(Bytes chunk) {
     return Sha256.tagged("adn/genesis-chunk", chunk);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -1,26 +1,21 @@
 package org.alphadelta.genesis;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * An attestation with its governor's signature. Creating this record does not verify the signature.
  */
+@Encoded(maxBytes = Attestation.MAX_BYTES)
 public record SignedAttestation(@Field(1) Attestation attestation, @Field(2) Signature signature)
     implements Canonical {
-  public static final Codec<SignedAttestation> CODEC =
-      Codec.of(SignedAttestation.class, "signed attestation", Attestation.MAX_BYTES);
+  public static final Codec<SignedAttestation> CODEC = Codec.of(SignedAttestation.class);
 
   public boolean verify(SignatureVerifier verifier) {
     return verifier.verify(attestation.governor(), attestation.signingBytes(), signature);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.Block;
 
@@ -21,13 +22,13 @@ import org.alphadelta.ledger.Block;
  *
  * @param awaitsSigner whether this comes from a node whose remote signer must be stopped too
  */
+@Encoded(maxBytes = StopReport.MAX_BYTES)
 public record StopReport(
     @Field(value = 1, max = MAX_CHAINS) List<ChainEnd> chains, @Field(2) boolean awaitsSigner)
     implements Canonical {
   public static final int MAX_CHAINS = 16;
   public static final int MAX_BYTES = 64 << 20;
-  public static final Codec<StopReport> CODEC =
-      Codec.of(StopReport.class, "stop report", MAX_BYTES);
+  public static final Codec<StopReport> CODEC = Codec.of(StopReport.class);
 
   public StopReport {
     chains = List.copyOf(chains);
@@ -42,6 +43,7 @@ public record StopReport(
    * @param stopped signatures by which keys declare that they sign nothing more on this chain, and
    *     that {@code votes} has all their later precommits for blocks
    */
+  @Encoded(maxBytes = MAX_BYTES)
   public record ChainEnd(
       @Field(1) ChainId chain,
       @Field(value = 2, max = MAX_BLOCKS) List<Block> blocks,
@@ -51,7 +53,6 @@ public record StopReport(
     public static final int MAX_BLOCKS = 12;
     public static final int MAX_VOTES = 10_000;
     public static final int MAX_KEYS = 1_000;
-    public static final Codec<ChainEnd> CODEC = Codec.of(ChainEnd.class, "chain end", MAX_BYTES);
 
     public ChainEnd {
       blocks = List.copyOf(blocks);
@@ -84,15 +85,5 @@ public record StopReport(
       votes.forEach(vote -> content.element(1, vote.canonical()));
       return Purpose.STOP.signingBytes(chain, content.toBytes());
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -3,7 +3,6 @@ package org.alphadelta.genesis;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
@@ -12,6 +11,7 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.governance.ProposalTerms;
@@ -29,6 +29,7 @@ import org.alphadelta.ledger.SignedTransaction;
  * @param changes every validator change of the source Alpha, oldest first. They lead from the
  *     founders to the {@link #committee} that voted.
  */
+@Encoded(maxBytes = UpgradeCertificate.MAX_BYTES)
 public record UpgradeCertificate(
     @Field(1) GenesisHeader source,
     @Field(value = 2, name = "committee") Committee founders,
@@ -46,8 +47,7 @@ public record UpgradeCertificate(
   /** The size limit of an encoded certificate, in bytes. All but the changes fits in 1 MiB. */
   public static final int MAX_BYTES = HistoryBudget.MAX_BYTES + 1024 * 1024;
 
-  public static final Codec<UpgradeCertificate> CODEC =
-      Codec.of(UpgradeCertificate.class, "upgrade certificate", MAX_BYTES);
+  public static final Codec<UpgradeCertificate> CODEC = Codec.of(UpgradeCertificate.class);
 
   public UpgradeCertificate {
     Ascending.require(
@@ -76,10 +76,5 @@ public record UpgradeCertificate(
   /** Returns the changes and the split of {@link #history} with their signatures. */
   public ForkProof signedHistory() {
     return ForkProof.of(changes, Optional.of(new CommitteeChange(activation, commit, stayers)));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -15,7 +15,6 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.crypto.Ed25519;
 
@@ -34,8 +33,6 @@ public record Application(
     @Field(3) Signature signature,
     @Field(4) Optional<DisplayName> name)
     implements Canonical {
-  public static final Codec<Application> CODEC =
-      Codec.of(Application.class, "application", Codec.SMALL_BYTES);
 
   public Application {
     checkArgument(rotates.isEmpty() || name.isEmpty(), "a rotation cannot change a name");
@@ -80,10 +77,5 @@ public record Application(
   public boolean verify(ChainId chain, SignatureVerifier verifier) {
     return verifier.verify(key, signingBytes(chain, key, rotates, name), signature)
         && Ed25519.isValid(key);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
@@ -69,11 +68,6 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
 
     public boolean ok() {
       return have >= need;
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 

@@ -1,8 +1,6 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -11,8 +9,6 @@ import org.alphadelta.core.codec.Field;
  */
 public record BallotCount(@Field(1) int yes, @Field(2) int no, @Field(3) int abstain)
     implements Canonical {
-  public static final Codec<BallotCount> CODEC =
-      Codec.of(BallotCount.class, "ballot count", Codec.SMALL_BYTES);
 
   public static final BallotCount NONE = new BallotCount(0, 0, 0);
 
@@ -43,10 +39,5 @@ public record BallotCount(@Field(1) int yes, @Field(2) int no, @Field(3) int abs
       case NO -> new BallotCount(yes, no + by, abstain);
       case ABSTAIN -> new BallotCount(yes, no, abstain + by);
     };
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

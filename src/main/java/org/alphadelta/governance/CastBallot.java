@@ -1,6 +1,5 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -21,8 +20,7 @@ public record CastBallot(
   /** How often a validator may change its vote on one proposal to No or Abstain. */
   public static final int MAX_CHANGES = 3;
 
-  public static final Codec<CastBallot> CODEC =
-      Codec.of(CastBallot.class, "cast ballot", Codec.SMALL_BYTES);
+  public static final Codec<CastBallot> CODEC = Codec.of(CastBallot.class);
 
   /** The encoding of a vote in the journal, which does not record {@link #changes}. */
   static final Codec<CastBallot> RECORDED =
@@ -36,10 +34,5 @@ public record CastBallot(
   /** Returns this vote as the journal records it, with {@link #changes} set to 0. */
   public CastBallot recorded() {
     return new CastBallot(ballot, height, transaction);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

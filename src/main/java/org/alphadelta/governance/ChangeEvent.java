@@ -3,19 +3,20 @@ package org.alphadelta.governance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * The events of the journal stream {@code validators}: what this validator has asked for, and what
  * the chains did with every validator change. {@code id} is the id of a change.
  */
+@Encoded(maxBytes = 4 * Codec.SMALL_BYTES)
 public sealed interface ChangeEvent extends Canonical {
   /** Returns the Alpha genesis hash of the chain that this event belongs to. */
   Hash chain();
@@ -72,53 +73,21 @@ public sealed interface ChangeEvent extends Canonical {
       @Field(2) PublicKey sender,
       @Field(3) ValidatorChange change,
       @Field(4) long height)
-      implements Own {
-    public static final Codec<ChangeRequested> CODEC =
-        Codec.of(ChangeRequested.class, "change requested", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Own {}
 
   /** This validator has stopped sending a proposal or a request. */
   record RequestAbandoned(
       @Field(1) Hash chain, @Field(2) ValidatorChange change, @Field(3) String reason)
-      implements Own {
-    public static final Codec<RequestAbandoned> CODEC =
-        Codec.of(RequestAbandoned.class, "request abandoned", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Own {}
 
   /** This validator will send a vote. */
   record BallotCast(
       @Field(1) Hash chain, @Field(2) Hash id, @Field(3) PublicKey voter, @Field(4) Ballot ballot)
-      implements Own {
-    public static final Codec<BallotCast> CODEC =
-        Codec.of(BallotCast.class, "ballot cast", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Own {}
 
   /** This validator has stopped sending a vote. */
   record BallotAbandoned(@Field(1) Hash chain, @Field(2) Hash id, @Field(3) String reason)
-      implements Own {
-    public static final Codec<BallotAbandoned> CODEC =
-        Codec.of(BallotAbandoned.class, "ballot abandoned", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Own {}
 
   /** The block at {@code height} holds a new proposal or request. */
   record ChangeProposed(
@@ -127,15 +96,7 @@ public sealed interface ChangeEvent extends Canonical {
       @Field(3) long height,
       @Field(4) PublicKey proposer,
       @Field(5) ValidatorChange change)
-      implements Step {
-    public static final Codec<ChangeProposed> CODEC =
-        Codec.of(ChangeProposed.class, "change proposed", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Step {}
 
   /** The block at {@code height} holds a governor's vote. */
   record BallotCounted(
@@ -144,28 +105,12 @@ public sealed interface ChangeEvent extends Canonical {
       @Field(3) long height,
       @Field(4) PublicKey voter,
       @Field(5) Ballot ballot)
-      implements Step {
-    public static final Codec<BallotCounted> CODEC =
-        Codec.of(BallotCounted.class, "ballot counted", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Step {}
 
   /** The block at {@code height} holds the incoming key's signature of a recent {@code block}. */
   record SyncConfirmed(
       @Field(1) Hash chain, @Field(2) Hash id, @Field(3) long height, @Field(4) Anchor block)
-      implements Step {
-    public static final Codec<SyncConfirmed> CODEC =
-        Codec.of(SyncConfirmed.class, "sync confirmed", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Step {}
 
   /** The change was approved at {@code height}. */
   record ChangeScheduled(
@@ -173,28 +118,12 @@ public sealed interface ChangeEvent extends Canonical {
       @Field(2) Hash id,
       @Field(3) long height,
       @Field(4) long effectiveHeight)
-      implements Step {
-    public static final Codec<ChangeScheduled> CODEC =
-        Codec.of(ChangeScheduled.class, "change scheduled", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Step {}
 
   /** The change ended without approval at {@code height}. */
   record ChangeClosed(
       @Field(1) Hash chain, @Field(2) Hash id, @Field(3) long height, @Field(4) ChangeStatus status)
-      implements Step {
-    public static final Codec<ChangeClosed> CODEC =
-        Codec.of(ChangeClosed.class, "change closed", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Step {}
 
   /** A committee of {@code members} validators signs Alpha from {@code height} on. */
   record ChangeEffective(
@@ -203,25 +132,9 @@ public sealed interface ChangeEvent extends Canonical {
       @Field(3) long height,
       @Field(4) ValidatorChange change,
       @Field(5) long members)
-      implements Step {
-    public static final Codec<ChangeEffective> CODEC =
-        Codec.of(ChangeEffective.class, "change effective", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Step {}
 
   /** The old committee has signed its last Delta block, at Delta's {@code closingHeight}. */
   record DeltaFollowed(@Field(1) Hash chain, @Field(2) Hash id, @Field(3) long closingHeight)
-      implements ChangeEvent {
-    public static final Codec<DeltaFollowed> CODEC =
-        Codec.of(DeltaFollowed.class, "delta followed", 4 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements ChangeEvent {}
 }

@@ -6,7 +6,6 @@ import com.google.common.math.LongMath;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
@@ -14,6 +13,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -33,6 +33,7 @@ import org.alphadelta.core.codec.Field;
  * @param confirmed the validators that have answered the current roll call, in the order of
  *     inclusion
  */
+@Encoded(maxBytes = Committee.MAX_BYTES)
 public record ChangeProposal(
     @Field(1) Hash id,
     @Field(2) ValidatorChange change,
@@ -49,8 +50,7 @@ public record ChangeProposal(
     implements Canonical {
   private static final int MAX_CHALLENGES = 2;
 
-  public static final Codec<ChangeProposal> CODEC =
-      Codec.of(ChangeProposal.class, "change proposal", Committee.MAX_BYTES);
+  public static final Codec<ChangeProposal> CODEC = Codec.of(ChangeProposal.class);
 
   public ChangeProposal {
     checkArgument(
@@ -219,10 +219,5 @@ public record ChangeProposal(
 
   private static <T> List<T> plus(List<T> list, T last) {
     return Stream.concat(list.stream(), Stream.of(last)).toList();
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

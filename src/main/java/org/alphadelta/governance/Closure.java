@@ -1,6 +1,5 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -10,10 +9,5 @@ import org.alphadelta.core.codec.Field;
  * withdrawn or lapsed.
  */
 public record Closure(@Field(1) long height) implements Canonical {
-  public static final Codec<Closure> CODEC = Codec.of(Closure.class, "closure", Codec.SMALL_BYTES);
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
-  }
+  public static final Codec<Closure> CODEC = Codec.of(Closure.class);
 }

@@ -1,10 +1,10 @@
 package org.alphadelta.governance;
 
 import java.util.List;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -15,6 +15,7 @@ import org.alphadelta.core.codec.Field;
  *     required, ready
  * @param rules the result of each {@link Approval} rule
  */
+@Encoded(maxBytes = 4 * Codec.SMALL_BYTES)
 public record Decision(
     @Field(1) int committee,
     @Field(2) int committed,
@@ -22,19 +23,11 @@ public record Decision(
     implements Canonical {
   private static final int MAX_RULES = 16;
 
-  public static final Codec<Decision> CODEC =
-      Codec.of(Decision.class, "decision", 4 * Codec.SMALL_BYTES);
-
   public Decision {
     rules = List.copyOf(rules);
   }
 
   public static Decision of(Approval approval, Committee committee) {
     return new Decision(committee.size(), approval.committed().size(), approval.rules());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -8,6 +7,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
@@ -26,11 +26,9 @@ public sealed interface GovernorEvent extends Canonical {
   sealed interface Own extends GovernorEvent {}
 
   /** An upgrade proposal was included in a block. */
+  @Encoded(maxBytes = Committee.MAX_BYTES)
   record ProposalRecorded(@Field(1) Hash chain, @Field(2) Proposal proposal)
-      implements GovernorEvent {
-    public static final Codec<ProposalRecorded> CODEC =
-        Codec.of(ProposalRecorded.class, "proposal recorded", Committee.MAX_BYTES);
-  }
+      implements GovernorEvent {}
 
   /**
    * A validator's vote on an upgrade proposal was included in a block. A later vote from the same
@@ -44,8 +42,7 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(5) CastBallot cast)
       implements GovernorEvent {
     public static final Codec<VoteRecorded> CODEC =
-        Codec.of(VoteRecorded.class, "vote recorded", Codec.SMALL_BYTES)
-            .with(5, FieldType.message(CastBallot.RECORDED));
+        Codec.of(VoteRecorded.class).with(5, FieldType.message(CastBallot.RECORDED));
 
     public VoteRecorded {
       cast = cast.recorded();
@@ -61,10 +58,7 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(2) Hash proposal,
       @Field(3) PublicKey voter,
       @Field(4) Readiness readiness)
-      implements GovernorEvent {
-    public static final Codec<ReadinessRecorded> CODEC =
-        Codec.of(ReadinessRecorded.class, "readiness recorded", Codec.SMALL_BYTES);
-  }
+      implements GovernorEvent {}
 
   /** A block changed the vote counts of a proposal. */
   record TallyRecorded(
@@ -73,10 +67,7 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(3) long height,
       @Field(4) BallotCount governors,
       @Field(5) BallotCount publics)
-      implements GovernorEvent {
-    public static final Codec<TallyRecorded> CODEC =
-        Codec.of(TallyRecorded.class, "tally recorded", Codec.SMALL_BYTES);
-  }
+      implements GovernorEvent {}
 
   /** A proposal changed its status. */
   record StatusRecorded(
@@ -84,20 +75,14 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(2) Hash proposal,
       @Field(3) long height,
       @Field(4) ProposalStatus status)
-      implements GovernorEvent {
-    public static final Codec<StatusRecorded> CODEC =
-        Codec.of(StatusRecorded.class, "status recorded", Codec.SMALL_BYTES);
-  }
+      implements GovernorEvent {}
 
   /**
    * This node verified a genesis parameter file against its content id (a hash) and saved the file
    * locally.
    */
   record ParametersPinned(@Field(1) Hash chain, @Field(2) Cid cid, @Field(3) long size)
-      implements Own {
-    public static final Codec<ParametersPinned> CODEC =
-        Codec.of(ParametersPinned.class, "parameters pinned", Codec.SMALL_BYTES);
-  }
+      implements Own {}
 
   /**
    * This node generated the Alpha and Delta genesis blocks of an upgrade proposal from its stored
@@ -110,29 +95,20 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(3) Hash alpha,
       @Field(4) Hash delta,
       @Field(5) boolean matches)
-      implements Own {
-    public static final Codec<GenesisRebuilt> CODEC =
-        Codec.of(GenesisRebuilt.class, "genesis rebuilt", Codec.SMALL_BYTES);
-  }
+      implements Own {}
 
   /**
    * This validator decided to vote on an upgrade proposal. The vote is sent as a transaction only
    * after this event is in the journal.
    */
   record VoteCast(@Field(1) Hash chain, @Field(2) Hash proposal, @Field(3) Ballot ballot)
-      implements Own {
-    public static final Codec<VoteCast> CODEC =
-        Codec.of(VoteCast.class, "vote cast", Codec.SMALL_BYTES);
-  }
+      implements Own {}
 
   /**
    * The remote signer has confirmed that its operator dismissed this validator's Yes, and that it
    * never signed it. The Yes no longer bars another vote.
    */
-  record YesDismissed(@Field(1) Hash chain, @Field(2) Hash proposal) implements Own {
-    public static final Codec<YesDismissed> CODEC =
-        Codec.of(YesDismissed.class, "yes dismissed", Codec.SMALL_BYTES);
-  }
+  record YesDismissed(@Field(1) Hash chain, @Field(2) Hash proposal) implements Own {}
 
   /**
    * This validator decided to report that it is ready for an upgrade, with the genesis hashes that
@@ -140,24 +116,5 @@ public sealed interface GovernorEvent extends Canonical {
    */
   record ReadinessAttested(
       @Field(1) Hash chain, @Field(2) Hash proposal, @Field(3) Hash alpha, @Field(4) Hash delta)
-      implements Own {
-    public static final Codec<ReadinessAttested> CODEC =
-        Codec.of(ReadinessAttested.class, "readiness attested", Codec.SMALL_BYTES);
-  }
-
-  @Override
-  default Bytes canonical() {
-    return switch (this) {
-      case ProposalRecorded e -> ProposalRecorded.CODEC.encode(e);
-      case VoteRecorded e -> VoteRecorded.CODEC.encode(e);
-      case ReadinessRecorded e -> ReadinessRecorded.CODEC.encode(e);
-      case TallyRecorded e -> TallyRecorded.CODEC.encode(e);
-      case StatusRecorded e -> StatusRecorded.CODEC.encode(e);
-      case ParametersPinned e -> ParametersPinned.CODEC.encode(e);
-      case GenesisRebuilt e -> GenesisRebuilt.CODEC.encode(e);
-      case VoteCast e -> VoteCast.CODEC.encode(e);
-      case YesDismissed e -> YesDismissed.CODEC.encode(e);
-      case ReadinessAttested e -> ReadinessAttested.CODEC.encode(e);
-    };
-  }
+      implements Own {}
 }

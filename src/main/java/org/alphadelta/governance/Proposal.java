@@ -1,18 +1,19 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * An upgrade proposal as stored in chain state: its terms, proposer, heights, vote counts and
  * status.
  */
+@Encoded(maxBytes = Committee.MAX_BYTES)
 public record Proposal(
     @Field(1) Hash id,
     @Field(2) ProposalTerms terms,
@@ -24,8 +25,7 @@ public record Proposal(
     @Field(8) BallotCount publics,
     @Field(9) ProposalStatus status)
     implements Canonical {
-  public static final Codec<Proposal> CODEC =
-      Codec.of(Proposal.class, "proposal", Committee.MAX_BYTES);
+  public static final Codec<Proposal> CODEC = Codec.of(Proposal.class);
 
   public Proposal withStatus(ProposalStatus next) {
     return new Proposal(
@@ -51,10 +51,5 @@ public record Proposal(
    */
   public long freezeHeight(ChainParameters parameters) {
     return terms.activationHeight() - parameters.freeze();
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

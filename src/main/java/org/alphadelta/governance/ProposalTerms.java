@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -25,6 +26,7 @@ import org.alphadelta.core.codec.Field;
  * @param deltaParams the content id of the file from which the new Delta genesis is generated
  * @param successor the committee that will run the new chains
  */
+@Encoded(maxBytes = Committee.MAX_BYTES)
 public record ProposalTerms(
     @Field(1) NetworkId sourceNetwork,
     @Field(2) NetworkId targetNetwork,
@@ -43,8 +45,7 @@ public record ProposalTerms(
     @Field(15) Committee successor,
     @Field(16) Optional<Rationale> rationale)
     implements Canonical {
-  public static final Codec<ProposalTerms> CODEC =
-      Codec.of(ProposalTerms.class, "proposal terms", Committee.MAX_BYTES);
+  public static final Codec<ProposalTerms> CODEC = Codec.of(ProposalTerms.class);
 
   public ProposalTerms {
     checkArgument(
@@ -72,10 +73,5 @@ public record ProposalTerms(
   public Hash id(ChainId source, PublicKey proposer, long sequence) {
     Bytes by = new CanonicalWriter().bytes(1, proposer.bytes()).uint(2, sequence).toBytes();
     return Sha256.tagged("adn/proposal", source.canonical(), canonical(), by);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

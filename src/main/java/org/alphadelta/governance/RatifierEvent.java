@@ -1,11 +1,11 @@
 package org.alphadelta.governance;
 
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -32,6 +32,7 @@ public sealed interface RatifierEvent extends Canonical {
    * An upgrade proposal was approved in {@code block} at {@code height}. {@code stayers} are the
    * validators that did not vote Yes; they continue the old chains from the next height.
    */
+  @Encoded(maxBytes = Committee.MAX_BYTES)
   record ProposalApproved(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,
@@ -41,17 +42,10 @@ public sealed interface RatifierEvent extends Canonical {
       @Field(6) BallotCount publics,
       @Field(7) Committee stayers,
       @Field(8) Optional<Decision> decision)
-      implements RatifierEvent {
-    public static final Codec<ProposalApproved> CODEC =
-        Codec.of(ProposalApproved.class, "proposal approved", Committee.MAX_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements RatifierEvent {}
 
   /** The proposal was closed without approval. {@code status} is rejected, lapsed or withdrawn. */
+  @Encoded(maxBytes = 8 * Codec.SMALL_BYTES)
   record ProposalClosed(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,
@@ -61,13 +55,5 @@ public sealed interface RatifierEvent extends Canonical {
       @Field(6) BallotCount publics,
       @Field(7) ProposalStatus status,
       @Field(8) Optional<Decision> decision)
-      implements RatifierEvent {
-    public static final Codec<ProposalClosed> CODEC =
-        Codec.of(ProposalClosed.class, "proposal closed", 8 * Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements RatifierEvent {}
 }

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -18,9 +17,6 @@ import org.alphadelta.core.codec.Field;
 public record Rationale(@Field(1) String title, @Field(2) String reason) implements Canonical {
   public static final int MAX_TITLE_BYTES = 80;
   public static final int MAX_REASON_BYTES = 500;
-
-  public static final Codec<Rationale> CODEC =
-      Codec.of(Rationale.class, "rationale", Codec.SMALL_BYTES);
 
   /**
    * Controls, invisible and direction-changing characters, and the padding that would make a
@@ -67,10 +63,5 @@ public record Rationale(@Field(1) String title, @Field(2) String reason) impleme
 
   private static String quoted(String text) {
     return "\"" + text.replace("\"", "'") + "\"";
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -13,11 +12,5 @@ import org.alphadelta.core.codec.Field;
  */
 public record Readiness(@Field(1) Hash alpha, @Field(2) Hash delta, @Field(3) long height)
     implements Canonical {
-  public static final Codec<Readiness> CODEC =
-      Codec.of(Readiness.class, "readiness", Codec.SMALL_BYTES);
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
-  }
+  public static final Codec<Readiness> CODEC = Codec.of(Readiness.class);
 }

@@ -21,6 +21,7 @@ import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
 
@@ -35,68 +36,50 @@ public sealed interface ValidatorChange extends Canonical {
           "validator change",
           Codec.SMALL_BYTES,
           Family.of(ValidatorChange.class)
-              .with(1, "add", Add.class, Add.codec())
-              .with(2, "remove", Remove.class, Remove.codec())
-              .with(3, "replace", Replace.class, Replace.codec())
-              .with(4, "set_role", SetRole.class, SetRole.codec())
-              .with(5, "rotate", Rotate.class, Rotate.codec())
-              .with(6, "leave", Leave.class, Leave.codec())
-              .with(7, "set_parameters", SetParameters.class, SetParameters.codec())
+              .with(1, Add.class)
+              .with(2, Remove.class)
+              .with(3, Replace.class)
+              .with(4, SetRole.class)
+              .with(5, Rotate.class)
+              .with(6, Leave.class)
+              .with(7, SetParameters.class)
               .complete());
 
   /** Adds a new validator. */
+  @Encoded(name = "add validator")
   record Add(
       @Field(1) Application application,
       @Field(2) Role role,
       @Field(3) Optional<Rationale> rationale)
-      implements ValidatorChange {
-    private static Codec<Add> codec() {
-      return Codec.of(Add.class, "add validator", Codec.SMALL_BYTES);
-    }
-  }
+      implements ValidatorChange {}
 
   /** Removes a validator. */
+  @Encoded(name = "remove validator")
   record Remove(@Field(1) PublicKey validator, @Field(2) Optional<Rationale> rationale)
-      implements ValidatorChange {
-    private static Codec<Remove> codec() {
-      return Codec.of(Remove.class, "remove validator", Codec.SMALL_BYTES);
-    }
-  }
+      implements ValidatorChange {}
 
   /** Gives a validator a new key without the consent of its old key. It keeps its role and name. */
+  @Encoded(name = "replace validator key")
   record Replace(
       @Field(1) PublicKey validator,
       @Field(2) Application application,
       @Field(3) Optional<Rationale> rationale)
-      implements ValidatorChange {
-    private static Codec<Replace> codec() {
-      return Codec.of(Replace.class, "replace validator key", Codec.SMALL_BYTES);
-    }
-  }
+      implements ValidatorChange {}
 
   /** Makes a validator a governor or a public validator. */
+  @Encoded(name = "set validator role")
   record SetRole(
       @Field(1) PublicKey validator, @Field(2) Role role, @Field(3) Optional<Rationale> rationale)
-      implements ValidatorChange {
-    private static Codec<SetRole> codec() {
-      return Codec.of(SetRole.class, "set validator role", Codec.SMALL_BYTES);
-    }
-  }
+      implements ValidatorChange {}
 
   /** Gives the sender a new key. */
+  @Encoded(name = "rotate validator key")
   record Rotate(@Field(1) PublicKey validator, @Field(2) Application application)
-      implements ValidatorChange {
-    private static Codec<Rotate> codec() {
-      return Codec.of(Rotate.class, "rotate validator key", Codec.SMALL_BYTES);
-    }
-  }
+      implements ValidatorChange {}
 
   /** Removes the sender. */
-  record Leave(@Field(1) PublicKey validator) implements ValidatorChange {
-    private static Codec<Leave> codec() {
-      return Codec.of(Leave.class, "leave committee", Codec.SMALL_BYTES);
-    }
-  }
+  @Encoded(name = "leave committee")
+  record Leave(@Field(1) PublicKey validator) implements ValidatorChange {}
 
   /**
    * Replaces the parameters of both chains, the version of the rules among them.
@@ -108,11 +91,7 @@ public sealed interface ValidatorChange extends Canonical {
       @Field(1) ChainParameters before,
       @Field(2) ChainParameters after,
       @Field(3) Optional<Rationale> rationale)
-      implements ValidatorChange {
-    private static Codec<SetParameters> codec() {
-      return Codec.of(SetParameters.class, "set parameters", Codec.SMALL_BYTES);
-    }
-  }
+      implements ValidatorChange {}
 
   /** Returns the proposer's title and reason. A request has none. */
   default Optional<Rationale> rationale() {

@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.ChangeEvent.BallotAbandoned;
 import org.alphadelta.governance.ChangeEvent.BallotCast;
@@ -26,26 +25,24 @@ final class ChangeCodecs {
       EventCodec.family(
           ChangeCodecs::subject,
           List.of(
-              codec("change-requested", ChangeRequested.class, ChangeRequested.CODEC),
-              codec("request-abandoned", RequestAbandoned.class, RequestAbandoned.CODEC),
-              codec("ballot-cast", BallotCast.class, BallotCast.CODEC),
-              codec("ballot-abandoned", BallotAbandoned.class, BallotAbandoned.CODEC),
-              codec("change-proposed", ChangeProposed.class, ChangeProposed.CODEC),
-              codec("ballot-counted", BallotCounted.class, BallotCounted.CODEC),
-              codec("sync-confirmed", SyncConfirmed.class, SyncConfirmed.CODEC),
-              codec("change-scheduled", ChangeScheduled.class, ChangeScheduled.CODEC),
-              codec("change-closed", ChangeClosed.class, ChangeClosed.CODEC),
-              codec("change-effective", ChangeEffective.class, ChangeEffective.CODEC),
-              codec("delta-followed", DeltaFollowed.class, DeltaFollowed.CODEC)));
+              codec("change-requested", ChangeRequested.class),
+              codec("request-abandoned", RequestAbandoned.class),
+              codec("ballot-cast", BallotCast.class),
+              codec("ballot-abandoned", BallotAbandoned.class),
+              codec("change-proposed", ChangeProposed.class),
+              codec("ballot-counted", BallotCounted.class),
+              codec("sync-confirmed", SyncConfirmed.class),
+              codec("change-scheduled", ChangeScheduled.class),
+              codec("change-closed", ChangeClosed.class),
+              codec("change-effective", ChangeEffective.class),
+              codec("delta-followed", DeltaFollowed.class)));
 
   private ChangeCodecs() {}
 
-  private static <E extends ChangeEvent> EventCodec<E> codec(
-      String kind, Class<E> type, Codec<E> codec) {
+  private static <E extends ChangeEvent> EventCodec<E> codec(String kind, Class<E> type) {
     return new EventCodec<E>(
         Streams.VALIDATORS + "." + kind + ".1",
         type,
-        codec,
         (event, names) -> sentence(event, names.on(event.chain())));
   }
 

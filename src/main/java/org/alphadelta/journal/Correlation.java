@@ -1,11 +1,9 @@
 package org.alphadelta.journal;
 
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
@@ -36,9 +34,6 @@ public record Correlation(@Field(1) Subject subject, @Field(2) Hash id) implemen
       return label();
     }
   }
-
-  public static final Codec<Correlation> CODEC =
-      Codec.of(Correlation.class, "correlation", Codec.SMALL_BYTES);
 
   public static Optional<Correlation> proposal(Hash id) {
     return Optional.of(new Correlation(Subject.PROPOSAL, id));
@@ -73,11 +68,6 @@ public record Correlation(@Field(1) Subject subject, @Field(2) Hash id) implemen
   /** Returns whether {@code id} is that of an upgrade proposal. */
   public boolean isAboutAProposal() {
     return subject == Subject.PROPOSAL || subject == Subject.UPGRADE;
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   @Override

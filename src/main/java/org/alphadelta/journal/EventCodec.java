@@ -40,9 +40,8 @@ public record EventCodec<E extends Canonical>(
    * records about one proposal, one upgrade or this node's joining of a network. {@code formatter}
    * renders an event as a sentence for users.
    */
-  public EventCodec(
-      String manifest, Class<E> type, Codec<? super E> codec, Function<E, String> formatter) {
-    this(manifest, type, codec, (event, names) -> formatter.apply(event));
+  public EventCodec(String manifest, Class<E> type, Function<E, String> formatter) {
+    this(manifest, type, (event, names) -> formatter.apply(event));
   }
 
   /**
@@ -50,12 +49,8 @@ public record EventCodec<E extends Canonical>(
    * records. {@code formatter} renders an event as a sentence, and uses {@link Names} to print
    * validator addresses.
    */
-  EventCodec(
-      String manifest,
-      Class<E> type,
-      Codec<? super E> codec,
-      BiFunction<E, Names, String> formatter) {
-    this(manifest, type, codec, formatter, event -> Optional.empty(), true);
+  EventCodec(String manifest, Class<E> type, BiFunction<E, Names, String> formatter) {
+    this(manifest, type, Codec.forType(type), formatter, event -> Optional.empty(), true);
   }
 
   /**

@@ -16,9 +16,7 @@ import org.alphadelta.consensus.message.Offence;
  */
 final class EvidenceCodecs {
   static final List<EventCodec<?>> ALL =
-      List.of(
-          new EventCodec<>(
-              "evidence.found.1", Offence.class, Offence.CODEC, EvidenceCodecs::sentence));
+      List.of(new EventCodec<>("evidence.found.1", Offence.class, EvidenceCodecs::sentence));
 
   private EvidenceCodecs() {}
 

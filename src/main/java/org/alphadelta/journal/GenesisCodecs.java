@@ -22,12 +22,10 @@ final class GenesisCodecs {
               new EventCodec<>(
                   "genesis.imported.1",
                   GenesisImported.class,
-                  GenesisImported.CODEC,
                   e -> "The operator imported the genesis of " + e.pair() + "."),
               new EventCodec<>(
                   "genesis.accepted.1",
                   GenesisAccepted.class,
-                  GenesisAccepted.CODEC,
                   e ->
                       lenientFormat(
                           "Accepted the genesis of %s, attested by %s of %s pinned governors.",
@@ -35,12 +33,10 @@ final class GenesisCodecs {
               new EventCodec<>(
                   "genesis.attested.1",
                   GenesisAttested.class,
-                  GenesisAttested.CODEC,
                   e -> "This governor attested the genesis of " + e.pair() + "."),
               new EventCodec<>(
                   "genesis.attested-twice.1",
                   AttestedTwice.class,
-                  AttestedTwice.CODEC,
                   (e, names) ->
                       lenientFormat(
                           "Governor %s attested both %s and %s.",
@@ -50,7 +46,6 @@ final class GenesisCodecs {
               new EventCodec<>(
                   "genesis.cache-quarantined.1",
                   CacheQuarantined.class,
-                  CacheQuarantined.CODEC,
                   e ->
                       lenientFormat(
                           "The cached genesis of %s was moved to quarantine: %s.",

@@ -27,14 +27,10 @@ final class GovernorCodecs {
           GovernorCodecs::subject,
           List.of(
               new EventCodec<>(
-                  "governor.proposal-recorded.1",
-                  ProposalRecorded.class,
-                  ProposalRecorded.CODEC,
-                  GovernorCodecs::sentence),
+                  "governor.proposal-recorded.1", ProposalRecorded.class, GovernorCodecs::sentence),
               new EventCodec<>(
                   "governor.vote-recorded.1",
                   VoteRecorded.class,
-                  VoteRecorded.CODEC,
                   (e, names) ->
                       lenientFormat(
                           "Block %s recorded the vote %s by %s %s on proposal %s.",
@@ -46,7 +42,6 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.readiness-recorded.1",
                   ReadinessRecorded.class,
-                  ReadinessRecorded.CODEC,
                   (e, names) ->
                       lenientFormat(
                           "Block %s recorded that %s computed alpha %s and delta %s for proposal"
@@ -59,7 +54,6 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.tally-recorded.1",
                   TallyRecorded.class,
-                  TallyRecorded.CODEC,
                   e ->
                       lenientFormat(
                           "At height %s proposal %s has these votes: governors %s; public"
@@ -71,7 +65,6 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.status-recorded.1",
                   StatusRecorded.class,
-                  StatusRecorded.CODEC,
                   e ->
                       lenientFormat(
                           "At height %s proposal %s became %s.",
@@ -79,7 +72,6 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.parameters-pinned.1",
                   ParametersPinned.class,
-                  ParametersPinned.CODEC,
                   e ->
                       lenientFormat(
                           "Parameter file %s of %s bytes was verified and stored.",
@@ -87,7 +79,6 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.genesis-rebuilt.1",
                   GenesisRebuilt.class,
-                  GenesisRebuilt.CODEC,
                   e ->
                       "Rebuilt the genesis of proposal "
                           + e.proposal().brief()
@@ -101,7 +92,6 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.vote-cast.1",
                   VoteCast.class,
-                  VoteCast.CODEC,
                   e ->
                       lenientFormat(
                           "This validator voted %s on proposal %s.",
@@ -109,7 +99,6 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.yes-dismissed.1",
                   YesDismissed.class,
-                  YesDismissed.CODEC,
                   e ->
                       "The signer's operator dismissed this validator's Yes on proposal "
                           + e.proposal().brief()
@@ -117,7 +106,6 @@ final class GovernorCodecs {
               new EventCodec<>(
                   "governor.readiness-attested.1",
                   ReadinessAttested.class,
-                  ReadinessAttested.CODEC,
                   e ->
                       lenientFormat(
                           "This validator attested that it is ready for proposal %s: alpha %s,"

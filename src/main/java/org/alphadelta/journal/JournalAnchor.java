@@ -3,11 +3,11 @@ package org.alphadelta.journal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -21,6 +21,7 @@ import org.alphadelta.core.codec.Field;
  * @param before if this journal replaces an older one, the last sequence number and hash of each
  *     old stream; cleared once the new journal's first record contains them
  */
+@Encoded(maxBytes = JournalAnchor.MAX_BYTES)
 public record JournalAnchor(
     @Field(1) Optional<Hash> journal,
     @Field(value = 2, max = MAX_STREAMS) List<LinkChain> newest,
@@ -35,8 +36,7 @@ public record JournalAnchor(
   public static final JournalAnchor EMPTY =
       new JournalAnchor(Optional.empty(), List.of(), List.of());
 
-  public static final Codec<JournalAnchor> CODEC =
-      Codec.of(JournalAnchor.class, "journal anchor", MAX_BYTES);
+  public static final Codec<JournalAnchor> CODEC = Codec.of(JournalAnchor.class);
 
   public JournalAnchor {
     Ascending.require("an anchor must list each stream once", newest, LinkChain::stream);
@@ -110,10 +110,5 @@ public record JournalAnchor(
 
   private static List<LinkChain> sorted(List<LinkChain> positions) {
     return Ascending.sorted(positions, LinkChain::stream);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -11,6 +11,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -25,6 +26,7 @@ import org.alphadelta.core.codec.Field;
  *     in records of earlier versions
  * @param cause the preceding record about the same subject, if any
  */
+@Encoded(maxBytes = JournalRecord.MAX_PAYLOAD + Codec.SMALL_BYTES)
 public record JournalRecord(
     @Field(1) String stream,
     @Field(2) long sequence,
@@ -42,8 +44,7 @@ public record JournalRecord(
   /** The maximum payload size in bytes (16 MiB). */
   public static final int MAX_PAYLOAD = 16 * 1024 * 1024;
 
-  public static final Codec<JournalRecord> CODEC =
-      Codec.of(JournalRecord.class, "journal record", MAX_PAYLOAD + Codec.SMALL_BYTES);
+  public static final Codec<JournalRecord> CODEC = Codec.of(JournalRecord.class);
 
   private static final NamePattern STREAM = new NamePattern("[a-z0-9][a-z0-9._-]{0,99}");
   private static final NamePattern MANIFEST =
@@ -135,11 +136,6 @@ public record JournalRecord(
       parts.add(cause.map(EventId::canonical).orElse(Bytes.EMPTY));
     }
     return Sha256.tagged("adn/journal", parts.toArray(Bytes[]::new));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   private static Bytes number(long value) {

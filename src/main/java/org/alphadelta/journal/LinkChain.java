@@ -2,20 +2,20 @@ package org.alphadelta.journal;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * The position of a journal stream: the sequence number and hash ({@code link}) of its last record.
  * Each event-sourced actor keeps this immutable value in its state.
  */
+@Encoded(name = "stream position")
 public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field(3) Hash link)
     implements Canonical {
-  public static final Codec<LinkChain> CODEC =
-      Codec.of(LinkChain.class, "stream position", Codec.SMALL_BYTES);
+  public static final Codec<LinkChain> CODEC = Codec.of(LinkChain.class);
 
   /** Returns the position before a stream's first record. */
   public static LinkChain start(String stream) {
@@ -88,10 +88,5 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
               + ")");
     }
     return new LinkChain(stream, record.sequence(), record.link());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -29,7 +29,6 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.journal-began.1",
               JournalBegan.class,
-              JournalBegan.CODEC,
               e ->
                   e.before().isEmpty()
                       ? "This journal was created."
@@ -40,7 +39,6 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.started.1",
               NodeStarted.class,
-              NodeStarted.CODEC,
               e ->
                   lenientFormat(
                       "Started version %s (%s) with configuration %s. Previous run: %s%s.",
@@ -55,12 +53,10 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.stopped.1",
               NodeStopped.class,
-              NodeStopped.CODEC,
               e -> "Stopped with exit code " + e.exitCode() + ": " + e.reason() + "."),
           new EventCodec<>(
               "node.sign-state-created.1",
               SignStateCreated.class,
-              SignStateCreated.CODEC,
               (e, names) ->
                   lenientFormat(
                       "Key %s may sign on %s.",
@@ -68,7 +64,6 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.sign-state-raised.1",
               SignStateRaised.class,
-              SignStateRaised.CODEC,
               (e, names) ->
                   lenientFormat(
                       "The operator barred key %s from signing on %s up to height %s.",
@@ -76,7 +71,6 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.sign-state-ended.1",
               SignStateEnded.class,
-              SignStateEnded.CODEC,
               (e, names) ->
                   lenientFormat(
                       "Key %s will never sign above height %s of %s.",
@@ -84,14 +78,10 @@ final class NodeCodecs {
                       e.lastHeight(),
                       e.chain())),
           new EventCodec<>(
-              "node.accounts-inherited.1",
-              NodeEvent.AccountsInherited.class,
-              NodeEvent.AccountsInherited.CODEC,
-              e -> describe(e)),
+              "node.accounts-inherited.1", NodeEvent.AccountsInherited.class, e -> describe(e)),
           new EventCodec<>(
               "node.seat-taken.1",
               SeatTaken.class,
-              SeatTaken.CODEC,
               e ->
                   lenientFormat(
                       "Machine %s took the seat at epoch %s: %s.",
@@ -99,7 +89,6 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.seat-lost.1",
               SeatLost.class,
-              SeatLost.CODEC,
               e ->
                   lenientFormat(
                       "Machine %s lost the seat of epoch %s: %s.",
@@ -107,7 +96,6 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.condition-started.1",
               ConditionStarted.class,
-              ConditionStarted.CODEC,
               (e, names) ->
                   describe(e, e.sentence(), e.validators(), names)
                       + (e.skipped() == 0
@@ -116,12 +104,10 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.condition-changed.1",
               ConditionChanged.class,
-              ConditionChanged.CODEC,
               (e, names) -> describe(e, e.sentence(), e.validators(), names)),
           new EventCodec<>(
               "node.condition-ended.1",
               ConditionEnded.class,
-              ConditionEnded.CODEC,
               e ->
                   e.key()
                       + e.lastedMillis()

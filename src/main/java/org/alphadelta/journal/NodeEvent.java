@@ -2,7 +2,6 @@ package org.alphadelta.journal;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
@@ -14,6 +13,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
@@ -25,6 +25,7 @@ import org.alphadelta.genesis.Inheritance;
  * permission to sign on a chain. For a validator that runs on several machines, they also record
  * which machine signs. Individual signatures are not recorded.
  */
+@Encoded(maxBytes = NodeEvent.MAX_BYTES)
 public sealed interface NodeEvent extends Canonical {
   /**
    * The maximum length in characters of a free text in an event, such as the reason for a stop.
@@ -54,8 +55,6 @@ public sealed interface NodeEvent extends Canonical {
    */
   record JournalBegan(@Field(value = 1, max = JournalAnchor.MAX_STREAMS) List<LinkChain> before)
       implements NodeEvent {
-    public static final Codec<JournalBegan> CODEC =
-        Codec.of(JournalBegan.class, "journal began", MAX_BYTES);
 
     public JournalBegan {
       before = List.copyOf(before);
@@ -74,8 +73,6 @@ public sealed interface NodeEvent extends Canonical {
       @Field(value = 5, max = MAX_LINES) List<String> recovered,
       @Field(value = 6, max = MAX_LINES) List<String> changedSettings)
       implements NodeEvent {
-    public static final Codec<NodeStarted> CODEC =
-        Codec.of(NodeStarted.class, "node started", MAX_BYTES);
 
     public NodeStarted {
       lastEnd = cut(lastEnd);
@@ -89,8 +86,6 @@ public sealed interface NodeEvent extends Canonical {
    * continuing would be unsafe, for example with a corrupt file.
    */
   record NodeStopped(@Field(1) int exitCode, @Field(2) String reason) implements NodeEvent {
-    public static final Codec<NodeStopped> CODEC =
-        Codec.of(NodeStopped.class, "node stopped", MAX_BYTES);
 
     public NodeStopped {
       reason = cut(reason);
@@ -101,17 +96,12 @@ public sealed interface NodeEvent extends Canonical {
    * The signing state file of this key and chain was created. The file records the key's last
    * signed message to prevent double signing, and the key cannot sign on the chain without it.
    */
-  record SignStateCreated(@Field(1) ChainId chain, @Field(2) ValidatorId key) implements NodeEvent {
-    public static final Codec<SignStateCreated> CODEC =
-        Codec.of(SignStateCreated.class, "sign state created", MAX_BYTES);
-  }
+  record SignStateCreated(@Field(1) ChainId chain, @Field(2) ValidatorId key)
+      implements NodeEvent {}
 
   /** The operator barred the key from signing up to this height. */
   record SignStateRaised(@Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long height)
-      implements NodeEvent {
-    public static final Codec<SignStateRaised> CODEC =
-        Codec.of(SignStateRaised.class, "sign state raised", MAX_BYTES);
-  }
+      implements NodeEvent {}
 
   /**
    * This machine became the signer of a validator that runs on several machines. The exclusive
@@ -119,7 +109,6 @@ public sealed interface NodeEvent extends Canonical {
    */
   record SeatTaken(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
       implements NodeEvent {
-    public static final Codec<SeatTaken> CODEC = Codec.of(SeatTaken.class, "seat taken", MAX_BYTES);
 
     public SeatTaken {
       reason = cut(reason);
@@ -134,7 +123,6 @@ public sealed interface NodeEvent extends Canonical {
    */
   record SeatLost(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
       implements NodeEvent {
-    public static final Codec<SeatLost> CODEC = Codec.of(SeatLost.class, "seat lost", MAX_BYTES);
 
     public SeatLost {
       reason = cut(reason);
@@ -147,10 +135,7 @@ public sealed interface NodeEvent extends Canonical {
    */
   record SignStateEnded(
       @Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long lastHeight)
-      implements NodeEvent {
-    public static final Codec<SignStateEnded> CODEC =
-        Codec.of(SignStateEnded.class, "sign state ended", MAX_BYTES);
-  }
+      implements NodeEvent {}
 
   /** The kind of certified block that proves an inherited root. The numbers are stored. */
   enum InheritanceProof implements Numbered, Labeled {
@@ -184,8 +169,6 @@ public sealed interface NodeEvent extends Canonical {
       @Field(6) long height,
       @Field(7) Hash block)
       implements NodeEvent {
-    public static final Codec<AccountsInherited> CODEC =
-        Codec.of(AccountsInherited.class, "accounts inherited", MAX_BYTES);
 
     /** Returns the event for a verified proof. */
     public static AccountsInherited of(GenesisPairId pair, Inheritance proof) {
@@ -250,8 +233,6 @@ public sealed interface NodeEvent extends Canonical {
       @Field(6) Optional<Long> height,
       @Field(7) int skipped)
       implements OfCondition {
-    public static final Codec<ConditionStarted> CODEC =
-        Codec.of(ConditionStarted.class, "condition started", MAX_BYTES);
 
     public ConditionStarted {
       height = height.filter(some -> some > 0); // the encoding omits a zero
@@ -268,8 +249,6 @@ public sealed interface NodeEvent extends Canonical {
       @Field(3) String sentence,
       @Field(value = 4, max = Committee.MAX_MEMBERS) List<PublicKey> validators)
       implements OfCondition {
-    public static final Codec<ConditionChanged> CODEC =
-        Codec.of(ConditionChanged.class, "condition changed", MAX_BYTES);
 
     public ConditionChanged {
       subject = cut(subject);
@@ -285,30 +264,10 @@ public sealed interface NodeEvent extends Canonical {
   record ConditionEnded(
       @Field(1) String code, @Field(2) String subject, @Field(3) Optional<Long> lastedMillis)
       implements OfCondition {
-    public static final Codec<ConditionEnded> CODEC =
-        Codec.of(ConditionEnded.class, "condition ended", MAX_BYTES);
 
     public ConditionEnded {
       lastedMillis = lastedMillis.map(millis -> Math.max(1, millis)); // the encoding omits a zero
       subject = cut(subject);
     }
-  }
-
-  @Override
-  default Bytes canonical() {
-    return switch (this) {
-      case JournalBegan e -> JournalBegan.CODEC.encode(e);
-      case NodeStarted e -> NodeStarted.CODEC.encode(e);
-      case NodeStopped e -> NodeStopped.CODEC.encode(e);
-      case SignStateCreated e -> SignStateCreated.CODEC.encode(e);
-      case SignStateRaised e -> SignStateRaised.CODEC.encode(e);
-      case ConditionStarted e -> ConditionStarted.CODEC.encode(e);
-      case ConditionChanged e -> ConditionChanged.CODEC.encode(e);
-      case ConditionEnded e -> ConditionEnded.CODEC.encode(e);
-      case SeatTaken e -> SeatTaken.CODEC.encode(e);
-      case SeatLost e -> SeatLost.CODEC.encode(e);
-      case SignStateEnded e -> SignStateEnded.CODEC.encode(e);
-      case AccountsInherited e -> AccountsInherited.CODEC.encode(e);
-    };
   }
 }

@@ -17,7 +17,6 @@ final class RatifierCodecs {
       new EventCodec<>(
           "ratifier.proposal-approved.2",
           ProposalApproved.class,
-          ProposalApproved.CODEC,
           e ->
               sentence(e, "approved proposal ", "")
                   + ". Validators remaining on the source chain: "
@@ -28,7 +27,6 @@ final class RatifierCodecs {
       new EventCodec<>(
           "ratifier.proposal-closed.2",
           ProposalClosed.class,
-          ProposalClosed.CODEC,
           e -> sentence(e, "closed proposal ", " as " + e.status()) + ".");
 
   static final List<EventCodec<?>> ALL =
@@ -59,7 +57,6 @@ final class RatifierCodecs {
 
   private static <E extends Record & RatifierEvent> Codec<E> withoutDecision(
       EventCodec<E> current) {
-    return Codec.of(current.type(), current.codec().type(), current.codec().cap())
-        .without(8, Optional.empty());
+    return Codec.of(current.type()).without(8, Optional.empty());
   }
 }

@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -23,6 +23,7 @@ import org.alphadelta.core.codec.Field;
  * @param subtrees the Merkle tree in compact form, see {@link MerkleTree.Growing#subtrees}
  * @param deletedAtMillis the time of pruning in Unix milliseconds; for information only
  */
+@Encoded(maxBytes = Codec.SMALL_BYTES + Long.SIZE * Hash.LENGTH)
 public record StreamPruned(
     @Field(1) long size,
     @Field(2) long kept,
@@ -35,14 +36,12 @@ public record StreamPruned(
    */
   public static final String MANIFEST = "governor.stream-pruned.1";
 
-  public static final Codec<StreamPruned> CODEC =
-      Codec.of(StreamPruned.class, "stream pruned", Codec.SMALL_BYTES + Long.SIZE * Hash.LENGTH);
+  public static final Codec<StreamPruned> CODEC = Codec.of(StreamPruned.class);
 
   static final EventCodec<StreamPruned> EVENT =
       new EventCodec<>(
           MANIFEST,
           StreamPruned.class,
-          CODEC,
           e ->
               "On "
                   + Instant.ofEpochMilli(e.deletedAtMillis()).truncatedTo(ChronoUnit.SECONDS)
@@ -84,10 +83,5 @@ public record StreamPruned(
    */
   public MerkleTree.Growing tree() {
     return MerkleTree.Growing.of(size, subtrees);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

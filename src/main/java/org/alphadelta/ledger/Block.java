@@ -105,11 +105,6 @@ public final class Block implements Canonical {
   }
 
   @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
-  }
-
-  @Override
   public boolean equals(Object other) {
     return other instanceof Block that
         && header.equals(that.header)

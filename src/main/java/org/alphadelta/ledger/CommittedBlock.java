@@ -6,6 +6,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalReader;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -14,10 +15,10 @@ import org.alphadelta.core.codec.Field;
  *
  * @param certificate empty if the node has accepted the block as part of a {@link BlockBatch}
  */
+@Encoded(maxBytes = CertifiedBlock.MAX_BYTES)
 public record CommittedBlock(
     @Field(1) Block block, @Field(2) Optional<CommitCertificate> certificate) implements Canonical {
-  public static final Codec<CommittedBlock> CODEC =
-      Codec.of(CommittedBlock.class, "committed block", CertifiedBlock.MAX_BYTES);
+  public static final Codec<CommittedBlock> CODEC = Codec.of(CommittedBlock.class);
 
   /** Returns whether a block's canonical bytes have a certificate. It decodes no transaction. */
   static boolean hasCertificate(Bytes encoded) {
@@ -35,10 +36,5 @@ public record CommittedBlock(
 
   public Optional<CertifiedBlock> certified() {
     return certificate.map(own -> new CertifiedBlock(block, own));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

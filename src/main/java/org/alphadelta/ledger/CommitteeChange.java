@@ -3,11 +3,11 @@ package org.alphadelta.ledger;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -16,14 +16,14 @@ import org.alphadelta.core.codec.Field;
  * of these proofs leads a verifier from the genesis to the committee of any height, like the epoch
  * change proofs of Diem. An upgrade has a {@link SplitProof} instead.
  */
+@Encoded(maxBytes = CommitteeChange.MAX_BYTES)
 public record CommitteeChange(
     @Field(1) Header header, @Field(2) CommitCertificate certificate, @Field(3) Committee next)
     implements Canonical {
   public static final int MAX_BYTES =
       Certificates.MAX_BYTES + Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
 
-  public static final Codec<CommitteeChange> CODEC =
-      Codec.of(CommitteeChange.class, "committee change", MAX_BYTES);
+  public static final Codec<CommitteeChange> CODEC = Codec.of(CommitteeChange.class);
 
   /** Returns the proof for a block that ends with a validator change, or empty for any other. */
   public static Optional<CommitteeChange> of(CertifiedBlock block, Committee next) {
@@ -31,10 +31,5 @@ public record CommitteeChange(
     return header.upgrade().isPresent() || header.committee().equals(header.nextCommittee())
         ? Optional.empty()
         : Optional.of(new CommitteeChange(header, block.certificate(), next));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

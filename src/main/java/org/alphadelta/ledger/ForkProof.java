@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
@@ -26,6 +25,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.Fork.Culprit;
 import org.alphadelta.ledger.Fork.Misconduct;
@@ -48,6 +48,7 @@ import org.alphadelta.ledger.Fork.Misconduct;
  * @param changes the validator changes and splits of all histories
  * @param evidence what nodes have recorded while the rounds ran
  */
+@Encoded(maxBytes = ForkProof.MAX_BYTES)
 public record ForkProof(
     @Field(value = 1, max = MAX_ITEMS) List<CommitteeChange> changes,
     @Field(value = 2, max = MAX_ITEMS) List<Header> headers,
@@ -61,7 +62,7 @@ public record ForkProof(
   /** The size limit of an encoded proof, in bytes. */
   public static final int MAX_BYTES = 256 << 20;
 
-  public static final Codec<ForkProof> CODEC = Codec.of(ForkProof.class, "fork proof", MAX_BYTES);
+  public static final Codec<ForkProof> CODEC = Codec.of(ForkProof.class);
 
   public ForkProof {
     changes = List.copyOf(changes);
@@ -217,10 +218,5 @@ public record ForkProof(
                         culprits.stream().map(Culprit::key).filter(committee::contains).count(),
                         committee.size()));
     return new Fork(one, other, culprits, namesEnough);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

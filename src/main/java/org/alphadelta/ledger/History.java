@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.governance.HistoryBudget;
 
@@ -23,6 +23,7 @@ import org.alphadelta.governance.HistoryBudget;
  * @param changes the blocks of the validator changes, oldest first
  * @param split the block in which an upgrade took validators away. No change follows it.
  */
+@Encoded(maxBytes = History.MAX_BYTES)
 public record History(
     @Field(1) ChainId chain,
     @Field(value = 2, max = MAX_CHANGES) List<Anchor> changes,
@@ -33,8 +34,6 @@ public record History(
 
   /** The size limit of an encoded history, in bytes. */
   public static final int MAX_BYTES = 48 * MAX_CHANGES + Codec.SMALL_BYTES;
-
-  public static final Codec<History> CODEC = Codec.of(History.class, "history", MAX_BYTES);
 
   public History {
     changes = List.copyOf(changes);
@@ -119,10 +118,5 @@ public record History(
         split.equals(Optional.of(block)) ? "an upgrade" : "a validator change",
         block.height(),
         block.hash().brief());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -9,7 +9,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.governance.Ballot;
@@ -21,14 +21,14 @@ public sealed interface Payload extends Canonical {
   /** The field number of each operation in an encoded transaction. */
   Family<Payload> FAMILY =
       Family.of(Payload.class)
-          .with(4, "transfer_public", TransferPublic.class, TransferPublic.CODEC)
-          .with(5, "submit_proposal", SubmitProposal.class, SubmitProposal.CODEC)
-          .with(6, "withdraw_proposal", WithdrawProposal.class, WithdrawProposal.CODEC)
-          .with(7, "cast_vote", CastVote.class, CastVote.CODEC)
-          .with(8, "attest_readiness", AttestReadiness.class, AttestReadiness.CODEC)
-          .with(9, "propose_change", ProposeChange.class, ProposeChange.CODEC)
-          .with(10, "vote_on_change", VoteOnChange.class, VoteOnChange.CODEC)
-          .with(11, "confirm_sync", ConfirmSync.class, ConfirmSync.CODEC)
+          .with(4, TransferPublic.class)
+          .with(5, SubmitProposal.class)
+          .with(6, WithdrawProposal.class)
+          .with(7, CastVote.class)
+          .with(8, AttestReadiness.class)
+          .with(9, ProposeChange.class)
+          .with(10, VoteOnChange.class)
+          .with(11, ConfirmSync.class)
           .complete();
 
   /**
@@ -59,9 +59,6 @@ public sealed interface Payload extends Canonical {
      * mempool stays small.
      */
     public static final int MAX_MEMO_BYTES = 896;
-
-    public static final Codec<TransferPublic> CODEC =
-        Codec.of(TransferPublic.class, "transfer public", Codec.SMALL_BYTES);
 
     public TransferPublic {
       checkArgument(amount >= 1, "a transfer must move at least 1 credit, found %s", amount);
@@ -111,92 +108,33 @@ public sealed interface Payload extends Canonical {
       return LongMath.saturatedAdd(
           prices.fee(memo.length(), newAccount), idempotent ? prices.newAccountFee() : 0);
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
-  record SubmitProposal(@Field(1) ProposalTerms terms) implements Payload {
-    public static final Codec<SubmitProposal> CODEC =
-        Codec.of(SubmitProposal.class, "submit proposal", BlockLimits.MAX_TRANSACTION_BYTES);
+  @Encoded(maxBytes = BlockLimits.MAX_TRANSACTION_BYTES)
+  record SubmitProposal(@Field(1) ProposalTerms terms) implements Payload {}
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  record WithdrawProposal(@Field(1) Hash proposal) implements Payload {}
 
-  record WithdrawProposal(@Field(1) Hash proposal) implements Payload {
-    public static final Codec<WithdrawProposal> CODEC =
-        Codec.of(WithdrawProposal.class, "withdraw proposal", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
-
-  record CastVote(@Field(1) Hash proposal, @Field(2) Ballot ballot) implements Payload {
-    public static final Codec<CastVote> CODEC =
-        Codec.of(CastVote.class, "cast vote", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  record CastVote(@Field(1) Hash proposal, @Field(2) Ballot ballot) implements Payload {}
 
   /**
    * Reports that the sender is ready for an upgrade. {@code alpha} and {@code delta} are the new
    * genesis hashes, which the sender computed from the proposal's parameter files.
    */
   record AttestReadiness(@Field(1) Hash proposal, @Field(2) Hash alpha, @Field(3) Hash delta)
-      implements Payload {
-    public static final Codec<AttestReadiness> CODEC =
-        Codec.of(AttestReadiness.class, "attest readiness", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements Payload {}
 
   /** A governor's proposal to change the committee, or a validator's request to rotate or leave. */
-  record ProposeChange(@Field(1) ValidatorChange change) implements Payload {
-    public static final Codec<ProposeChange> CODEC =
-        Codec.of(ProposeChange.class, "propose change", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  record ProposeChange(@Field(1) ValidatorChange change) implements Payload {}
 
   /** A governor's Yes or No on the validator change with this id. */
   record VoteOnChange(@Field(1) Hash change, @Field(2) Ballot ballot) implements Payload {
-    public static final Codec<VoteOnChange> CODEC =
-        Codec.of(VoteOnChange.class, "vote on change", Codec.SMALL_BYTES);
 
     public VoteOnChange {
       checkArgument(ballot != Ballot.ABSTAIN, "a vote on a validator change must be yes or no");
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** Shows that the node of a change's incoming key, the sender, has seen a recent Alpha block. */
-  record ConfirmSync(@Field(1) Hash change, @Field(2) Anchor block) implements Payload {
-    public static final Codec<ConfirmSync> CODEC =
-        Codec.of(ConfirmSync.class, "confirm sync", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  record ConfirmSync(@Field(1) Hash change, @Field(2) Anchor block) implements Payload {}
 }

@@ -34,7 +34,7 @@ public record Receipt(
     @Field(4) long sequence,
     @Field(5) Hash terms)
     implements Canonical {
-  public static final Codec<Receipt> CODEC = Codec.of(Receipt.class, "receipt", Codec.SMALL_BYTES);
+  public static final Codec<Receipt> CODEC = Codec.of(Receipt.class);
 
   public Receipt {
     checkArgument(
@@ -77,10 +77,5 @@ public record Receipt(
   /** Returns whether the recorded transfer had the same recipient, amount and memo as this one. */
   public boolean matches(TransferPublic transfer) {
     return terms.equals(termsOf(transfer));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.ledger;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
@@ -94,11 +93,6 @@ public final class SignedTransaction implements Canonical {
   private boolean verifyApplication(SignatureVerifier verifier) {
     return !(transaction.payload() instanceof Payload.ProposeChange(ValidatorChange change))
         || change.incoming().stream().allMatch(one -> one.verify(transaction.chain(), verifier));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   @Override

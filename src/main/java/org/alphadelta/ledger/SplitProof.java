@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -18,6 +18,7 @@ import org.alphadelta.core.codec.Field;
  * last block before the change, the state tree roots after that block, and the validators that
  * remain.
  */
+@Encoded(maxBytes = SplitProof.MAX_BYTES)
 public record SplitProof(
     @Field(1) Header header,
     @Field(2) CommitCertificate certificate,
@@ -27,8 +28,7 @@ public record SplitProof(
   public static final int MAX_BYTES =
       Certificates.MAX_BYTES + Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
 
-  public static final Codec<SplitProof> CODEC =
-      Codec.of(SplitProof.class, "split proof", MAX_BYTES);
+  public static final Codec<SplitProof> CODEC = Codec.of(SplitProof.class);
 
   public SplitProof {
     trees = List.copyOf(trees);
@@ -53,10 +53,5 @@ public record SplitProof(
   /** Returns whether the block at a height comes after this split, and so does not count. */
   public boolean isBefore(long height) {
     return header.height() < height;
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

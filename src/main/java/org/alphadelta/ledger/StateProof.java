@@ -8,6 +8,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.tree.StateKey;
@@ -58,9 +59,9 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
   public sealed interface End extends Canonical {
     Family<End> FAMILY =
         Family.of(End.class)
-            .with(4, "entry", Entry.class, Entry.CODEC)
-            .with(5, "other", Other.class, Other.CODEC)
-            .with(6, "nothing", Nothing.class, Nothing.CODEC)
+            .with(4, Entry.class)
+            .with(5, Other.class)
+            .with(6, Nothing.class)
             .complete();
   }
 
@@ -68,42 +69,22 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
    * The search through the Merkle tree ends at the requested key's own leaf. {@code value} is the
    * canonical encoding of the key's value.
    */
-  public record Entry(@Field(1) Bytes value) implements End {
-    static final Codec<Entry> CODEC =
-        Codec.of(Entry.class, "state proof entry", Committee.MAX_BYTES + Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  @Encoded(name = "state proof entry", maxBytes = Committee.MAX_BYTES + Codec.SMALL_BYTES)
+  public record Entry(@Field(1) Bytes value) implements End {}
 
   /**
    * The search through the Merkle tree ends at another key's leaf, which proves that the requested
    * key has no value. {@code key} and {@code value} are the hashes of that leaf's key and value.
    */
-  public record Other(@Field(1) Hash key, @Field(2) Hash value) implements End {
-    static final Codec<Other> CODEC = Codec.of(Other.class, "state proof other", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  @Encoded(name = "state proof other")
+  public record Other(@Field(1) Hash key, @Field(2) Hash value) implements End {}
 
   /**
    * The search through the Merkle tree ends at an empty node, which proves that the requested key
    * has no value.
    */
-  public record Nothing() implements End {
-    static final Codec<Nothing> CODEC =
-        Codec.of(Nothing.class, "state proof nothing", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  @Encoded(name = "state proof nothing")
+  public record Nothing() implements End {}
 
   public StateProof {
     siblings = List.copyOf(siblings);
@@ -161,10 +142,5 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
               : StateNode.Branch.hash(hash, sibling);
     }
     return hash;
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -2,7 +2,6 @@ package org.alphadelta.ledger;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.BlockTree;
@@ -10,6 +9,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -21,6 +21,7 @@ import org.alphadelta.core.codec.Field;
  * @param ancestors the tree of the blocks before this one, without which a node could not check the
  *     next header
  */
+@Encoded(maxBytes = StateSnapshot.MAX_BYTES)
 public record StateSnapshot(
     @Field(1) CertifiedBlock block,
     @Field(value = 2, max = MAX_TREES) List<Hash> trees,
@@ -31,9 +32,6 @@ public record StateSnapshot(
       CertifiedBlock.MAX_BYTES + SplitProof.MAX_BYTES + BlockTree.MAX_BYTES + 2 * Codec.SMALL_BYTES;
 
   static final int MAX_TREES = 16;
-
-  public static final Codec<StateSnapshot> CODEC =
-      Codec.of(StateSnapshot.class, "state snapshot", MAX_BYTES);
 
   public StateSnapshot {
     trees = List.copyOf(trees);
@@ -78,10 +76,5 @@ public record StateSnapshot(
 
   private static Rejection wrong(String reason) {
     return Rejection.of("snapshot-wrong", "The snapshot is invalid. " + reason);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

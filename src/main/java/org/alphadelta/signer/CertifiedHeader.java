@@ -2,23 +2,13 @@ package org.alphadelta.signer;
 
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /** A block's header with its commit certificate. */
+@Encoded(maxBytes = Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES)
 public record CertifiedHeader(@Field(1) Header header, @Field(2) CommitCertificate certificate)
-    implements Canonical {
-  public static final Codec<CertifiedHeader> CODEC =
-      Codec.of(
-          CertifiedHeader.class,
-          "certified header",
-          Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES);
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
-  }
-}
+    implements Canonical {}

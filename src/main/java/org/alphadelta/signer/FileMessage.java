@@ -5,8 +5,7 @@ import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -27,14 +26,8 @@ public sealed interface FileMessage extends SignerMessage {
   int MAX_CHAINS = 1024;
 
   /** Asks for the {@link Inventory}. */
-  record Poll() implements FileMessage, Canonical {
-    public static final Codec<Poll> CODEC = Codec.of(Poll.class, "signer poll", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  @Encoded(name = "signer poll")
+  record Poll() implements FileMessage {}
 
   /**
    * Says which files the signer needs.
@@ -43,23 +36,17 @@ public sealed interface FileMessage extends SignerMessage {
    * @param lacking those of them whose genesis it wants
    * @param proposed the headers of further genesis blocks, which it wants to show to its operator
    */
+  @Encoded(name = "signer inventory", maxBytes = SignerFrame.MAX_BYTES)
   record Inventory(
       @Field(value = 1, max = MAX_CHAINS) List<ChainId> served,
       @Field(value = 2, max = MAX_CHAINS) List<ChainId> lacking,
       @Field(value = 3, max = MAX_CHAINS) List<GenesisHeader> proposed)
-      implements FileMessage, Canonical {
-    public static final Codec<Inventory> CODEC =
-        Codec.of(Inventory.class, "signer inventory", SignerFrame.MAX_BYTES);
+      implements FileMessage {
 
     public Inventory {
       served = List.copyOf(served);
       lacking = List.copyOf(lacking);
       proposed = List.copyOf(proposed);
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 
@@ -71,14 +58,13 @@ public sealed interface FileMessage extends SignerMessage {
    *     chain
    * @param offset in bytes; 0 begins a new file
    */
+  @Encoded(name = "signer piece", maxBytes = SignerFrame.MAX_BYTES)
   record Piece(
       @Field(1) boolean isCertificate,
       @Field(2) int offset,
       @Field(3) Bytes content,
       @Field(4) boolean isLast)
-      implements FileMessage, Canonical {
-    public static final Codec<Piece> CODEC =
-        Codec.of(Piece.class, "signer piece", SignerFrame.MAX_BYTES);
+      implements FileMessage {
 
     public static List<Piece> of(UpgradeCertificate certificate) {
       return cut(true, certificate.canonical());
@@ -96,21 +82,9 @@ public sealed interface FileMessage extends SignerMessage {
       }
       return pieces;
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   /** The signer has accepted a piece. */
-  record Taken() implements FileMessage, Canonical {
-    public static final Codec<Taken> CODEC =
-        Codec.of(Taken.class, "signer taken", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  @Encoded(name = "signer taken")
+  record Taken() implements FileMessage {}
 }

@@ -1,8 +1,8 @@
 package org.alphadelta.signer;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -10,15 +10,10 @@ import org.alphadelta.core.codec.Field;
  *
  * @param id chosen by the node for a request, and repeated in the answer; 0 for a hello
  */
+@Encoded(maxBytes = SignerFrame.MAX_BYTES)
 public record SignerFrame(@Field(1) long id, @Field(2) SignerMessage message) implements Canonical {
   /** The size limit in bytes. It has room for the largest message together with its context. */
   public static final int MAX_BYTES = 256 * 1024;
 
-  public static final Codec<SignerFrame> CODEC =
-      Codec.of(SignerFrame.class, "signer frame", MAX_BYTES);
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
-  }
+  public static final Codec<SignerFrame> CODEC = Codec.of(SignerFrame.class);
 }

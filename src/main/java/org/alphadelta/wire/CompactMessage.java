@@ -2,10 +2,11 @@ package org.alphadelta.wire;
 
 import java.util.BitSet;
 import java.util.List;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.SignedTransaction;
@@ -15,21 +16,20 @@ import org.alphadelta.ledger.pool.PartialBlock;
 /** The messages with which members pass a proposed block without the transactions they share. */
 public sealed interface CompactMessage extends PeerMessage.OfChain {
   /** Precedes a proposal that has no body, on the same connection. */
+  @Encoded(maxBytes = CompactBlock.MAX_BYTES)
   record CompactBody(@Field(1) ChainKind chain, @Field(2) CompactBlock block)
-      implements CompactMessage {
-    public static final Codec<CompactBody> CODEC =
-        Codec.of(CompactBody.class, "compact body", CompactBlock.MAX_BYTES);
-  }
+      implements CompactMessage {}
 
   /**
    * Requests some transactions of the block with the hash {@code value}.
    *
    * @param positions a bitmap; the lowest bit of the first byte stands for the first transaction
    */
-  record MissingRequest(@Field(1) ChainKind chain, @Field(2) Hash value, @Field(3) Bytes positions)
+  record MissingRequest(
+      @Field(1) ChainKind chain,
+      @Field(2) Hash value,
+      @Field(value = 3, max = BlockLimits.MAX_TRANSACTIONS / Byte.SIZE) Bytes positions)
       implements CompactMessage {
-    public static final Codec<MissingRequest> CODEC =
-        Codec.of(MissingRequest.class, "missing request", Limits.MISSING_REQUEST_BYTES);
 
     public static MissingRequest of(ChainKind chain, PartialBlock block) {
       return new MissingRequest(
@@ -44,13 +44,12 @@ public sealed interface CompactMessage extends PeerMessage.OfChain {
   }
 
   /** Answers a {@link MissingRequest}. It is empty if the sender does not serve that block. */
+  @Encoded(maxBytes = ConsensusMessage.MAX_PROPOSAL_BYTES)
   record MissingResponse(
       @Field(1) ChainKind chain,
       @Field(2) Hash value,
       @Field(value = 3, max = BlockLimits.MAX_TRANSACTIONS) List<SignedTransaction> transactions)
       implements CompactMessage {
-    public static final Codec<MissingResponse> CODEC =
-        Codec.of(MissingResponse.class, "missing response", Limits.PROPOSAL_MESSAGE_BYTES);
 
     public MissingResponse {
       transactions = Bounds.limited(transactions, BlockLimits.MAX_TRANSACTIONS);

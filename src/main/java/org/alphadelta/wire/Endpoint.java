@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -22,6 +23,7 @@ import org.alphadelta.core.codec.Field;
  * @param address empty if the validator stands behind sentries
  * @param sentries the nodes to dial in its place, which share its budget
  */
+@Encoded(maxBytes = Endpoint.MAX_BYTES)
 public record Endpoint(
     @Field(1) NetworkId network,
     @Field(2) PublicKey validator,
@@ -38,16 +40,9 @@ public record Endpoint(
 
   /** A sentry's node key, and the address that it advertises. */
   public record Sentry(@Field(1) PublicKey nodeKey, @Field(2) ListenAddress address)
-      implements Canonical {
-    public static final Codec<Sentry> CODEC = Codec.of(Sentry.class, "sentry", Codec.SMALL_BYTES);
+      implements Canonical {}
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
-
-  public static final Codec<Endpoint> CODEC = Codec.of(Endpoint.class, "endpoint", MAX_BYTES);
+  public static final Codec<Endpoint> CODEC = Codec.of(Endpoint.class);
 
   public Endpoint {
     checkArgument(serial >= 0, "a serial number must not be negative, found %s", serial);
@@ -67,10 +62,5 @@ public record Endpoint(
 
   public Bytes signingBytes() {
     return Purpose.ENDPOINT.signingBytes(new Wanted.Unknown(network, 0).chain(), canonical());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -26,7 +26,7 @@ public final class ExpectedFrames {
     }
     for (FrameKind kind : FrameKind.values()) {
       if (kind.question().equals(Optional.of(sent))) {
-        missing.merge(kind, kind.answers(), (old, more) -> Math.min(MAX_MISSING, old + more));
+        missing.merge(kind, kind.maxAnswers(), (old, more) -> Math.min(MAX_MISSING, old + more));
       }
     }
   }

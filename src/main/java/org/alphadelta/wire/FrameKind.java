@@ -1,12 +1,42 @@
 package org.alphadelta.wire;
 
+import static org.alphadelta.wire.Cost.NOTHING;
+import static org.alphadelta.wire.Cost.checks;
+import static org.alphadelta.wire.Cost.logged;
+import static org.alphadelta.wire.Cost.reads;
+import static org.alphadelta.wire.Destination.ADDRESSES;
+import static org.alphadelta.wire.Destination.BLOCK_FETCHER;
+import static org.alphadelta.wire.Destination.BLOCK_SERVER;
+import static org.alphadelta.wire.Destination.CONNECTION;
+import static org.alphadelta.wire.Destination.CONSENSUS;
+import static org.alphadelta.wire.Destination.GENESIS_SEARCH;
+import static org.alphadelta.wire.Destination.GENESIS_STORE;
+import static org.alphadelta.wire.Destination.MEMPOOL;
+import static org.alphadelta.wire.FrameSize.OF_MEMBERS;
+import static org.alphadelta.wire.FrameSize.UNASKED;
+import static org.alphadelta.wire.FrameSize.answers;
+import static org.alphadelta.wire.FrameSize.smallOrAnswers;
+import static org.alphadelta.wire.Lane.PROPOSALS;
+import static org.alphadelta.wire.Lane.REST;
+import static org.alphadelta.wire.Lane.URGENT;
+
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.alphadelta.consensus.message.ConsensusMessage;
+import java.util.Set;
+import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
+import org.alphadelta.consensus.message.ConsensusMessage.HeightQuery;
+import org.alphadelta.consensus.message.ConsensusMessage.PolkaMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.ValueRequest;
+import org.alphadelta.consensus.message.ConsensusMessage.ValueResponse;
+import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.wire.CompactMessage.CompactBody;
 import org.alphadelta.wire.CompactMessage.MissingRequest;
@@ -15,12 +45,22 @@ import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
 import org.alphadelta.wire.GenesisMessage.Certificates;
 import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
+import org.alphadelta.wire.GenesisMessage.Endpoints;
 import org.alphadelta.wire.GenesisMessage.GenesisChunk;
 import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersResponse;
+import org.alphadelta.wire.HandshakeMessage.Proof;
+import org.alphadelta.wire.HandshakeMessage.Refusal;
+import org.alphadelta.wire.HandshakeMessage.Welcome;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
+import org.alphadelta.wire.PeerMessage.ChainStatus;
+import org.alphadelta.wire.PeerMessage.Goodbye;
+import org.alphadelta.wire.PeerMessage.KeyProof;
+import org.alphadelta.wire.PeerMessage.Ping;
+import org.alphadelta.wire.PeerMessage.Pong;
+import org.alphadelta.wire.PeerMessage.Recognition;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.alphadelta.wire.PeerMessage.UpgradeScheduled;
 import org.alphadelta.wire.StateMessage.AncestorRequest;
@@ -42,112 +82,94 @@ import org.alphadelta.wire.TunnelMessage.TunnelData;
 import org.alphadelta.wire.TunnelMessage.TunnelOpen;
 
 /**
- * The kinds of frame in the peer protocol. Each has a field number in the {@link Envelope}, a row
- * in {@link FrameHandling}, and the codec of its message.
+ * The kinds of frame in the peer protocol, one row each. The columns are: the field number in the
+ * {@link Envelope}, the message, its sending priority, who may send it, the work that each of its
+ * items causes the receiver, and the components that receive it. The message's record gives the
+ * size limit, and {@link Phase} says which connections accept it.
  */
+@SuppressWarnings("ImmutableEnumChecker") // The sets and codecs never change.
 public enum FrameKind {
-  HELLO(1, FrameHandling.HELLO, Hello.CODEC, Hello.class),
-  PROOF(2, FrameHandling.PROOF, HandshakeMessage.Proof.CODEC, HandshakeMessage.Proof.class),
-  WELCOME(3, FrameHandling.WELCOME, HandshakeMessage.Welcome.CODEC, HandshakeMessage.Welcome.class),
-  REFUSAL(4, FrameHandling.REFUSAL, HandshakeMessage.Refusal.CODEC, HandshakeMessage.Refusal.class),
-  PROPOSAL(
-      5,
-      FrameHandling.PROPOSAL,
-      PeerMessage.ConsensusFrame.codec(ConsensusMessage.ProposalMessage.CODEC),
-      PeerMessage.ConsensusFrame.class),
-  VOTE(
-      6,
-      FrameHandling.VOTE,
-      PeerMessage.ConsensusFrame.codec(ConsensusMessage.VoteMessage.CODEC),
-      PeerMessage.ConsensusFrame.class),
-  POLKA(
-      7,
-      FrameHandling.POLKA,
-      PeerMessage.ConsensusFrame.codec(ConsensusMessage.PolkaMessage.CODEC),
-      PeerMessage.ConsensusFrame.class),
-  VALUE_REQUEST(
-      8,
-      FrameHandling.VALUE_REQUEST,
-      PeerMessage.ConsensusFrame.codec(ConsensusMessage.ValueRequest.CODEC),
-      PeerMessage.ConsensusFrame.class),
-  VALUE_RESPONSE(
-      9,
-      FrameHandling.VALUE_RESPONSE,
-      PeerMessage.ConsensusFrame.codec(ConsensusMessage.ValueResponse.CODEC),
-      PeerMessage.ConsensusFrame.class),
-  HEIGHT_QUERY(
-      10,
-      FrameHandling.HEIGHT_QUERY,
-      PeerMessage.ConsensusFrame.codec(ConsensusMessage.HeightQuery.CODEC),
-      PeerMessage.ConsensusFrame.class),
-  HEIGHT_ANSWER(
-      11,
-      FrameHandling.HEIGHT_ANSWER,
-      PeerMessage.ConsensusFrame.codec(ConsensusMessage.HeightAnswer.CODEC),
-      PeerMessage.ConsensusFrame.class),
-  TRANSACTIONS(12, FrameHandling.TRANSACTIONS, TransactionGossip.CODEC, TransactionGossip.class),
-  CHAIN_STATUS(
-      13, FrameHandling.CHAIN_STATUS, PeerMessage.ChainStatus.CODEC, PeerMessage.ChainStatus.class),
-  PING(14, FrameHandling.PING, PeerMessage.Ping.CODEC, PeerMessage.Ping.class),
-  PONG(15, FrameHandling.PONG, PeerMessage.Pong.CODEC, PeerMessage.Pong.class),
-  BLOCKS_REQUEST(16, FrameHandling.BLOCKS_REQUEST, BlocksRequest.CODEC, BlocksRequest.class),
-  BLOCKS_RESPONSE(17, FrameHandling.BLOCKS_RESPONSE, BlocksResponse.CODEC, BlocksResponse.class),
-  ATTESTATIONS_REQUEST(
-      18, FrameHandling.ATTESTATIONS_REQUEST, AttestationsRequest.CODEC, AttestationsRequest.class),
-  ATTESTATIONS(19, FrameHandling.ATTESTATIONS, Attestations.CODEC, Attestations.class),
-  GENESIS_CHUNK_REQUEST(
-      20,
-      FrameHandling.GENESIS_CHUNK_REQUEST,
-      GenesisChunkRequest.CODEC,
-      GenesisChunkRequest.class),
-  GENESIS_CHUNK(21, FrameHandling.GENESIS_CHUNK, GenesisChunk.CODEC, GenesisChunk.class),
-  PARAMETERS_REQUEST(
-      22, FrameHandling.PARAMETERS_REQUEST, ParametersRequest.CODEC, ParametersRequest.class),
+  HELLO(1, Hello.class, URGENT, UNASKED, checks(2), CONNECTION),
+  PROOF(2, Proof.class, URGENT, UNASKED, checks(1 + Limits.MAX_PROVEN_KEYS), CONNECTION),
+  WELCOME(3, Welcome.class, URGENT, UNASKED, NOTHING, CONNECTION),
+  REFUSAL(4, Refusal.class, REST, smallOrAnswers(HELLO, 1), NOTHING, CONNECTION),
+  PROPOSAL(5, ProposalMessage.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
+  VOTE(6, VoteMessage.class, URGENT, UNASKED, logged(1), CONSENSUS),
+  POLKA(7, PolkaMessage.class, URGENT, UNASKED, logged(1), CONSENSUS),
+  VALUE_REQUEST(8, ValueRequest.class, URGENT, UNASKED, logged(1), CONSENSUS),
+  VALUE_RESPONSE(9, ValueResponse.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
+  HEIGHT_QUERY(10, HeightQuery.class, URGENT, UNASKED, logged(1), CONSENSUS),
+  HEIGHT_ANSWER(11, HeightAnswer.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
+  TRANSACTIONS(12, TransactionGossip.class, REST, UNASKED, checks(1), MEMPOOL),
+  CHAIN_STATUS(13, ChainStatus.class, PROPOSALS, UNASKED, NOTHING, BLOCK_FETCHER),
+  PING(14, Ping.class, URGENT, UNASKED, NOTHING, CONNECTION),
+  PONG(15, Pong.class, URGENT, UNASKED, NOTHING, CONNECTION),
+  BLOCKS_REQUEST(16, BlocksRequest.class, REST, UNASKED, reads(1), BLOCK_SERVER),
+  BLOCKS_RESPONSE(17, BlocksResponse.class, REST, answers(BLOCKS_REQUEST), NOTHING, BLOCK_FETCHER),
+  ATTESTATIONS_REQUEST(18, AttestationsRequest.class, REST, UNASKED, reads(1), GENESIS_STORE),
+  ATTESTATIONS(
+      19,
+      Attestations.class,
+      REST,
+      smallOrAnswers(ATTESTATIONS_REQUEST, Limits.MAX_ATTESTATIONS),
+      checks(1),
+      GENESIS_SEARCH,
+      GENESIS_STORE),
+  GENESIS_CHUNK_REQUEST(20, GenesisChunkRequest.class, REST, UNASKED, reads(4), GENESIS_STORE),
+  GENESIS_CHUNK(
+      21, GenesisChunk.class, REST, answers(GENESIS_CHUNK_REQUEST), NOTHING, GENESIS_SEARCH),
+  /**
+   * A request for a parameter file. It is expensive, because the whole file is read and hashed for
+   * the response.
+   */
+  PARAMETERS_REQUEST(22, ParametersRequest.class, REST, UNASKED, reads(50), GENESIS_STORE),
   PARAMETERS_RESPONSE(
-      23, FrameHandling.PARAMETERS_RESPONSE, ParametersResponse.CODEC, ParametersResponse.class),
-  CERTIFICATES_REQUEST(
-      24, FrameHandling.CERTIFICATES_REQUEST, CertificatesRequest.CODEC, CertificatesRequest.class),
-  CERTIFICATES(25, FrameHandling.CERTIFICATES, Certificates.CODEC, Certificates.class),
-  ENDPOINTS(
-      26, FrameHandling.ENDPOINTS, GenesisMessage.Endpoints.CODEC, GenesisMessage.Endpoints.class),
-  GOODBYE(27, FrameHandling.GOODBYE, PeerMessage.Goodbye.CODEC, PeerMessage.Goodbye.class),
-  UPGRADE_SCHEDULED(
-      28, FrameHandling.UPGRADE_SCHEDULED, UpgradeScheduled.CODEC, UpgradeScheduled.class),
-  STATE_OUTLINE_REQUEST(
-      29, FrameHandling.STATE_OUTLINE_REQUEST, OutlineRequest.CODEC, OutlineRequest.class),
+      23, ParametersResponse.class, REST, answers(PARAMETERS_REQUEST), NOTHING, GENESIS_STORE),
+  CERTIFICATES_REQUEST(24, CertificatesRequest.class, REST, UNASKED, reads(50), GENESIS_STORE),
+  CERTIFICATES(25, Certificates.class, REST, answers(CERTIFICATES_REQUEST), NOTHING, GENESIS_STORE),
+  ENDPOINTS(26, Endpoints.class, REST, UNASKED, checks(1), ADDRESSES),
+  GOODBYE(27, Goodbye.class, REST, UNASKED, NOTHING, CONNECTION),
+  UPGRADE_SCHEDULED(28, UpgradeScheduled.class, REST, UNASKED, NOTHING, CONNECTION),
+  STATE_OUTLINE_REQUEST(29, OutlineRequest.class, REST, UNASKED, reads(16), GENESIS_STORE),
   STATE_OUTLINE_RESPONSE(
-      30, FrameHandling.STATE_OUTLINE_RESPONSE, OutlineResponse.CODEC, OutlineResponse.class),
-  STATE_CHUNK_REQUEST(
-      31, FrameHandling.STATE_CHUNK_REQUEST, ChunkRequest.CODEC, ChunkRequest.class),
+      30, OutlineResponse.class, REST, answers(STATE_OUTLINE_REQUEST), NOTHING, GENESIS_STORE),
+  STATE_CHUNK_REQUEST(31, ChunkRequest.class, REST, UNASKED, reads(4), GENESIS_STORE),
   STATE_CHUNK_RESPONSE(
-      32, FrameHandling.STATE_CHUNK_RESPONSE, ChunkResponse.CODEC, ChunkResponse.class),
-  SNAPSHOT_REQUEST(
-      33, FrameHandling.SNAPSHOT_REQUEST, SnapshotRequest.CODEC, SnapshotRequest.class),
+      32, ChunkResponse.class, REST, answers(STATE_CHUNK_REQUEST), NOTHING, GENESIS_STORE),
+  SNAPSHOT_REQUEST(33, SnapshotRequest.class, REST, UNASKED, reads(16), GENESIS_STORE),
   SNAPSHOT_RESPONSE(
-      34, FrameHandling.SNAPSHOT_RESPONSE, SnapshotResponse.CODEC, SnapshotResponse.class),
-  INHERITANCE_REQUEST(
-      35, FrameHandling.INHERITANCE_REQUEST, InheritanceRequest.CODEC, InheritanceRequest.class),
+      34, SnapshotResponse.class, REST, answers(SNAPSHOT_REQUEST), checks(1), GENESIS_STORE),
+  INHERITANCE_REQUEST(35, InheritanceRequest.class, REST, UNASKED, reads(4), GENESIS_STORE),
   INHERITANCE_RESPONSE(
-      36, FrameHandling.INHERITANCE_RESPONSE, InheritanceResponse.CODEC, InheritanceResponse.class),
-  KEY_PROOF(37, FrameHandling.KEY_PROOF, PeerMessage.KeyProof.CODEC, PeerMessage.KeyProof.class),
-  RECOGNITION(
-      38, FrameHandling.RECOGNITION, PeerMessage.Recognition.CODEC, PeerMessage.Recognition.class),
-  CHANGES_REQUEST(39, FrameHandling.CHANGES_REQUEST, ChangesRequest.CODEC, ChangesRequest.class),
+      36, InheritanceResponse.class, REST, answers(INHERITANCE_REQUEST), checks(1), GENESIS_STORE),
+  /** Rare, and priced so that a peer cannot keep the actor busy that classifies connections. */
+  KEY_PROOF(37, KeyProof.class, URGENT, UNASKED, checks(50), CONNECTION),
+  RECOGNITION(38, Recognition.class, URGENT, UNASKED, NOTHING, CONNECTION),
+  CHANGES_REQUEST(39, ChangesRequest.class, REST, UNASKED, reads(4), GENESIS_STORE),
   CHANGES_RESPONSE(
-      40, FrameHandling.CHANGES_RESPONSE, ChangesResponse.CODEC, ChangesResponse.class),
-  ANCESTOR_REQUEST(
-      41, FrameHandling.ANCESTOR_REQUEST, AncestorRequest.CODEC, AncestorRequest.class),
+      40, ChangesResponse.class, REST, answers(CHANGES_REQUEST), checks(1), GENESIS_STORE),
+  /** A proof reads about one record for each level of the block tree. */
+  ANCESTOR_REQUEST(41, AncestorRequest.class, REST, UNASKED, reads(32), GENESIS_STORE),
   ANCESTOR_RESPONSE(
-      42, FrameHandling.ANCESTOR_RESPONSE, AncestorResponse.CODEC, AncestorResponse.class),
-  COMPACT_BODY(43, FrameHandling.COMPACT_BODY, CompactBody.CODEC, CompactBody.class),
-  MISSING_REQUEST(44, FrameHandling.MISSING_REQUEST, MissingRequest.CODEC, MissingRequest.class),
-  MISSING_RESPONSE(
-      45, FrameHandling.MISSING_RESPONSE, MissingResponse.CODEC, MissingResponse.class),
-  ROUTES(50, FrameHandling.ROUTES, Routes.CODEC, Routes.class),
-  TUNNEL_OPEN(51, FrameHandling.TUNNEL_OPEN, TunnelOpen.CODEC, TunnelOpen.class),
-  TUNNEL_DATA(52, FrameHandling.TUNNEL_DATA, TunnelData.CODEC, TunnelData.class),
-  TUNNEL_CREDIT(53, FrameHandling.TUNNEL_CREDIT, TunnelCredit.CODEC, TunnelCredit.class),
-  TUNNEL_CLOSE(54, FrameHandling.TUNNEL_CLOSE, TunnelClose.CODEC, TunnelClose.class);
+      42,
+      AncestorResponse.class,
+      REST,
+      answers(ANCESTOR_REQUEST),
+      NOTHING,
+      GENESIS_STORE,
+      BLOCK_FETCHER),
+  COMPACT_BODY(43, CompactBody.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
+  MISSING_REQUEST(44, MissingRequest.class, URGENT, UNASKED, logged(1), CONSENSUS),
+  MISSING_RESPONSE(45, MissingResponse.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
+  /**
+   * Tunnels use connections of any chains, so that they work while a relay is on the other side of
+   * an upgrade.
+   */
+  ROUTES(50, Routes.class, PROPOSALS, UNASKED, NOTHING, CONNECTION),
+  TUNNEL_OPEN(51, TunnelOpen.class, PROPOSALS, UNASKED, NOTHING, CONNECTION),
+  TUNNEL_DATA(52, TunnelData.class, PROPOSALS, UNASKED, NOTHING, CONNECTION),
+  TUNNEL_CREDIT(53, TunnelCredit.class, URGENT, UNASKED, NOTHING, CONNECTION),
+  TUNNEL_CLOSE(54, TunnelClose.class, PROPOSALS, UNASKED, NOTHING, CONNECTION);
 
   /**
    * The frame kinds by their protobuf field number. The map avoids a linear search for every
@@ -163,32 +185,45 @@ public enum FrameKind {
     for (FrameKind kind : values()) {
       BY_NUMBER.put((long) kind.number, kind);
       BY_TYPE.put(kind.type, kind);
-      kind.question()
-          .ifPresent(asked -> ANSWER_BYTES.putIfAbsent(asked, kind.handling.size().answer()));
+      kind.question().ifPresent(asked -> ANSWER_BYTES.putIfAbsent(asked, kind.cap()));
     }
   }
 
   private final int number;
-  private final FrameHandling handling;
-  private final Class<? extends WireMessage> type;
-
-  // A codec has no state.
-  @SuppressWarnings("ImmutableEnumChecker")
+  private final Class<? extends Canonical> type;
+  private final Lane lane;
+  private final FrameSize size;
+  private final Cost cost;
+  private final Set<Destination> destinations;
   private final Codec<WireMessage> message;
-
-  @SuppressWarnings("ImmutableEnumChecker")
   private final Codec<Envelope> envelope;
 
-  <M extends WireMessage> FrameKind(
-      int number, FrameHandling handling, Codec<M> message, Class<M> type) {
+  FrameKind(
+      int number,
+      Class<? extends Canonical> type,
+      Lane lane,
+      FrameSize size,
+      Cost cost,
+      Destination... destinations) {
     this.number = number;
-    this.handling = handling;
     this.type = type;
-    this.message = message.as(m -> m, type::cast);
+    this.lane = lane;
+    this.size = size;
+    this.cost = cost;
+    this.destinations = EnumSet.copyOf(List.of(destinations));
+    this.message = codec(type);
     this.envelope =
-        this.message
-            .wrapped("message", handling.size().cap(), number, name().toLowerCase(Locale.ROOT))
+        message
+            .wrapped("message", message.cap(), number, name().toLowerCase(Locale.ROOT))
             .as(Envelope::new, Envelope::message);
+  }
+
+  /** A consensus message travels in a {@link PeerMessage.ConsensusFrame}, which names its chain. */
+  @SuppressWarnings("unchecked")
+  private static Codec<WireMessage> codec(Class<? extends Canonical> type) {
+    Codec<?> own = Codec.forType(type);
+    return (Codec<WireMessage>)
+        (WireMessage.class.isAssignableFrom(type) ? own : PeerMessage.ConsensusFrame.codec(own));
   }
 
   /** Returns this kind's field number in the envelope. */
@@ -196,18 +231,18 @@ public enum FrameKind {
     return number;
   }
 
-  boolean isTakenIn(Phase phase) {
-    return handling.family().isTakenIn(phase);
+  boolean carries(Class<? extends WireMessage> family) {
+    return family.isAssignableFrom(type);
   }
 
   /** Returns the sending priority of this kind. */
   public Lane lane() {
-    return handling.lane();
+    return lane;
   }
 
   /** Returns the maximum size of an envelope of this kind from any sender, in bytes. */
   public int cap() {
-    return handling.size().cap();
+    return message.cap();
   }
 
   /**
@@ -215,25 +250,25 @@ public enum FrameKind {
    * being asked. Committee members have a higher limit for some kinds.
    */
   int unasked(PeerClass sender) {
-    return sender == PeerClass.MEMBER ? handling.size().member() : handling.size().unasked();
+    return Math.min(cap(), sender == PeerClass.MEMBER ? size.member() : size.unasked());
   }
 
   /** Returns the kind of request that this kind responds to, if it is a response. */
   public Optional<FrameKind> question() {
-    return handling.size().question().map(question -> valueOf(question.name()));
+    return size.question();
   }
 
   /** Returns whether peers cause frames of this kind by their requests, and so pay for them. */
   public boolean isAnswer() {
-    return handling.size().question().isPresent()
+    return size.question().isPresent()
         || this == VALUE_RESPONSE
         || this == MISSING_RESPONSE
         || this == HEIGHT_ANSWER;
   }
 
   /** Returns how many frames of this kind may be sent in response to one request. */
-  int answers() {
-    return handling.size().answers();
+  int maxAnswers() {
+    return size.answers();
   }
 
   /** Returns the maximum size of a response to this kind in bytes, or 0 if it is not a request. */
@@ -243,7 +278,7 @@ public enum FrameKind {
 
   /** Returns the receiver's worst-case CPU time for a message of this kind with this many items. */
   long costNanos(int items) {
-    return handling.cost().nanos(items);
+    return cost.nanos(items);
   }
 
   /**
@@ -251,14 +286,10 @@ public enum FrameKind {
    * component of this node.
    */
   public boolean isFor(Destination destination) {
-    return handling.isFor(destination);
+    return destinations.contains(destination);
   }
 
-  Class<? extends WireMessage> type() {
-    return type;
-  }
-
-  /** Returns the codec for messages of this kind. It throws if given a message of another kind. */
+  /** Returns the codec for messages of this kind. */
   Codec<WireMessage> message() {
     return message;
   }
@@ -268,11 +299,7 @@ public enum FrameKind {
     return envelope;
   }
 
-  /**
-   * Returns the kind of frame that carries this message, based on the message's class. Do not use
-   * it for {@link PeerMessage.ConsensusFrame}, whose kind depends on the consensus message inside.
-   */
-  static FrameKind carrying(WireMessage message) {
+  static FrameKind carrying(Canonical message) {
     return Objects.requireNonNull(BY_TYPE.get(message.getClass()), "no frame kind is declared");
   }
 

@@ -8,7 +8,9 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -40,24 +42,16 @@ public sealed interface GenesisMessage extends PeerMessage
           StateMessage.InheritanceRequest {}
 
   record AttestationsRequest(@Field(1) NetworkId network, @Field(2) int generation)
-      implements Request {
-    public static final Codec<AttestationsRequest> CODEC =
-        Codec.of(AttestationsRequest.class, "attestations request", Codec.SMALL_BYTES);
-
-    public AttestationsRequest {
-      Bounds.require(generation >= 0, "a generation", generation);
-    }
-  }
+      implements Request {}
 
   /**
    * Carries attestations. The sender includes its own attestation and those that it has collected
    * from others.
    */
+  @Encoded(maxBytes = Limits.UNASKED_BYTES)
   record Attestations(
       @Field(value = 1, max = Limits.MAX_ATTESTATIONS) List<SignedAttestation> attestations)
       implements GenesisMessage {
-    public static final Codec<Attestations> CODEC =
-        Codec.of(Attestations.class, "attestations", Limits.ATTESTATIONS_BYTES);
 
     public Attestations {
       attestations = Bounds.limited(attestations, Limits.MAX_ATTESTATIONS);
@@ -66,7 +60,7 @@ public sealed interface GenesisMessage extends PeerMessage
     /** Splits a list of attestations into messages that each fit in one frame. */
     public static List<Attestations> batches(List<SignedAttestation> attestations) {
       return Batches.split(
-              attestations, Limits.MAX_ATTESTATIONS, Limits.ATTESTATIONS_BYTES - Limits.SMALL_BYTES)
+              attestations, Limits.MAX_ATTESTATIONS, Limits.UNASKED_BYTES - Codec.SMALL_BYTES)
           .stream()
           .map(Attestations::new)
           .toList();
@@ -82,11 +76,9 @@ public sealed interface GenesisMessage extends PeerMessage
   record GenesisChunkRequest(
       @Field(1) GenesisPairId pair, @Field(2) ChainKind chain, @Field(3) int index)
       implements Request {
-    public static final Codec<GenesisChunkRequest> CODEC =
-        Codec.of(GenesisChunkRequest.class, "genesis chunk request", Codec.SMALL_BYTES);
 
     public GenesisChunkRequest {
-      Bounds.require(index >= 0 && index < Limits.MAX_CHUNKS, "a chunk index", index);
+      Bounds.require(index >= 0 && index < Manifest.MAX_CHUNKS, "a chunk index", index);
     }
   }
 
@@ -95,39 +87,27 @@ public sealed interface GenesisMessage extends PeerMessage
    * identifies both chains. Empty {@code content} means that the sender does not have the chunk.
    */
   record GenesisChunk(
-      @Field(1) Hash alpha, @Field(2) ChainKind chain, @Field(3) int index, @Field(4) Bytes content)
+      @Field(1) Hash alpha,
+      @Field(2) ChainKind chain,
+      @Field(3) int index,
+      @Field(value = 4, max = Manifest.CHUNK_BYTES) Bytes content)
       implements GenesisMessage {
-    public static final Codec<GenesisChunk> CODEC =
-        Codec.of(GenesisChunk.class, "genesis chunk", Limits.GENESIS_CHUNK_BYTES);
 
     public GenesisChunk {
-      Bounds.require(index >= 0 && index < Limits.MAX_CHUNKS, "a chunk index", index);
-      Bounds.require(content.length() <= Manifest.CHUNK_BYTES, "a chunk's size", content.length());
+      Bounds.require(index >= 0 && index < Manifest.MAX_CHUNKS, "a chunk index", index);
     }
   }
 
-  record ParametersRequest(@Field(1) Cid cid) implements Request {
-    public static final Codec<ParametersRequest> CODEC =
-        Codec.of(ParametersRequest.class, "parameters request", Codec.SMALL_BYTES);
-  }
+  record ParametersRequest(@Field(1) Cid cid) implements Request {}
 
   /**
    * Carries a parameter file, from which a genesis is generated. Empty {@code content} means that
    * the sender does not have the file. Before decoding the file, the receiver checks that it hashes
    * to {@code cid}.
    */
-  record ParametersResponse(@Field(1) Cid cid, @Field(2) Bytes content) implements GenesisMessage {
-    public static final Codec<ParametersResponse> CODEC =
-        Codec.of(
-            ParametersResponse.class,
-            "parameters response",
-            Limits.PARAMETERS_BYTES + Codec.SMALL_BYTES);
-
-    public ParametersResponse {
-      Bounds.require(
-          content.length() <= Limits.PARAMETERS_BYTES, "a parameter file's size", content.length());
-    }
-  }
+  record ParametersResponse(
+      @Field(1) Cid cid, @Field(value = 2, max = GenesisParameters.MAX_FILE_BYTES) Bytes content)
+      implements GenesisMessage {}
 
   /**
    * Requests the certificates of all upgrades of a network, starting from the given generation (the
@@ -137,12 +117,6 @@ public sealed interface GenesisMessage extends PeerMessage
   record CertificatesRequest(
       @Field(1) NetworkId network, @Field(2) int generation, @Field(3) boolean asTarget)
       implements Request {
-    public static final Codec<CertificatesRequest> CODEC =
-        Codec.of(CertificatesRequest.class, "certificates request", Codec.SMALL_BYTES);
-
-    public CertificatesRequest {
-      Bounds.require(generation >= 0, "a generation", generation);
-    }
 
     public CertificatesRequest(NetworkId network, int generation) {
       this(network, generation, false);
@@ -160,11 +134,10 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /** Carries upgrade certificates, in response to a {@link CertificatesRequest}. */
+  @Encoded(maxBytes = UpgradeCertificate.MAX_BYTES + 2 * Codec.SMALL_BYTES)
   record Certificates(
       @Field(value = 1, max = Limits.MAX_CERTIFICATES) List<UpgradeCertificate> certificates)
       implements GenesisMessage {
-    public static final Codec<Certificates> CODEC =
-        Codec.of(Certificates.class, "certificates", Limits.UPGRADE_CERTIFICATES_BYTES);
 
     public Certificates {
       certificates = Bounds.limited(certificates, Limits.MAX_CERTIFICATES);
@@ -176,14 +149,13 @@ public sealed interface GenesisMessage extends PeerMessage
           Batches.first(
               certificates,
               Limits.MAX_CERTIFICATES,
-              Limits.UPGRADE_CERTIFICATES_BYTES - Limits.SMALL_BYTES));
+              UpgradeCertificate.MAX_BYTES + Codec.SMALL_BYTES));
     }
   }
 
+  @Encoded(maxBytes = Limits.UNASKED_BYTES)
   record Endpoints(@Field(value = 1, max = Limits.MAX_ENDPOINTS) List<SignedEndpoint> endpoints)
       implements GenesisMessage {
-    public static final Codec<Endpoints> CODEC =
-        Codec.of(Endpoints.class, "endpoints", Limits.ENDPOINTS_BYTES);
 
     public Endpoints {
       endpoints = Bounds.limited(endpoints, Limits.MAX_ENDPOINTS);
@@ -192,7 +164,7 @@ public sealed interface GenesisMessage extends PeerMessage
     /** Distributes all endpoints over as many frames as needed. */
     public static List<Endpoints> batches(List<SignedEndpoint> endpoints) {
       return Batches.split(
-              endpoints, Limits.MAX_ENDPOINTS, Limits.ENDPOINTS_BYTES - Limits.SMALL_BYTES)
+              endpoints, Limits.MAX_ENDPOINTS, Limits.UNASKED_BYTES - Codec.SMALL_BYTES)
           .stream()
           .map(Endpoints::new)
           .toList();
@@ -201,8 +173,7 @@ public sealed interface GenesisMessage extends PeerMessage
     /** Returns a message with as many of the leading endpoints as fit in one frame. */
     public static Endpoints fitting(List<SignedEndpoint> endpoints) {
       return new Endpoints(
-          Batches.first(
-              endpoints, Limits.MAX_ENDPOINTS, Limits.ENDPOINTS_BYTES - Limits.SMALL_BYTES));
+          Batches.first(endpoints, Limits.MAX_ENDPOINTS, Limits.UNASKED_BYTES - Codec.SMALL_BYTES));
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.UpgradeCertificate;
 
@@ -33,7 +34,6 @@ public sealed interface HandshakeMessage extends WireMessage
       @Field(value = 2, max = Limits.MAX_PROVEN_KEYS) List<PeerMessage.KeyProof> validators,
       @Field(3) boolean replaces)
       implements HandshakeMessage {
-    public static final Codec<Proof> CODEC = Codec.of(Proof.class, "proof", Codec.SMALL_BYTES);
 
     public Proof {
       validators = Bounds.limited(validators, Limits.MAX_PROVEN_KEYS);
@@ -44,10 +44,7 @@ public sealed interface HandshakeMessage extends WireMessage
    * The last message of a successful handshake. The listener has verified the dialer's keys, and
    * {@code scope} says which messages the connection may carry.
    */
-  record Welcome(@Field(1) Scope scope) implements HandshakeMessage {
-    public static final Codec<Welcome> CODEC =
-        Codec.of(Welcome.class, "welcome", Codec.SMALL_BYTES);
-  }
+  record Welcome(@Field(1) Scope scope) implements HandshakeMessage {}
 
   /**
    * Refuses a connection during the handshake. The refusal is not signed, but its certificates can
@@ -56,6 +53,7 @@ public sealed interface HandshakeMessage extends WireMessage
    * @param held the chains that the sender runs, if it does not have the requested chains
    * @param certificates upgrade certificates that may show how the requested chains were replaced
    */
+  @Encoded(maxBytes = Limits.REFUSED_CERTIFICATES_BYTES + 4 * Codec.SMALL_BYTES)
   record Refusal(
       @Field(1) RefusalCode code,
       @Field(2) String found,
@@ -63,8 +61,6 @@ public sealed interface HandshakeMessage extends WireMessage
       @Field(4) Optional<GenesisPairId> held,
       @Field(value = 5, max = Limits.MAX_CERTIFICATES) List<UpgradeCertificate> certificates)
       implements HandshakeMessage {
-    public static final Codec<Refusal> CODEC =
-        Codec.of(Refusal.class, "refusal", Limits.REFUSAL_BYTES);
 
     public Refusal {
       Text.require("refusal", found, Text.MAX_SENTENCE);

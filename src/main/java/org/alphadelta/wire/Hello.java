@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -29,7 +28,6 @@ public record Hello(
     @Field(value = 8, name = "activation_height") Optional<Long> activation,
     @Field(9) String software)
     implements HandshakeMessage {
-  public static final Codec<Hello> CODEC = Codec.of(Hello.class, "hello", Codec.SMALL_BYTES);
 
   public static final int NONCE_BYTES = 32;
 

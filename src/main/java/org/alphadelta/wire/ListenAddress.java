@@ -8,10 +8,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -22,8 +20,6 @@ import org.alphadelta.core.codec.Field;
  *     are not resolved
  */
 public record ListenAddress(@Field(1) String host, @Field(2) int port) implements Canonical {
-  public static final Codec<ListenAddress> CODEC =
-      Codec.of(ListenAddress.class, "listen address", Codec.SMALL_BYTES);
 
   /** Describes the accepted format, to follow "expected" in an error message. */
   public static final String EXPECTED = "host:port, with an IPv6 address in brackets";
@@ -116,11 +112,6 @@ public record ListenAddress(@Field(1) String host, @Field(2) int port) implement
    */
   public static String text(String host, int port) {
     return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   @Override

@@ -11,11 +11,13 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.codec.DecodingRejection;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -44,7 +46,7 @@ public sealed interface PeerMessage extends WireMessage
   record ConsensusFrame(@Field(1) ChainKind chain, @Field(2) ConsensusMessage message)
       implements OfChain {
     /** Returns the codec for frames that carry one type of consensus message. */
-    static Codec<ConsensusFrame> codec(Codec<? extends ConsensusMessage> message) {
+    static Codec<ConsensusFrame> codec(Codec<?> message) {
       String name = message.type().replace(" message", "") + " frame";
       return Codec.of(ConsensusFrame.class, name, message.cap())
           .with(2, FieldType.message(message));
@@ -63,12 +65,12 @@ public sealed interface PeerMessage extends WireMessage
                   answer.height(),
                   Batches.first(
                       answer.proposals(),
-                      Limits.MAX_ANSWERED_PROPOSALS,
+                      ConsensusMessage.HeightAnswer.MAX_PROPOSALS,
                       Limits.ANSWERED_CERTIFICATES_BYTES),
-                  Batches.last(answer.votes(), Limits.MAX_ANSWERED_VOTES),
+                  Batches.last(answer.votes(), ConsensusMessage.HeightAnswer.MAX_VOTES),
                   Batches.first(
                           answer.polkas().reversed(),
-                          Limits.MAX_ANSWERED_POLKAS,
+                          ConsensusMessage.HeightAnswer.MAX_POLKAS,
                           Limits.ANSWERED_CERTIFICATES_BYTES)
                       .reversed()))
           : new ConsensusFrame(chain, message);
@@ -76,24 +78,15 @@ public sealed interface PeerMessage extends WireMessage
 
     @Override
     public FrameKind frameKind() {
-      return switch (message) {
-        case ConsensusMessage.ProposalMessage proposal -> FrameKind.PROPOSAL;
-        case ConsensusMessage.VoteMessage vote -> FrameKind.VOTE;
-        case ConsensusMessage.PolkaMessage polka -> FrameKind.POLKA;
-        case ConsensusMessage.ValueRequest request -> FrameKind.VALUE_REQUEST;
-        case ConsensusMessage.ValueResponse response -> FrameKind.VALUE_RESPONSE;
-        case ConsensusMessage.HeightQuery query -> FrameKind.HEIGHT_QUERY;
-        case ConsensusMessage.HeightAnswer answer -> FrameKind.HEIGHT_ANSWER;
-      };
+      return FrameKind.carrying(message);
     }
   }
 
+  @Encoded(maxBytes = Limits.UNASKED_BYTES)
   record TransactionGossip(
       @Field(value = 1, max = Limits.MAX_GOSSIPED_TRANSACTIONS)
           List<SignedTransaction> transactions)
       implements PeerMessage {
-    public static final Codec<TransactionGossip> CODEC =
-        Codec.of(TransactionGossip.class, "transaction gossip", Limits.GOSSIP_BYTES);
 
     public TransactionGossip {
       transactions = Bounds.limited(transactions, Limits.MAX_GOSSIPED_TRANSACTIONS);
@@ -104,7 +97,7 @@ public sealed interface PeerMessage extends WireMessage
       return Batches.split(
               transactions,
               Limits.MAX_GOSSIPED_TRANSACTIONS,
-              Limits.GOSSIP_BYTES - Limits.SMALL_BYTES)
+              Limits.UNASKED_BYTES - Codec.SMALL_BYTES)
           .stream()
           .map(TransactionGossip::new)
           .toList();
@@ -127,32 +120,12 @@ public sealed interface PeerMessage extends WireMessage
       @Field(2) long height,
       @Field(3) Hash head,
       @Field(4) long clockMillis)
-      implements OfChain {
-    public static final Codec<ChainStatus> CODEC =
-        Codec.of(ChainStatus.class, "chain status", Codec.SMALL_BYTES);
+      implements OfChain {}
 
-    public ChainStatus {
-      Bounds.require(height >= 0, "a height", height);
-      Bounds.require(clockMillis >= 0, "a time", clockMillis);
-    }
-  }
-
-  record Ping(@Field(1) long nonce) implements PeerMessage {
-    public static final Codec<Ping> CODEC = Codec.of(Ping.class, "ping", Codec.SMALL_BYTES);
-
-    public Ping {
-      Bounds.require(nonce >= 0, "a nonce", nonce);
-    }
-  }
+  record Ping(@Field(1) long nonce) implements PeerMessage {}
 
   /** Responds to the ping with the same nonce. */
-  record Pong(@Field(1) long nonce) implements PeerMessage {
-    public static final Codec<Pong> CODEC = Codec.of(Pong.class, "pong", Codec.SMALL_BYTES);
-
-    public Pong {
-      Bounds.require(nonce >= 0, "a nonce", nonce);
-    }
-  }
+  record Pong(@Field(1) long nonce) implements PeerMessage {}
 
   /**
    * Announces that the sender's Alpha chain will activate an upgrade at this height. It is needed
@@ -160,8 +133,6 @@ public sealed interface PeerMessage extends WireMessage
    */
   record UpgradeScheduled(@Field(value = 1, name = "activation_height") long activation)
       implements PeerMessage {
-    public static final Codec<UpgradeScheduled> CODEC =
-        Codec.of(UpgradeScheduled.class, "upgrade scheduled", Codec.SMALL_BYTES);
 
     public UpgradeScheduled {
       Bounds.require(activation >= 1, "an activation height", activation);
@@ -173,18 +144,13 @@ public sealed interface PeerMessage extends WireMessage
    * connection, so it is valid on no other ({@link Handshake#prove}). It is part of the handshake's
    * proof, or follows later if the key is new or its signer was away.
    */
-  record KeyProof(@Field(1) PublicKey key, @Field(2) Signature signature) implements PeerMessage {
-    public static final Codec<KeyProof> CODEC =
-        Codec.of(KeyProof.class, "key proof", Codec.SMALL_BYTES);
-  }
+  record KeyProof(@Field(1) PublicKey key, @Field(2) Signature signature) implements PeerMessage {}
 
   /**
    * Says whether the sender counts the receiver as a committee member. A node that is behind does
    * not know the newer members. It would drop their votes, and disconnect them for a large block.
    */
   record Recognition(@Field(1) Verdict verdict) implements PeerMessage {
-    public static final Codec<Recognition> CODEC =
-        Codec.of(Recognition.class, "recognition", Codec.SMALL_BYTES);
 
     /** The receiver's standing with the sender. */
     public enum Verdict implements Numbered {
@@ -209,13 +175,11 @@ public sealed interface PeerMessage extends WireMessage
   /** Requests up to {@code count} consecutive committed blocks, starting at height {@code from}. */
   record BlocksRequest(@Field(1) ChainKind chain, @Field(2) long from, @Field(3) int count)
       implements OfChain {
-    public static final Codec<BlocksRequest> CODEC =
-        Codec.of(BlocksRequest.class, "blocks request", Codec.SMALL_BYTES);
 
     public BlocksRequest {
       Bounds.require(from >= 1, "a first height", from);
       Bounds.require(
-          count >= 1 && count <= Limits.MAX_BLOCKS, "the number of requested blocks", count);
+          count >= 1 && count <= BlockBatch.MAX_BLOCKS, "the number of requested blocks", count);
     }
 
     @Override
@@ -227,16 +191,16 @@ public sealed interface PeerMessage extends WireMessage
   /**
    * Carries consecutive blocks from the first requested height, and ends with a certified one; see
    * {@link BlockStore#answer}. It is empty if the sender lacks the first block. Each element is an
-   * encoded {@link CommittedBlock}, so the sender can serve it from its store without decoding.
+   * encoded {@link CommittedBlock}, so the sender can serve it from its store without decoding. The
+   * last block may begin just below {@link BlockBatch#TARGET_BYTES}.
    */
+  @Encoded(maxBytes = BlockBatch.TARGET_BYTES + CertifiedBlock.MAX_BYTES + Codec.SMALL_BYTES)
   record BlocksResponse(
-      @Field(1) ChainKind chain, @Field(value = 2, max = Limits.MAX_BLOCKS) List<Bytes> blocks)
+      @Field(1) ChainKind chain, @Field(value = 2, max = BlockBatch.MAX_BLOCKS) List<Bytes> blocks)
       implements OfChain {
-    public static final Codec<BlocksResponse> CODEC =
-        Codec.of(BlocksResponse.class, "blocks response", Limits.BLOCKS_RESPONSE_BYTES);
 
     public BlocksResponse {
-      blocks = Bounds.limited(blocks, Limits.MAX_BLOCKS);
+      blocks = Bounds.limited(blocks, BlockBatch.MAX_BLOCKS);
     }
 
     /**
@@ -272,8 +236,6 @@ public sealed interface PeerMessage extends WireMessage
    * logs.
    */
   record Goodbye(@Field(1) GoodbyeReason reason, @Field(2) String text) implements PeerMessage {
-    public static final Codec<Goodbye> CODEC =
-        Codec.of(Goodbye.class, "goodbye", Codec.SMALL_BYTES);
 
     public Goodbye {
       Text.require("goodbye", text, Text.MAX_SENTENCE);

@@ -22,7 +22,19 @@ public enum Phase implements FrameGate {
 
   /** Returns whether frames of this kind are accepted in this phase. */
   public boolean takes(FrameKind kind) {
-    return kind.isTakenIn(this);
+    if (kind.carries(HandshakeMessage.class)) {
+      return this == DIALING || (this == ACCEPTING && kind != FrameKind.WELCOME);
+    }
+    boolean forJoiners = kind.carries(GenesisMessage.class) || kind.isFor(Destination.CONNECTION);
+    return switch (this) {
+      case DIALING, ACCEPTING -> false;
+      case BOOTSTRAP -> forJoiners;
+      case READ_ONLY ->
+          forJoiners
+              || kind.isFor(Destination.BLOCK_FETCHER)
+              || kind.isFor(Destination.BLOCK_SERVER);
+      case FULL -> true;
+    };
   }
 
   @Override

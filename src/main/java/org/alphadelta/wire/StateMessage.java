@@ -7,6 +7,7 @@ import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.sync.AncestorQuery;
@@ -21,74 +22,41 @@ import org.alphadelta.ledger.tree.StateOutline;
  * sender does not have the data.
  */
 public sealed interface StateMessage extends GenesisMessage {
-  record OutlineRequest(@Field(1) Hash tree) implements StateMessage, Request {
-    public static final Codec<OutlineRequest> CODEC =
-        Codec.of(OutlineRequest.class, "state outline request", Codec.SMALL_BYTES);
-  }
+  record OutlineRequest(@Field(1) Hash tree) implements StateMessage, Request {}
 
   /** Carries an encoded {@link StateOutline}. */
-  record OutlineResponse(@Field(1) Hash tree, @Field(2) Bytes content) implements StateMessage {
-    public static final Codec<OutlineResponse> CODEC =
-        Codec.of(OutlineResponse.class, "state outline response", Limits.STATE_OUTLINE_BYTES);
-
-    public OutlineResponse {
-      Bounds.require(
-          content.length() <= StateOutline.MAX_BYTES, "an outline's size", content.length());
-    }
-  }
+  record OutlineResponse(
+      @Field(1) Hash tree, @Field(value = 2, max = StateOutline.MAX_BYTES) Bytes content)
+      implements StateMessage {}
 
   /**
    * Requests one chunk of a state tree. {@code tree} is the tree's root hash. {@code part} is the
    * hash of the part whose entries are wanted, as listed in the tree's {@link StateOutline}.
    */
-  record ChunkRequest(@Field(1) Hash tree, @Field(2) Hash part) implements StateMessage, Request {
-    public static final Codec<ChunkRequest> CODEC =
-        Codec.of(ChunkRequest.class, "state chunk request", Codec.SMALL_BYTES);
-  }
+  record ChunkRequest(@Field(1) Hash tree, @Field(2) Hash part) implements StateMessage, Request {}
 
   /** Carries an encoded {@link StateChunk}. */
-  record ChunkResponse(@Field(1) Hash tree, @Field(2) Hash part, @Field(3) Bytes content)
-      implements StateMessage {
-    public static final Codec<ChunkResponse> CODEC =
-        Codec.of(ChunkResponse.class, "state chunk response", Limits.STATE_CHUNK_BYTES);
-
-    public ChunkResponse {
-      Bounds.require(content.length() <= StateChunk.MAX_BYTES, "a chunk's size", content.length());
-    }
-  }
+  record ChunkResponse(
+      @Field(1) Hash tree,
+      @Field(2) Hash part,
+      @Field(value = 3, max = StateChunk.MAX_BYTES) Bytes content)
+      implements StateMessage {}
 
   /**
    * Requests the newest state snapshot of the Alpha and Delta chains that {@code pair} identifies.
    */
-  record SnapshotRequest(@Field(1) GenesisPairId pair) implements StateMessage, Request {
-    public static final Codec<SnapshotRequest> CODEC =
-        Codec.of(SnapshotRequest.class, "snapshot request", Codec.SMALL_BYTES);
-  }
+  record SnapshotRequest(@Field(1) GenesisPairId pair) implements StateMessage, Request {}
 
   /**
    * Carries an encoded {@link PairSnapshot}, and the number of validator changes that the sender
    * can prove for each chain. Those may be newer than the snapshot, and are stated without one too.
    */
-  record SnapshotResponse(@Field(1) Bytes content) implements StateMessage {
-    public static final Codec<SnapshotResponse> CODEC =
-        Codec.of(SnapshotResponse.class, "snapshot response", Limits.SNAPSHOT_BYTES);
-
-    public SnapshotResponse {
-      Bounds.require(
-          content.length() <= PairSnapshot.MAX_BYTES, "a snapshot's size", content.length());
-    }
-  }
+  record SnapshotResponse(@Field(value = 1, max = PairSnapshot.MAX_BYTES) Bytes content)
+      implements StateMessage {}
 
   /** Requests a {@link ChangePage} of a chain's validator changes. The first page is 0. */
   record ChangesRequest(@Field(1) ChainId chain, @Field(2) int page)
-      implements StateMessage, Request {
-    public static final Codec<ChangesRequest> CODEC =
-        Codec.of(ChangesRequest.class, "changes request", Codec.SMALL_BYTES);
-
-    public ChangesRequest {
-      Bounds.require(page >= 0, "a page number", page);
-    }
-  }
+      implements StateMessage, Request {}
 
   /**
    * Carries an encoded {@link ChangePage}.
@@ -96,44 +64,23 @@ public sealed interface StateMessage extends GenesisMessage {
    * @param blocksFrom the height from which the sender has every block, or 0 if it has none
    */
   record ChangesResponse(
-      @Field(1) ChainId chain, @Field(2) Bytes content, @Field(3) long blocksFrom)
-      implements StateMessage {
-    public static final Codec<ChangesResponse> CODEC =
-        Codec.of(ChangesResponse.class, "changes response", Limits.CHANGES_BYTES);
-
-    public ChangesResponse {
-      Bounds.require(content.length() <= ChangePage.MAX_BYTES, "a page's size", content.length());
-      Bounds.require(blocksFrom >= 0, "a height", blocksFrom);
-    }
-  }
+      @Field(1) ChainId chain,
+      @Field(value = 2, max = ChangePage.MAX_BYTES) Bytes content,
+      @Field(3) long blocksFrom)
+      implements StateMessage {}
 
   /** Requests the proof of the accounts that a chain inherits from its predecessor. */
-  record InheritanceRequest(@Field(1) ChainId chain) implements StateMessage, Request {
-    public static final Codec<InheritanceRequest> CODEC =
-        Codec.of(InheritanceRequest.class, "inheritance request", Codec.SMALL_BYTES);
-  }
+  record InheritanceRequest(@Field(1) ChainId chain) implements StateMessage, Request {}
 
   /** Carries an encoded {@link Inheritance}. Its sender also serves the tree that it proves. */
-  record InheritanceResponse(@Field(1) ChainId chain, @Field(2) Bytes content)
-      implements StateMessage {
-    public static final Codec<InheritanceResponse> CODEC =
-        Codec.of(InheritanceResponse.class, "inheritance response", Limits.INHERITANCE_BYTES);
-
-    public InheritanceResponse {
-      Bounds.require(
-          content.length() <= Inheritance.MAX_BYTES, "an inheritance's size", content.length());
-    }
-  }
+  record InheritanceResponse(
+      @Field(1) ChainId chain, @Field(value = 2, max = Inheritance.MAX_BYTES) Bytes content)
+      implements StateMessage {}
 
   /** Requests the proof of a block below a checkpoint. */
-  record AncestorRequest(@Field(1) AncestorQuery query) implements StateMessage, Request {
-    public static final Codec<AncestorRequest> CODEC =
-        Codec.of(AncestorRequest.class, "ancestor request", Codec.SMALL_BYTES);
-  }
+  record AncestorRequest(@Field(1) AncestorQuery query) implements StateMessage, Request {}
 
+  @Encoded(maxBytes = AncestorProof.MAX_BYTES + Codec.SMALL_BYTES)
   record AncestorResponse(@Field(1) AncestorQuery query, @Field(2) Optional<AncestorProof> proof)
-      implements StateMessage {
-    public static final Codec<AncestorResponse> CODEC =
-        Codec.of(AncestorResponse.class, "ancestor response", Limits.ANCESTOR_BYTES);
-  }
+      implements StateMessage {}
 }

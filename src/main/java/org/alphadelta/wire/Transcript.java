@@ -5,6 +5,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -14,6 +15,7 @@ import org.alphadelta.core.codec.Field;
  */
 public record Transcript(Hello dialer, Hello listener) {
   /** The fields that {@link #signingBytes} writes. */
+  @Encoded(name = "transcript")
   private record Content(
       @Field(1) int side,
       @Field(2) int key,
@@ -23,7 +25,7 @@ public record Transcript(Hello dialer, Hello listener) {
       @Field(6) Bytes listenerNonce,
       @Field(7) Hello dialer,
       @Field(8) Hello listener) {
-    static final Codec<Content> CODEC = Codec.of(Content.class, "transcript", Codec.SMALL_BYTES);
+    static final Codec<Content> CODEC = Codec.of(Content.class);
   }
 
   /** The key with which a node signs the handshake: its node key or its validator key. */

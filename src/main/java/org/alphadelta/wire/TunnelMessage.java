@@ -5,7 +5,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
@@ -31,6 +31,7 @@ public sealed interface TunnelMessage extends PeerMessage {
    * @param near the members that the sender reaches over one link, or through their sentries
    * @param far the members that the sender reaches over further relays
    */
+  @Encoded(maxBytes = Limits.UNASKED_BYTES)
   record Routes(
       @Field(value = 1, max = MAX_KEYS) List<PublicKey> guarded,
       @Field(value = 2, max = MAX_KEYS) List<PublicKey> wanted,
@@ -42,9 +43,6 @@ public sealed interface TunnelMessage extends PeerMessage {
 
     /** What a peer is assumed to have said until its first message. */
     public static final Routes NONE = new Routes(List.of(), List.of(), List.of(), List.of());
-
-    public static final Codec<Routes> CODEC =
-        Codec.of(Routes.class, "routes", Limits.UNASKED_BYTES);
 
     public Routes {
       guarded = Bounds.limited(guarded, MAX_KEYS);
@@ -60,24 +58,15 @@ public sealed interface TunnelMessage extends PeerMessage {
    * @param anyRoute asks the sender's own sentry to try detours too, because earlier tunnels failed
    */
   record TunnelOpen(@Field(1) long id, @Field(2) PublicKey target, @Field(3) boolean anyRoute)
-      implements TunnelMessage {
-    public static final Codec<TunnelOpen> CODEC =
-        Codec.of(TunnelOpen.class, "tunnel open", Codec.SMALL_BYTES);
-  }
+      implements TunnelMessage {}
 
   /** Carries the next bytes of a tunnel. */
-  record TunnelData(@Field(1) long id, @Field(2) Bytes content) implements TunnelMessage {
+  record TunnelData(@Field(1) long id, @Field(value = 2, max = MAX_BYTES) Bytes content)
+      implements TunnelMessage {
     /** Enough for one TLS record. */
     public static final int MAX_BYTES = 17 * 1024;
 
     private static final int FRAME_WEIGHT = 256;
-
-    public static final Codec<TunnelData> CODEC =
-        Codec.of(TunnelData.class, "tunnel data", MAX_BYTES + Codec.SMALL_BYTES);
-
-    public TunnelData {
-      Bounds.require(content.length() <= MAX_BYTES, "the size of tunnel data", content.length());
-    }
 
     /**
      * Returns the bytes of the window that a frame takes. A fixed part bounds the number of frames.
@@ -88,20 +77,10 @@ public sealed interface TunnelMessage extends PeerMessage {
   }
 
   /** Gives back a part of the window, because the sender has passed on data of this weight. */
-  record TunnelCredit(@Field(1) long id, @Field(2) int bytes) implements TunnelMessage {
-    public static final Codec<TunnelCredit> CODEC =
-        Codec.of(TunnelCredit.class, "tunnel credit", Codec.SMALL_BYTES);
-
-    public TunnelCredit {
-      Bounds.require(bytes >= 0, "a credit", bytes);
-    }
-  }
+  record TunnelCredit(@Field(1) long id, @Field(2) int bytes) implements TunnelMessage {}
 
   /** Refuses or ends a tunnel. It gets no response. */
-  record TunnelClose(@Field(1) long id, @Field(2) Cause cause) implements TunnelMessage {
-    public static final Codec<TunnelClose> CODEC =
-        Codec.of(TunnelClose.class, "tunnel close", Codec.SMALL_BYTES);
-  }
+  record TunnelClose(@Field(1) long id, @Field(2) Cause cause) implements TunnelMessage {}
 
   /** Why a tunnel ends. */
   enum Cause implements Numbered, Labeled {

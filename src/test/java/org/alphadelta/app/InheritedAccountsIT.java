@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -202,7 +203,7 @@ class InheritedAccountsIT {
   private static List<AccountsInherited> inherited(LiveMember node) {
     return node.events("node")
         .filter(event -> event.manifest().contains("accounts-inherited"))
-        .map(event -> AccountsInherited.CODEC.decode(event.payload()).orThrow())
+        .map(event -> Codec.forType(AccountsInherited.class).decode(event.payload()).orThrow())
         .toList();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.codec.CanonicalWriter;
+import org.alphadelta.core.codec.Codec;
 import org.junit.jupiter.api.Test;
 
 class RationaleTest {
@@ -26,7 +27,7 @@ class RationaleTest {
   }
 
   private static Optional<Rationale> decode(String title, String reason) {
-    return Rationale.CODEC
+    return Codec.forType(Rationale.class)
         .decode(new CanonicalWriter().text(1, title).text(2, reason).toBytes())
         .toOptional();
   }

@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
@@ -122,7 +123,10 @@ class IdentityRulesTest {
                 "t".repeat(Rationale.MAX_TITLE_BYTES), "r".repeat(Rationale.MAX_REASON_BYTES)));
     var payload =
         new Payload.ProposeChange(new ValidatorChange.Replace(v(4), named("dora"), words));
-    Pairs.include(chains, 1, Payload.ProposeChange.CODEC.decode(payload.canonical()).orThrow());
+    Pairs.include(
+        chains,
+        1,
+        Codec.forType(Payload.ProposeChange.class).decode(payload.canonical()).orThrow());
 
     ChangeProposal open = chains.alpha.state().governance().changes().open().getFirst();
     assertThat(open.change().rationale()).isEqualTo(words);

@@ -54,6 +54,9 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
           found.add(of(holder, field));
         }
       }
+      if (isDerived(holder)) {
+        found.add(of(holder.getSimpleName(), holder, Codec.forType(holder)));
+      }
     }
     return List.copyOf(found);
   }
@@ -65,19 +68,30 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
         .collect(Collectors.joining());
   }
 
+  /** Returns whether a record is encoded without a constant of its own or of its sealed type. */
+  private static boolean isDerived(Class<?> type) {
+    return type.isRecord()
+        && Canonical.class.isAssignableFrom(type)
+        && type != Envelope.class
+        && type != PeerMessage.ConsensusFrame.class
+        && Stream.concat(Stream.of(type.getDeclaredFields()), Stream.of(type.getFields()))
+            .noneMatch(field -> field.getName().equals("CODEC"));
+  }
+
+  private static AllCodecs of(String name, Class<?> type, Codec<?> codec) {
+    Descriptor descriptor = SCHEMA.get(message(codec));
+    if (descriptor == null) {
+      throw new AssertionError("no message " + message(codec) + " in the schema, for " + name);
+    }
+    return new AllCodecs(name, type, codec, descriptor);
+  }
+
   private static AllCodecs of(Class<?> holder, Field field) {
     try {
       field.setAccessible(true);
       Type value = ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0];
-      Codec<?> codec = (Codec<?>) field.get(null);
-      Descriptor descriptor =
-          Optional.ofNullable(SCHEMA.get(message(codec)))
-              .orElseThrow(
-                  () ->
-                      new AssertionError(
-                          "no message " + message(codec) + " in the schema, for " + field));
-      return new AllCodecs(
-          holder.getSimpleName() + "." + field.getName(), (Class<?>) value, codec, descriptor);
+      String name = holder.getSimpleName() + "." + field.getName();
+      return of(name, (Class<?>) value, (Codec<?>) field.get(null));
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }

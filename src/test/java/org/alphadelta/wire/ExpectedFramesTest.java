@@ -2,6 +2,7 @@ package org.alphadelta.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,8 +26,9 @@ class ExpectedFramesTest {
 
   @Test
   void aMemberSendsItsProposalUnaskedButNoBlocks() {
-    assertThat(takes(PeerClass.MEMBER, FrameKind.PROPOSAL, Limits.PROPOSAL_MESSAGE_BYTES)).isTrue();
-    assertThat(takes(PeerClass.MEMBER, FrameKind.PROPOSAL, Limits.PROPOSAL_MESSAGE_BYTES + 1))
+    assertThat(takes(PeerClass.MEMBER, FrameKind.PROPOSAL, ConsensusMessage.MAX_PROPOSAL_BYTES))
+        .isTrue();
+    assertThat(takes(PeerClass.MEMBER, FrameKind.PROPOSAL, ConsensusMessage.MAX_PROPOSAL_BYTES + 1))
         .isFalse();
     assertThat(takes(PeerClass.MEMBER, FrameKind.BLOCKS_RESPONSE, 100)).isFalse();
   }
@@ -34,7 +36,7 @@ class ExpectedFramesTest {
   @Test
   void aRequestAllowsOneResponseUpToItsSizeLimit() {
     expected.asked(FrameKind.BLOCKS_REQUEST);
-    int most = Limits.BLOCKS_RESPONSE_BYTES;
+    int most = FrameKind.BLOCKS_RESPONSE.cap();
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, most)).isTrue();
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, most + 1)).isFalse();
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.GENESIS_CHUNK, 100)).isFalse();

@@ -75,9 +75,9 @@ class FrameKindTest {
   @EnumSource(FrameKind.class)
   void everyKindHasACostAndFitsItsLane(FrameKind kind) {
     assertThat(kind.costNanos(1)).isPositive();
-    assertThat(kind.message().cap())
-        .as("its message may fill the frame")
-        .isGreaterThanOrEqualTo(kind.cap());
+    assertThat(kind.question().isPresent() || kind.unasked(PeerClass.MEMBER) == kind.cap())
+        .as("somebody may send its largest message")
+        .isTrue();
     assertThat(kind.cap() + Frames.LENGTH_BYTES).isLessThanOrEqualTo(PeerMemory.CONSENSUS_BYTES);
   }
 }

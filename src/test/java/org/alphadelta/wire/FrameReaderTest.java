@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisParameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -181,7 +183,7 @@ class FrameReaderTest {
     reader.feed(
         Frames.encode(
             new GenesisMessage.ParametersResponse(
-                Cid.ofContent(Bytes.EMPTY), Bytes.of(new byte[Limits.PARAMETERS_BYTES]))));
+                Cid.ofContent(Bytes.EMPTY), Bytes.of(new byte[GenesisParameters.MAX_FILE_BYTES]))));
     assertThat(reader.next(Phase.FULL)).isInstanceOf(FrameRead.Whole.class);
     reader.feed(Frames.encode(new PeerMessage.Ping(1)));
     assertThat(reader.next(Phase.FULL)).isInstanceOf(FrameRead.Whole.class);
@@ -212,7 +214,7 @@ class FrameReaderTest {
 
   @Test
   void aMessageAboveItsKindsCapIsNotMade() {
-    var body = Bytes.of(new byte[Limits.PROPOSAL_MESSAGE_BYTES]);
+    var body = Bytes.of(new byte[ConsensusMessage.MAX_PROPOSAL_BYTES]);
     var tooLong =
         new PeerMessage.ConsensusFrame(
             ChainKind.ALPHA,

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Evidence;
@@ -37,8 +38,10 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Rationale;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockLimits;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -56,10 +59,10 @@ class LimitsTest {
 
   @Test
   void certificatesOfTheLargestCommitteeFit() {
-    assertThat(commit().canonical().length()).isLessThanOrEqualTo(Limits.CERTIFICATE_BYTES);
-    assertThat(proposal().canonical().length()).isLessThanOrEqualTo(Limits.CERTIFICATE_BYTES);
+    assertThat(commit().canonical().length()).isLessThanOrEqualTo(Certificates.MAX_BYTES);
+    assertThat(proposal().canonical().length()).isLessThanOrEqualTo(Certificates.MAX_BYTES);
     assertThat(new Evidence.DoubleProposal(proposal(), proposal()).canonical().length())
-        .isLessThanOrEqualTo(Limits.EVIDENCE_BYTES);
+        .isLessThanOrEqualTo(Evidence.MAX_BYTES);
     assertSent(new ConsensusMessage.PolkaMessage(polka()));
     assertSent(new ConsensusMessage.VoteMessage(vote(0)));
   }
@@ -67,8 +70,8 @@ class LimitsTest {
   @Test
   void theLargestBlockFitsAProposalAndAnAnswer() {
     Bytes body = Bytes.of(new byte[BlockLimits.MAX_BLOCK_BYTES]);
-    assertThat(BlockLimits.MAX_BLOCK_BYTES).isLessThanOrEqualTo(Limits.BLOCK_BYTES);
-    Bytes whole = Bytes.of(new byte[Limits.BLOCK_BYTES]);
+    assertThat(BlockLimits.MAX_BLOCK_BYTES).isLessThanOrEqualTo(Block.MAX_BYTES);
+    Bytes whole = Bytes.of(new byte[Block.MAX_BYTES]);
     for (Bytes content : List.of(body, whole)) {
       assertSent(new ConsensusMessage.ProposalMessage(proposal(), Optional.of(content)));
       assertSent(new ConsensusMessage.ValueResponse(HEIGHT, hash(1), content));
@@ -80,12 +83,14 @@ class LimitsTest {
     ConsensusMessage.HeightAnswer full =
         new ConsensusMessage.HeightAnswer(
             HEIGHT,
-            Collections.nCopies(Limits.MAX_ANSWERED_PROPOSALS, proposal()),
-            Collections.nCopies(Limits.MAX_ANSWERED_VOTES, vote(0)),
-            Collections.nCopies(Limits.MAX_ANSWERED_POLKAS, polka()));
+            Collections.nCopies(ConsensusMessage.HeightAnswer.MAX_PROPOSALS, proposal()),
+            Collections.nCopies(ConsensusMessage.HeightAnswer.MAX_VOTES, vote(0)),
+            Collections.nCopies(ConsensusMessage.HeightAnswer.MAX_POLKAS, polka()));
     assertSent(PeerMessage.ConsensusFrame.fitting(ChainKind.ALPHA, full).message());
     List<SignedVote> votes =
-        IntStream.range(0, Limits.MAX_ANSWERED_VOTES + 5).mapToObj(LimitsTest::vote).toList();
+        IntStream.range(0, ConsensusMessage.HeightAnswer.MAX_VOTES + 5)
+            .mapToObj(LimitsTest::vote)
+            .toList();
     var longer = new ConsensusMessage.HeightAnswer(7, List.of(), votes, List.of());
     var cut = PeerMessage.ConsensusFrame.fitting(ChainKind.ALPHA, longer).message();
     assertThat(((ConsensusMessage.HeightAnswer) cut).votes())
@@ -95,8 +100,9 @@ class LimitsTest {
   @Test
   void theLargestProposalOfAnUpgradeFitsATransaction() {
     SignedTransaction submission = transaction(new Payload.SubmitProposal(terms()));
-    assertThat(submission.canonical().length()).isLessThanOrEqualTo(Limits.TRANSACTION_BYTES);
-    assertThat(terms().canonical().length()).isLessThanOrEqualTo(Limits.COMMITTEE_BYTES);
+    assertThat(submission.canonical().length())
+        .isLessThanOrEqualTo(BlockLimits.MAX_TRANSACTION_BYTES);
+    assertThat(terms().canonical().length()).isLessThanOrEqualTo(Committee.MAX_BYTES);
     var batches = PeerMessage.TransactionGossip.batches(Collections.nCopies(1000, submission));
     assertThat(batches.stream().mapToInt(b -> b.transactions().size()).sum()).isEqualTo(1000);
     assertThat(batches).allMatch(LimitsTest::fits);
@@ -105,7 +111,7 @@ class LimitsTest {
   @Test
   void attestationsOfTheLargestGenesisFitAndAreSpreadOverFrames() {
     SignedAttestation largest = attestation((int) Manifest.MAX_SIZE, key(1));
-    assertThat(largest.canonical().length()).isLessThanOrEqualTo(Limits.ATTESTATION_BYTES);
+    assertThat(largest.canonical().length()).isLessThanOrEqualTo(Attestation.MAX_BYTES);
     var batches =
         GenesisMessage.Attestations.batches(Collections.nCopies(Committee.MAX_MEMBERS, largest));
     assertThat(batches.stream().mapToInt(b -> b.attestations().size()).sum())
@@ -153,7 +159,7 @@ class LimitsTest {
   void anAnswerHasRoomForTheLargestBlockBehindSmallOnes() {
     Bytes small = Bytes.of(new byte[(BlockBatch.TARGET_BYTES - 1) / (BlockBatch.MAX_BLOCKS - 1)]);
     List<Bytes> blocks = new ArrayList<>(Collections.nCopies(BlockBatch.MAX_BLOCKS - 1, small));
-    blocks.add(Bytes.of(new byte[Limits.CERTIFIED_BLOCK_BYTES]));
+    blocks.add(Bytes.of(new byte[CertifiedBlock.MAX_BYTES]));
     assertThat(fits(new PeerMessage.BlocksResponse(ChainKind.ALPHA, blocks))).isTrue();
   }
 

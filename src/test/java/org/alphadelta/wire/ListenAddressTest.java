@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HexFormat;
+import org.alphadelta.core.codec.Codec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,8 @@ class ListenAddressTest {
     assertThat(address.host()).isEqualTo(host);
     assertThat(address).hasToString(printed);
     assertThat(ListenAddress.parse(printed)).contains(address);
-    assertThat(ListenAddress.CODEC.decode(address.canonical()).toOptional()).contains(address);
+    assertThat(Codec.forType(ListenAddress.class).decode(address.canonical()).toOptional())
+        .contains(address);
   }
 
   @ParameterizedTest

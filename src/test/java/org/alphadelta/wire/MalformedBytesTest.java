@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.codec.DecodingRejection;
 import org.alphadelta.governance.BallotCount;
@@ -160,7 +161,8 @@ class MalformedBytesTest {
     "088080808010, false"
   })
   void aSmallUnsignedNumberIsTakenUpTo31Bits(String hex, boolean accepted) {
-    Optional<BallotCount> decoded = BallotCount.CODEC.decode(Bytes.ofHex(hex)).toOptional();
+    Optional<BallotCount> decoded =
+        Codec.forType(BallotCount.class).decode(Bytes.ofHex(hex)).toOptional();
     assertThat(decoded.isPresent()).isEqualTo(accepted);
   }
 

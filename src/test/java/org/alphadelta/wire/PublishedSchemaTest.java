@@ -173,7 +173,7 @@ class PublishedSchemaTest {
         AllCodecs.list().stream()
             .flatMap(codec -> Samples.leaves(codec.type()).stream())
             .collect(Collectors.toSet());
-    Arrays.stream(FrameKind.values()).forEach(kind -> covered.add(kind.type()));
+    covered.add(PeerMessage.ConsensusFrame.class);
     Set<Class<?>> values =
         AllCodecs.classes().stream()
             .filter(Canonical.class::isAssignableFrom)

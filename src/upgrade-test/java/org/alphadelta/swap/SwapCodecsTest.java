@@ -11,6 +11,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.BallotCount;
@@ -73,7 +74,7 @@ class SwapCodecsTest {
               .text(3, "b")
               .text(4, "c")
               .toBytes();
-      assertThat(Obstacle.CODEC.decode(bytes).toOptional().map(Obstacle::subject))
+      assertThat(Codec.forType(Obstacle.class).decode(bytes).toOptional().map(Obstacle::subject))
           .isEqualTo(subject.equals(longest) ? Optional.of(longest) : Optional.empty());
     }
   }

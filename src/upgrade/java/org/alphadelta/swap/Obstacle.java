@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.config.Launcher;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
@@ -29,6 +28,7 @@ import org.alphadelta.swap.ChainSwapEvent.Blocked;
  *
  * @param subject the affected field, file or operation, such as {@code alpha state_root}
  */
+@Encoded(maxBytes = Blocked.MAX_BYTES)
 public record Obstacle(
     @Field(1) Kind kind,
     @Field(2) String subject,
@@ -79,9 +79,6 @@ public record Obstacle(
       return label;
     }
   }
-
-  public static final Codec<Obstacle> CODEC =
-      Codec.of(Obstacle.class, "obstacle", Blocked.MAX_BYTES);
 
   public Obstacle {
     for (String text : List.of(subject, found, expected)) {
@@ -267,11 +264,6 @@ public record Obstacle(
   @Override
   public String sentence() {
     return kind.label() + " at " + subject + ": " + Rejection.describe(found, expected);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   private static String cut(String text) {

@@ -18,6 +18,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.home.Takeover;
@@ -28,7 +29,6 @@ import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.genesis.ParameterStore;
-import org.alphadelta.wire.Limits;
 
 /**
  * Checks whether this machine could carry out an upgrade now. It leaves no files behind.
@@ -173,7 +173,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
     if (!Files.exists(file)) {
       return fetched(name, cid, found);
     }
-    if (Files.size(file) > Limits.PARAMETERS_BYTES) {
+    if (Files.size(file) > GenesisParameters.MAX_FILE_BYTES) {
       return new Check(name, Answer.FAILS, "found " + Files.size(file) + " bytes, expected " + cid);
     }
     Bytes content = Bytes.of(Files.readAllBytes(file));

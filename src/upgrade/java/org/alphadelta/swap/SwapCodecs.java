@@ -31,7 +31,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.preflighted.1",
                   Preflighted.class,
-                  Preflighted.CODEC,
                   e ->
                       lenientFormat(
                           "Both genesis blocks of proposal %s were rebuilt and match. The upgrade"
@@ -40,7 +39,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.activated.1",
                   Activated.class,
-                  Activated.CODEC,
                   e ->
                       lenientFormat(
                           "Block %s at height %s of %s activated proposal %s, proven by a"
@@ -54,7 +52,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.alpha-genesis-verified.1",
                   AlphaGenesisVerified.class,
-                  AlphaGenesisVerified.CODEC,
                   e ->
                       lenientFormat(
                           "The new Alpha genesis %s was rebuilt and matches proposal %s.",
@@ -62,7 +59,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.alpha-started.1",
                   AlphaStarted.class,
-                  AlphaStarted.CODEC,
                   e ->
                       "Alpha of "
                           + e.target()
@@ -70,7 +66,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.alpha-stable.1",
                   AlphaStable.class,
-                  AlphaStable.CODEC,
                   e ->
                       lenientFormat(
                           "The new Alpha finalized height %s, block %s, which is enough to start"
@@ -79,7 +74,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.delta-genesis-verified.1",
                   DeltaGenesisVerified.class,
-                  DeltaGenesisVerified.CODEC,
                   e ->
                       "The new Delta genesis "
                           + e.delta().brief()
@@ -87,12 +81,10 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.delta-started.1",
                   DeltaStarted.class,
-                  DeltaStarted.CODEC,
                   e -> "Delta of " + e.target() + " started on this node."),
               new EventCodec<>(
                   "succession.completed.1",
                   Completed.class,
-                  Completed.CODEC,
                   e ->
                       lenientFormat(
                           "The new Delta executed height %s, block %s. The upgrade of proposal %s"
@@ -101,7 +93,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.source-closed.1",
                   SourceClosed.class,
-                  SourceClosed.CODEC,
                   e ->
                       e.height() == 0
                           ? "The old Delta had closed without this validator, which skipped its last blocks."
@@ -111,7 +102,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.blocked.1",
                   Blocked.class,
-                  Blocked.CODEC,
                   e ->
                       lenientFormat(
                           "The upgrade of proposal %s is blocked: %s.",
@@ -119,7 +109,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.resumed.1",
                   Resumed.class,
-                  Resumed.CODEC,
                   e ->
                       lenientFormat(
                           "The upgrade of proposal %s resumed %s. It had been blocked by %s.",
@@ -129,7 +118,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.dropped.1",
                   Dropped.class,
-                  Dropped.CODEC,
                   e ->
                       "Proposal "
                           + e.proposal().brief()
@@ -137,7 +125,6 @@ public final class SwapCodecs {
               new EventCodec<>(
                   "succession.handed-over.1",
                   HandedOver.class,
-                  HandedOver.CODEC,
                   e ->
                       "This home has all files for "
                           + e.target()

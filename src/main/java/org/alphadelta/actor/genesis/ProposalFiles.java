@@ -27,7 +27,6 @@ import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.genesis.ParameterStore;
-import org.alphadelta.wire.Limits;
 
 /**
  * Fetches the files of upgrade proposals within the {@link ProposalBudget}, and deletes them when
@@ -177,7 +176,7 @@ final class ProposalFiles {
    * a refusal if the file is too large.
    */
   CommandResult pin(Bytes content) {
-    if (content.length() > Limits.PARAMETERS_BYTES) {
+    if (content.length() > GenesisParameters.MAX_FILE_BYTES) {
       return new CommandResult.Refused(GenesisParameters.tooLarge(content.length()));
     }
     Cid cid = files.write(content);

@@ -28,6 +28,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.JournalRecord;
@@ -35,7 +36,6 @@ import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Payload.TransferPublic;
 import org.alphadelta.log.LogLevels;
-import org.alphadelta.wire.Limits;
 
 /**
  * The routes of the admin port, through which the operator makes the node sign transactions with
@@ -47,7 +47,7 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
   private static final HttpOperation.Body TERMS =
       new HttpOperation.Body(List.of(Answer.JSON), ChainRoutes.BROADCAST_BYTES);
   private static final HttpOperation.Body PARAMETERS =
-      new HttpOperation.Body(List.of(ChainRoutes.BINARY), Limits.PARAMETERS_BYTES);
+      new HttpOperation.Body(List.of(ChainRoutes.BINARY), GenesisParameters.MAX_FILE_BYTES);
 
   private static final HttpOperation.Body CERTIFICATE =
       new HttpOperation.Body(List.of(ChainRoutes.BINARY), UpgradeCertificate.MAX_BYTES);

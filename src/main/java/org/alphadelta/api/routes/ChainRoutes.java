@@ -40,11 +40,11 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.MempoolMetrics;
-import org.alphadelta.wire.Limits;
 
 /** Routes that read blocks, committees and transactions, and that submit signed transactions. */
 public record ChainRoutes(NodeClient client) {
@@ -52,7 +52,7 @@ public record ChainRoutes(NodeClient client) {
   private static final String LATEST = "latest";
 
   /** The size limit of a JSON body that holds one transaction in hexadecimal. */
-  static final int BROADCAST_BYTES = 2 * Limits.TRANSACTION_BYTES + 256;
+  static final int BROADCAST_BYTES = 2 * BlockLimits.MAX_TRANSACTION_BYTES + 256;
 
   public List<HttpOperation> endpoints() {
     return List.of(

@@ -12,7 +12,6 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.wire.Limits;
 
 /** Finds genesis parameter files in a directory by their content id (CID). */
 public final class ParameterFiles {
@@ -60,14 +59,14 @@ public final class ParameterFiles {
 
   /** Fails with exit code 2 if a parameter file of this many bytes is too large. */
   static void requireFits(String name, long bytes) {
-    if (bytes > Limits.PARAMETERS_BYTES) {
+    if (bytes > GenesisParameters.MAX_FILE_BYTES) {
       throw OperatorError.usage(name + ": " + GenesisParameters.tooLarge(bytes).message());
     }
   }
 
   private static Bytes bytes(Path file) throws IOException {
     requireFits(file.toString(), file.toFile().length());
-    return InputFile.bytes(file, Limits.PARAMETERS_BYTES);
+    return InputFile.bytes(file, GenesisParameters.MAX_FILE_BYTES);
   }
 
   private static Optional<Bytes> find(Path directory, Cid cid) throws IOException {
@@ -83,7 +82,7 @@ public final class ParameterFiles {
     }
     // An oversized file is an error only if no other file is the wanted one.
     Comparator<Path> order =
-        Comparator.comparing((Path f) -> f.toFile().length() > Limits.PARAMETERS_BYTES)
+        Comparator.comparing((Path f) -> f.toFile().length() > GenesisParameters.MAX_FILE_BYTES)
             .thenComparing(Comparator.naturalOrder());
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".params")).sorted(order).toList()) {

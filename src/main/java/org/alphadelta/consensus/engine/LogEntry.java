@@ -3,7 +3,6 @@ package org.alphadelta.consensus.engine;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Certificates;
-import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedProposal;
@@ -18,6 +17,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
 
@@ -27,13 +27,13 @@ import org.alphadelta.core.codec.Field;
  */
 public sealed interface LogEntry extends Canonical {
   /** The size limit of an entry in bytes. The largest entry is a checkpoint. */
-  int MAX_BYTES = ConsensusMessage.MAX_ANSWER_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
+  int MAX_BYTES = RecentRounds.MAX_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
 
   Codec<LogEntry> CODEC = Codec.oneOf("log entry", MAX_BYTES, family());
 
   private static Family<LogEntry> family() {
     return Family.of(LogEntry.class)
-        .with(1, "acting", Acting.class, acting())
+        .with(1, Acting.class)
         .with(
             2,
             "vote",
@@ -49,21 +49,13 @@ public sealed interface LogEntry extends Canonical {
             "polka",
             PolkaReceived.class,
             PolkaCertificate.CODEC.as(PolkaReceived::new, PolkaReceived::certificate))
-        .with(5, "body", BodyReceived.class, bodyReceived())
-        .with(6, "judged", Judged.class, judged())
+        .with(5, "body", BodyReceived.class, Codec.of(BodyReceived.class))
+        .with(6, Judged.class)
         .with(7, "elapsed", Elapsed.class, Timeout.CODEC.as(Elapsed::new, Elapsed::timeout))
-        .with(8, "built", Built.class, built())
+        .with(8, Built.class)
         .with(9, "own", Own.class, OwnMessage.CODEC.as(Own::new, Own::message))
-        .with(
-            10,
-            "dropped",
-            BodyDropped.class,
-            Codec.of(BodyDropped.class, "body dropped", Codec.SMALL_BYTES))
-        .with(
-            11,
-            "checkpoint",
-            RoundCheckpoint.class,
-            Codec.of(RoundCheckpoint.class, "round checkpoint", MAX_BYTES))
+        .with(10, "dropped", BodyDropped.class, Codec.of(BodyDropped.class))
+        .with(11, "checkpoint", RoundCheckpoint.class, Codec.of(RoundCheckpoint.class))
         .complete();
   }
 
@@ -84,6 +76,7 @@ public sealed interface LogEntry extends Canonical {
 
   record PolkaReceived(PolkaCertificate certificate) implements LogEntry {}
 
+  @Encoded(maxBytes = MAX_BYTES)
   record BodyReceived(@Field(1) Hash value, @Field(2) Bytes body) implements LogEntry {}
 
   record Judged(@Field(1) Hash value, @Field(2) boolean valid) implements LogEntry {}
@@ -94,6 +87,7 @@ public sealed interface LogEntry extends Canonical {
    * Records that this node built a block to propose. This log entry is synced to disk before the
    * proposal is signed (consensus rule 23).
    */
+  @Encoded(maxBytes = MAX_BYTES)
   record Built(@Field(1) int round, @Field(2) Hash value, @Field(3) Bytes body)
       implements LogEntry {}
 
@@ -108,6 +102,7 @@ public sealed interface LogEntry extends Canonical {
    * @param own this validator's recent messages, which end with its last
    * @param forgottenOwn how many more it has signed at this height
    */
+  @Encoded(maxBytes = MAX_BYTES)
   record RoundCheckpoint(
       @Field(1) RecentRounds rounds,
       @Field(value = 2, max = RecentRounds.MAX_ENTRIES) List<OwnMessage> own,
@@ -131,8 +126,6 @@ public sealed interface LogEntry extends Canonical {
       @Field(3) Optional<Hash> value,
       @Field(4) Optional<RoundValue> valid)
       implements Canonical {
-    public static final Codec<DueMessage> CODEC =
-        Codec.of(DueMessage.class, "due message", Codec.SMALL_BYTES);
 
     static DueMessage of(DriverOutput due) {
       if (due instanceof DriverOutput.Propose o) {
@@ -147,11 +140,6 @@ public sealed interface LogEntry extends Canonical {
           vote.round(), SigningStep.of(vote.type()), vote.value(), Optional.empty());
     }
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-
     DriverOutput output() {
       return step == SigningStep.PROPOSAL
           ? new DriverOutput.Propose(
@@ -159,21 +147,5 @@ public sealed interface LogEntry extends Canonical {
           : new DriverOutput.Cast(
               step == SigningStep.PREVOTE ? VoteType.PREVOTE : VoteType.PRECOMMIT, round, value);
     }
-  }
-
-  private static Codec<Acting> acting() {
-    return Codec.of(Acting.class, "acting", Codec.SMALL_BYTES);
-  }
-
-  private static Codec<BodyReceived> bodyReceived() {
-    return Codec.of(BodyReceived.class, "body received", MAX_BYTES);
-  }
-
-  private static Codec<Judged> judged() {
-    return Codec.of(Judged.class, "judged", Codec.SMALL_BYTES);
-  }
-
-  private static Codec<Built> built() {
-    return Codec.of(Built.class, "built", MAX_BYTES);
   }
 }

@@ -8,6 +8,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
@@ -15,6 +16,7 @@ import org.alphadelta.core.codec.FieldType;
  * A proposal of a block for one round. {@code value} is the block hash. {@code validRound} is
  * present only if the block is proposed again after a polka in that round.
  */
+@Encoded(name = "round proposal")
 public record BlockProposal(
     @Field(1) long height,
     @Field(2) int round,
@@ -29,7 +31,7 @@ public record BlockProposal(
           round -> round.map(r -> r + 1L).orElse(0L));
 
   public static final Codec<BlockProposal> CODEC =
-      Codec.of(BlockProposal.class, "round proposal", Codec.SMALL_BYTES).with(4, VALID_ROUND);
+      Codec.of(BlockProposal.class).with(4, VALID_ROUND);
 
   public BlockProposal {
     if (height < 1 || round < 0 || validRound.filter(r -> r < 0).isPresent()) {
@@ -46,10 +48,5 @@ public record BlockProposal(
 
   public Bytes signingBytes(ChainId chain) {
     return Purpose.PROPOSAL.signingBytes(chain, canonical());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -3,27 +3,27 @@ package org.alphadelta.consensus.message;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * Proof that more than two thirds of a committee precommitted one block in one round. Signatures
  * are sorted by key. Different nodes may hold different signer sets for the same block.
  */
+@Encoded(maxBytes = Certificates.MAX_BYTES)
 public record CommitCertificate(
     @Field(1) long height,
     @Field(2) int round,
     @Field(3) Hash value,
     @Field(value = 4, max = Committee.MAX_MEMBERS) List<VoteSignature> signatures)
     implements Canonical {
-  public static final Codec<CommitCertificate> CODEC =
-      Codec.of(CommitCertificate.class, "commit certificate", Certificates.MAX_BYTES);
+  public static final Codec<CommitCertificate> CODEC = Codec.of(CommitCertificate.class);
 
   public CommitCertificate {
     if (height < 1 || round < 0) {
@@ -48,10 +48,5 @@ public record CommitCertificate(
   /** Returns the precommit that the given signer of this certificate signed. */
   public Vote vote(PublicKey validator) {
     return new Vote(VoteType.PRECOMMIT, height, round, Optional.of(value), validator);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

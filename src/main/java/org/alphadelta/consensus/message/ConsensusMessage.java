@@ -6,6 +6,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -18,9 +19,6 @@ public sealed interface ConsensusMessage extends Canonical {
 
   /** The size limit of a proposal with its block body and polka certificate, in bytes. */
   int MAX_PROPOSAL_BYTES = MAX_BODY_BYTES + Certificates.MAX_BYTES + Codec.SMALL_BYTES;
-
-  /** The size limit of a {@link HeightAnswer}, in bytes. */
-  int MAX_ANSWER_BYTES = 4 * 1024 * 1024;
 
   long height();
 
@@ -48,25 +46,13 @@ public sealed interface ConsensusMessage extends Canonical {
     public long height() {
       return proposal.proposal().height();
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
   record VoteMessage(@Field(1) SignedVote vote) implements ConsensusMessage {
-    public static final Codec<VoteMessage> CODEC =
-        Codec.of(VoteMessage.class, "vote message", Codec.SMALL_BYTES);
 
     @Override
     public long height() {
       return vote.vote().height();
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 
@@ -74,60 +60,32 @@ public sealed interface ConsensusMessage extends Canonical {
    * Carries a polka certificate to validators that may have missed its prevotes. This message is
    * addition (b) to the Tendermint paper; see {@code docs/reference/consensus-rules.md}.
    */
+  @Encoded(maxBytes = Certificates.MAX_BYTES)
   record PolkaMessage(@Field(1) PolkaCertificate certificate) implements ConsensusMessage {
-    public static final Codec<PolkaMessage> CODEC =
-        Codec.of(PolkaMessage.class, "polka message", Certificates.MAX_BYTES);
 
     @Override
     public long height() {
       return certificate.height();
     }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
   }
 
-  record ValueRequest(@Field(1) long height, @Field(2) Hash value) implements ConsensusMessage {
-    public static final Codec<ValueRequest> CODEC =
-        Codec.of(ValueRequest.class, "value request", Codec.SMALL_BYTES);
+  record ValueRequest(@Field(1) long height, @Field(2) Hash value) implements ConsensusMessage {}
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
-
+  @Encoded(maxBytes = MAX_PROPOSAL_BYTES)
   record ValueResponse(@Field(1) long height, @Field(2) Hash value, @Field(3) Bytes body)
-      implements ConsensusMessage {
-    public static final Codec<ValueResponse> CODEC =
-        Codec.of(ValueResponse.class, "value response", MAX_PROPOSAL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+      implements ConsensusMessage {}
 
   /**
    * Requests all proposals and votes that the receiver has for a height. The receiver responds
    * immediately, from memory.
    */
-  record HeightQuery(@Field(1) long height) implements ConsensusMessage {
-    public static final Codec<HeightQuery> CODEC =
-        Codec.of(HeightQuery.class, "height query", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
+  record HeightQuery(@Field(1) long height) implements ConsensusMessage {}
 
   /**
    * The response to a {@link HeightQuery}. The lists may be empty if the sender has not reached
    * that height.
    */
+  @Encoded(maxBytes = MAX_PROPOSAL_BYTES)
   record HeightAnswer(
       @Field(1) long height,
       @Field(value = 2, max = MAX_PROPOSALS) List<SignedProposal> proposals,
@@ -140,18 +98,10 @@ public sealed interface ConsensusMessage extends Canonical {
     public static final int MAX_VOTES = 8192;
     public static final int MAX_POLKAS = 64;
 
-    public static final Codec<HeightAnswer> CODEC =
-        Codec.of(HeightAnswer.class, "height answer", MAX_ANSWER_BYTES);
-
     public HeightAnswer {
       proposals = List.copyOf(proposals);
       votes = List.copyOf(votes);
       polkas = List.copyOf(polkas);
-    }
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
     }
   }
 }

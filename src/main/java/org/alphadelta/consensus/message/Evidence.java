@@ -21,13 +21,7 @@ public sealed interface Evidence extends Canonical {
   int MAX_PER_OFFENDER = 16;
 
   /** The codec of all kinds of evidence. Each kind uses its own field numbers. */
-  Codec<Evidence> CODEC =
-      Codec.union("evidence", MAX_BYTES, Evidence.class)
-          .with(DoubleVote.class, doubleVote())
-          .with(DoubleProposal.class, doubleProposal())
-          .with(DepartedSignature.class, departedSignature())
-          .with(DepartedProposal.class, departedProposal())
-          .complete();
+  Codec<Evidence> CODEC = Codec.union("evidence", MAX_BYTES, Evidence.class);
 
   @Override
   default Bytes canonical() {
@@ -229,21 +223,5 @@ public sealed interface Evidence extends Canonical {
   private static boolean signed(SignedProposal said, ChainId chain, SignatureVerifier verifier) {
     return verifier.verify(
         said.proposal().proposer(), said.proposal().signingBytes(chain), said.signature());
-  }
-
-  private static Codec<DoubleVote> doubleVote() {
-    return Codec.of(DoubleVote.class, "double vote", MAX_BYTES);
-  }
-
-  private static Codec<DoubleProposal> doubleProposal() {
-    return Codec.of(DoubleProposal.class, "double proposal", MAX_BYTES);
-  }
-
-  private static Codec<DepartedSignature> departedSignature() {
-    return Codec.of(DepartedSignature.class, "departed signature", MAX_BYTES);
-  }
-
-  private static Codec<DepartedProposal> departedProposal() {
-    return Codec.of(DepartedProposal.class, "departed proposal", MAX_BYTES);
   }
 }

@@ -14,11 +14,7 @@ import org.alphadelta.core.codec.Field;
  */
 public sealed interface OwnMessage extends Canonical {
   /** The codec, which encodes a proposal in fields 1 and 2, and a vote in field 3. */
-  Codec<OwnMessage> CODEC =
-      Codec.union("own message", 2 * Codec.SMALL_BYTES, OwnMessage.class)
-          .with(OfProposal.class, ofProposal())
-          .with(OfVote.class, ofVote())
-          .complete();
+  Codec<OwnMessage> CODEC = Codec.union("own message", 2 * Codec.SMALL_BYTES, OwnMessage.class);
 
   @Override
   default Bytes canonical() {
@@ -86,13 +82,5 @@ public sealed interface OwnMessage extends Canonical {
     public boolean saysTheSameAs(OwnMessage other) {
       return other instanceof OfVote same && same.signed.vote().equals(signed.vote());
     }
-  }
-
-  private static Codec<OfProposal> ofProposal() {
-    return Codec.of(OfProposal.class, "own proposal", Codec.SMALL_BYTES);
-  }
-
-  private static Codec<OfVote> ofVote() {
-    return Codec.of(OfVote.class, "own vote", Codec.SMALL_BYTES);
   }
 }

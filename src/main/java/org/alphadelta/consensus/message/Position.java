@@ -1,9 +1,7 @@
 package org.alphadelta.consensus.message;
 
 import java.util.Comparator;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -13,8 +11,6 @@ import org.alphadelta.core.codec.Field;
 public record Position(
     @Field(1) long height, @Field(2) int round, @Field(value = 3, name = "phase") SigningStep step)
     implements Comparable<Position>, Canonical {
-  public static final Codec<Position> CODEC =
-      Codec.of(Position.class, "position", Codec.SMALL_BYTES);
 
   public static final Position NONE = new Position(0, 0, SigningStep.NONE);
 
@@ -36,11 +32,6 @@ public record Position(
   @Override
   public int compareTo(Position other) {
     return ORDER.compare(this, other);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   /** Returns height, round and step for display, such as "12/0/prevote". */

@@ -1,26 +1,21 @@
 package org.alphadelta.consensus.message;
 
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * A proposal with its signature. A re-proposal also carries the polka certificate of its valid
  * round, which the signature does not cover.
  */
+@Encoded(maxBytes = Certificates.MAX_BYTES)
 public record SignedProposal(
     @Field(1) BlockProposal proposal,
     @Field(2) Signature signature,
     @Field(3) Optional<PolkaCertificate> polka)
     implements Canonical {
-  public static final Codec<SignedProposal> CODEC =
-      Codec.of(SignedProposal.class, "signed proposal", Certificates.MAX_BYTES);
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
-  }
+  public static final Codec<SignedProposal> CODEC = Codec.of(SignedProposal.class);
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.message;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -8,11 +7,5 @@ import org.alphadelta.core.codec.Field;
 
 /** A vote with its validator's signature. Creating this record does not verify the signature. */
 public record SignedVote(@Field(1) Vote vote, @Field(2) Signature signature) implements Canonical {
-  public static final Codec<SignedVote> CODEC =
-      Codec.of(SignedVote.class, "signed vote", Codec.SMALL_BYTES);
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
-  }
+  public static final Codec<SignedVote> CODEC = Codec.of(SignedVote.class);
 }

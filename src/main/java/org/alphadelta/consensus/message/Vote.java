@@ -19,7 +19,7 @@ public record Vote(
     @Field(4) Optional<Hash> value,
     @Field(5) PublicKey validator)
     implements Canonical {
-  public static final Codec<Vote> CODEC = Codec.of(Vote.class, "vote", Codec.SMALL_BYTES);
+  public static final Codec<Vote> CODEC = Codec.of(Vote.class);
 
   public Vote {
     if (height < 1 || round < 0) {
@@ -30,10 +30,5 @@ public record Vote(
 
   public Bytes signingBytes(ChainId chain) {
     return type.purpose().signingBytes(chain, canonical());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

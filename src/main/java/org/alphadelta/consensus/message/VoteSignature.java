@@ -1,10 +1,8 @@
 package org.alphadelta.consensus.message;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -12,12 +10,4 @@ import org.alphadelta.core.codec.Field;
  * because it can be rebuilt from the certificate's height, round and block hash.
  */
 public record VoteSignature(@Field(1) PublicKey validator, @Field(2) Signature signature)
-    implements Canonical {
-  public static final Codec<VoteSignature> CODEC =
-      Codec.of(VoteSignature.class, "vote signature", Codec.SMALL_BYTES);
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
-  }
-}
+    implements Canonical {}

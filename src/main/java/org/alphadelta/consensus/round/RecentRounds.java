@@ -11,9 +11,8 @@ import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Step;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -24,6 +23,7 @@ import org.alphadelta.core.codec.Field;
  * @param step UNSTARTED only before the first round
  * @param building whether this validator waits for the block that it will propose
  */
+@Encoded(maxBytes = RecentRounds.MAX_BYTES)
 public record RecentRounds(
     @Field(1) int firstRound,
     @Field(2) int round,
@@ -38,14 +38,14 @@ public record RecentRounds(
     @Field(value = 11, max = MAX_ENTRIES) List<SignedProposal> proposals,
     @Field(value = 12, max = MAX_ENTRIES) List<PolkaCertificate> polkas)
     implements Canonical {
+
+  public static final int MAX_BYTES = 4 * 1024 * 1024;
+
   /** The number of rounds that are kept on each side of the current round. */
   public static final int KEPT = 4;
 
   /** More than the kept rounds can have of proposals, of polkas, or of one validator's messages. */
   public static final int MAX_ENTRIES = 128;
-
-  public static final Codec<RecentRounds> CODEC =
-      Codec.of(RecentRounds.class, "recent rounds", ConsensusMessage.MAX_ANSWER_BYTES);
 
   public RecentRounds {
     votes = List.copyOf(votes);
@@ -106,11 +106,6 @@ public record RecentRounds(
         base.validity,
         new Driver.Participation(
             acting, current.filter(r -> building && base.setup.self().isPresent())));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   private static <T> SortedMap<Integer, List<T>> byRound(List<T> all, Function<T, Integer> round) {

@@ -1,24 +1,15 @@
 package org.alphadelta.consensus.round;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /** A block hash and the round in which a quorum voted for that block. */
 public record RoundValue(@Field(1) int round, @Field(2) Hash value) implements Canonical {
-  public static final Codec<RoundValue> CODEC =
-      Codec.of(RoundValue.class, "round value", Codec.SMALL_BYTES);
 
   public RoundValue {
     if (round < 0) {
       throw new IllegalArgumentException("a round must not be negative, found " + round);
     }
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.round;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -11,17 +10,12 @@ import org.alphadelta.core.codec.Field;
  */
 public record Timeout(@Field(1) long height, @Field(2) int round, @Field(3) TimeoutKind kind)
     implements Canonical {
-  public static final Codec<Timeout> CODEC = Codec.of(Timeout.class, "timeout", Codec.SMALL_BYTES);
+  public static final Codec<Timeout> CODEC = Codec.of(Timeout.class);
 
   public Timeout {
     if (height < 1 || round < 0) {
       throw new IllegalArgumentException(
           "a timeout must have height >= 1 and round >= 0, found " + height + "/" + round);
     }
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -9,10 +9,9 @@ import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -25,6 +24,7 @@ import org.alphadelta.core.codec.Field;
  * @param commit the certificate of the height before. The lost node may have been the only one that
  *     had all of those precommits.
  */
+@Encoded(maxBytes = HeightMemory.MAX_BYTES)
 public record HeightMemory(
     @Field(value = 1, max = MAX_MESSAGES) List<OwnMessage> messages,
     @Field(2) Optional<PolkaCertificate> lock,
@@ -39,9 +39,6 @@ public record HeightMemory(
 
   public static final HeightMemory EMPTY =
       new HeightMemory(List.of(), Optional.empty(), List.of(), Optional.empty());
-
-  public static final Codec<HeightMemory> CODEC =
-      Codec.of(HeightMemory.class, "height memory", MAX_BYTES);
 
   public HeightMemory {
     messages = List.copyOf(messages);
@@ -105,10 +102,5 @@ public record HeightMemory(
         && lock.filter(polka -> polka.height() == own.proposal().height())
             .filter(polka -> polka.round() > own.proposal().validRound().orElse(-1))
             .isPresent();
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -5,11 +5,11 @@ import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
@@ -37,6 +37,7 @@ import org.alphadelta.core.codec.FieldType;
  * @param lastHeight the terminal mark, if the validator has left the chain
  * @param memory empty unless this is the record of a remote signer
  */
+@Encoded(maxBytes = SignRecord.MAX_BYTES)
 public record SignRecord(
     @Field(1) ChainId chain,
     @Field(2) ValidatorId validator,
@@ -57,8 +58,7 @@ public record SignRecord(
           plusOne -> plusOne == 0 ? Optional.empty() : Optional.of(plusOne - 1),
           mark -> mark.map(height -> height + 1).orElse(0L));
 
-  public static final Codec<SignRecord> CODEC =
-      Codec.of(SignRecord.class, "sign record", MAX_BYTES).with(6, MARK);
+  public static final Codec<SignRecord> CODEC = Codec.of(SignRecord.class).with(6, MARK);
 
   /** Creates a record without a memory of its height. */
   public SignRecord(
@@ -234,10 +234,5 @@ public record SignRecord(
         ? this
         : new SignRecord(
             chain, validator, watermark, Optional.empty(), ordinal, lastHeight, memory);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

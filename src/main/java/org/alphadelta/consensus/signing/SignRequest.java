@@ -8,11 +8,10 @@ import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -23,15 +22,13 @@ import org.alphadelta.core.codec.Field;
  *     a re-proposal: the polka of its valid round
  * @param roundVotes after round 0: the votes that have begun the round
  */
+@Encoded(maxBytes = HeightMemory.MAX_BYTES)
 public record SignRequest(
     @Field(1) OwnMessage message,
     @Field(2) Optional<PolkaCertificate> polka,
     @Field(value = 3, max = Committee.MAX_MEMBERS) List<SignedVote> roundVotes)
     implements Canonical {
   private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
-
-  public static final Codec<SignRequest> CODEC =
-      Codec.of(SignRequest.class, "sign request", HeightMemory.MAX_BYTES);
 
   public SignRequest {
     roundVotes = List.copyOf(roundVotes);
@@ -76,10 +73,5 @@ public record SignRequest(
       case OwnMessage.OfVote own ->
           new OwnMessage.OfVote(new SignedVote(own.signed().vote(), signature));
     };
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -20,6 +20,7 @@ import org.alphadelta.core.codec.Field;
  *     Header#ancestorRoot} of the descendant. The leaf's index and the tree's size are each one
  *     less than the height of their block.
  */
+@Encoded(maxBytes = AncestorProof.MAX_BYTES)
 public record AncestorProof(
     @Field(1) Anchor ancestor,
     @Field(2) Header descendant,
@@ -33,8 +34,7 @@ public record AncestorProof(
 
   public static final int MAX_BYTES = BlockTree.MAX_BYTES + Codec.SMALL_BYTES;
 
-  public static final Codec<AncestorProof> CODEC =
-      Codec.of(AncestorProof.class, "ancestor proof", MAX_BYTES);
+  public static final Codec<AncestorProof> CODEC = Codec.of(AncestorProof.class);
 
   public AncestorProof {
     if (ancestor.height() < 1 || ancestor.height() >= descendant.height()) {
@@ -108,10 +108,5 @@ public record AncestorProof(
             + " does not lead to the known block "
             + checkpoint.height()
             + ".");
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

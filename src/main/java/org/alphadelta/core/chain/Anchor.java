@@ -1,9 +1,7 @@
 package org.alphadelta.core.chain;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -11,7 +9,6 @@ import org.alphadelta.core.codec.Field;
  * Delta's genesis refers to Alpha's genesis, at height 0.
  */
 public record Anchor(@Field(1) long height, @Field(2) Hash hash) implements Canonical {
-  public static final Codec<Anchor> CODEC = Codec.of(Anchor.class, "anchor", Codec.SMALL_BYTES);
 
   public Anchor {
     if (height < 0) {
@@ -21,10 +18,5 @@ public record Anchor(@Field(1) long height, @Field(2) Hash hash) implements Cano
 
   public static Anchor of(Header header) {
     return new Anchor(header.height(), header.hash());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -3,11 +3,11 @@ package org.alphadelta.core.chain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -20,6 +20,7 @@ import org.alphadelta.core.codec.Field;
  * @param subtrees the roots of the perfect subtrees that make up the tree, largest first: one for
  *     each bit that is set in {@code height}
  */
+@Encoded(maxBytes = BlockTree.MAX_BYTES)
 public record BlockTree(
     @Field(1) long height, @Field(value = 2, max = MAX_DEPTH) List<Hash> subtrees)
     implements Canonical {
@@ -28,8 +29,6 @@ public record BlockTree(
   public static final int MAX_BYTES = 3 * Codec.SMALL_BYTES;
 
   public static final BlockTree EMPTY = new BlockTree(0, List.of());
-
-  public static final Codec<BlockTree> CODEC = Codec.of(BlockTree.class, "block tree", MAX_BYTES);
 
   public BlockTree {
     if (height < 0 || subtrees.size() != Long.bitCount(height)) {
@@ -96,10 +95,5 @@ public record BlockTree(
   /** Returns whether this is the tree of all blocks before that header. */
   public boolean precedes(Header header) {
     return height == header.height() - 1 && root().equals(header.ancestorRoot());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -1,7 +1,6 @@
 package org.alphadelta.core.chain;
 
 import java.util.Comparator;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -18,7 +17,7 @@ public record ChainId(
     @Field(3) ChainKind kind,
     @Field(4) Hash genesis)
     implements Canonical {
-  public static final Codec<ChainId> CODEC = Codec.of(ChainId.class, "chain id", Codec.SMALL_BYTES);
+  public static final Codec<ChainId> CODEC = Codec.of(ChainId.class);
 
   /** Sorts chains like {@link GenesisPairId#BY_SUCCESSION}. */
   public static final Comparator<ChainId> BY_SUCCESSION =
@@ -39,11 +38,6 @@ public record ChainId(
   /** Returns whether upgrades could lead from the generation of {@code other} to this one. */
   public boolean isLaterThan(ChainId other) {
     return BY_SUCCESSION.compare(this, other) > 0;
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   /** Returns a short form for display, such as "testnet g1 alpha 3f9c21aa". */

@@ -1,6 +1,5 @@
 package org.alphadelta.core.chain;
 
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -53,7 +52,7 @@ public record ChainParameters(
   public static final int MAX_BLOCK_BYTES = 2 * 1024 * 1024;
 
   public static final Codec<ChainParameters> CODEC =
-      Codec.of(ChainParameters.class, "chain parameters", Codec.SMALL_BYTES)
+      Codec.of(ChainParameters.class)
           .with(11, omitting(FIRST_VERSION))
           .with(12, omitting(MAX_BLOCK_BYTES));
 
@@ -175,10 +174,5 @@ public record ChainParameters(
     } catch (ArithmeticException tooLarge) {
       return Long.MAX_VALUE;
     }
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
@@ -16,6 +15,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.codec.Ascending;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -26,6 +26,7 @@ import org.alphadelta.core.codec.Field;
  * @param parameters the parameters of the heights that this committee signs, if the governors have
  *     replaced those of the genesis. Every proof of a committee thus proves them too (ADR 165).
  */
+@Encoded(maxBytes = Committee.MAX_BYTES)
 public record Committee(
     @Field(value = 1, max = MAX_MEMBERS) List<Member> members,
     @Field(2) Optional<ChainParameters> parameters)
@@ -36,7 +37,7 @@ public record Committee(
   /** The size limit in bytes for a committee, or for a value that contains one committee. */
   public static final int MAX_BYTES = 32 * 1024;
 
-  public static final Codec<Committee> CODEC = Codec.of(Committee.class, "committee", MAX_BYTES);
+  public static final Codec<Committee> CODEC = Codec.of(Committee.class);
 
   public static final Committee EMPTY = new Committee(List.of(), Optional.empty());
 
@@ -175,10 +176,5 @@ public record Committee(
    */
   public Hash hash() {
     return Sha256.tagged("adn/committee", canonical());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

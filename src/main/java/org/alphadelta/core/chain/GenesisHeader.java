@@ -37,8 +37,7 @@ public record GenesisHeader(
   /** The most blocks that a chain makes without its block interval. */
   public static final long MAX_QUICK_BLOCKS = 100;
 
-  public static final Codec<GenesisHeader> CODEC =
-      Codec.of(GenesisHeader.class, "genesis header", Codec.SMALL_BYTES);
+  public static final Codec<GenesisHeader> CODEC = Codec.of(GenesisHeader.class);
 
   public GenesisHeader {
     requireNotNegative(generation, deltaMinAlphaBlocks);
@@ -92,10 +91,5 @@ public record GenesisHeader(
 
   public ChainId chain() {
     return new ChainId(network, generation, kind, hash());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

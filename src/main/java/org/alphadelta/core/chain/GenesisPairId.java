@@ -1,7 +1,6 @@
 package org.alphadelta.core.chain;
 
 import java.util.Comparator;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -17,8 +16,7 @@ public record GenesisPairId(
     @Field(3) Hash alpha,
     @Field(4) Hash delta)
     implements Canonical {
-  public static final Codec<GenesisPairId> CODEC =
-      Codec.of(GenesisPairId.class, "genesis pair id", Codec.SMALL_BYTES);
+  public static final Codec<GenesisPairId> CODEC = Codec.of(GenesisPairId.class);
 
   /**
    * Sorts ids in the order in which upgrades can create their chains: devnet, then testnet, then
@@ -53,11 +51,6 @@ public record GenesisPairId(
    */
   public String directory() {
     return network.label() + "-g" + generation + "-" + alpha.brief();
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   @Override

@@ -1,12 +1,12 @@
 package org.alphadelta.core.chain;
 
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
@@ -24,6 +24,7 @@ import org.alphadelta.core.codec.Field;
  *     omitting a change from a history, or inserting one.
  * @param ancestorRoot the root of the {@link BlockTree} of all earlier blocks
  */
+@Encoded(name = "block header")
 public record Header(
     @Field(1) ChainId chain,
     @Field(2) long height,
@@ -40,8 +41,7 @@ public record Header(
     @Field(13) int epoch,
     @Field(14) Hash ancestorRoot)
     implements Canonical {
-  public static final Codec<Header> CODEC =
-      Codec.of(Header.class, "block header", Codec.SMALL_BYTES);
+  public static final Codec<Header> CODEC = Codec.of(Header.class);
 
   public Header {
     if (height < 1 || timeMillis < 0) {
@@ -80,10 +80,5 @@ public record Header(
   /** Returns the block hash, which votes and certificates refer to. */
   public Hash hash() {
     return Sha256.tagged("adn/block-header", canonical());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -2,7 +2,6 @@ package org.alphadelta.core.chain;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.codec.Canonical;
@@ -68,10 +67,5 @@ public record Member(PublicKey key, Role role, ValidatorId id, Optional<DisplayN
     return ValidatorNames.NONE
         .following(List.of(Committee.of(List.of(this))))
         .of(new Address(network, key));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -14,9 +14,10 @@ import org.alphadelta.core.Bytes;
  * <p>Decoding never throws. It returns a value if the input is exactly that value's canonical
  * encoding, and a rejection otherwise. It does not verify signatures or hashes.
  *
- * <p>Create a codec with {@link #of} for a record, and with {@link #oneOf} or {@link #union} for a
- * sealed type. If a type is no record, or its components are not its fields, describe the fields in
- * a private record and convert with {@link #as}.
+ * <p>A record with {@link Field} numbers needs no code: {@link #forType} derives its codec. A type
+ * that is decoded by name keeps that codec in a constant {@code CODEC}. So does a type with another
+ * encoding: a sealed type uses {@link #oneOf} or {@link #union}, and a type whose components are
+ * not its fields describes them in a private record and converts with {@link #as}.
  */
 public abstract class Codec<T> {
   /** The size limit in bytes for values without lists, such as headers, votes and transfers. */
@@ -139,23 +140,29 @@ public abstract class Codec<T> {
   }
 
   /**
-   * Returns a builder for the codec of a sealed type. All subtypes share one protobuf message, in
-   * which each subtype uses its own field numbers.
-   *
-   * <p>If the sealed interface has default methods, create the subtypes' codecs in the interface
-   * itself. Java initializes such an interface first, so codec constants in the subtypes could
-   * still be null.
+   * Returns the codec of a sealed type. All subtypes share one protobuf message, in which each
+   * subtype uses its own field numbers.
    */
-  public static <T> UnionCodec.Members<T> union(String type, int cap, Class<T> sealed) {
-    return new UnionCodec.Members<>(type, cap, sealed);
+  public static <T> Codec<T> union(String type, int cap, Class<T> sealed) {
+    return new UnionCodec<>(type, cap, sealed);
+  }
+
+  /** Returns the type's constant {@code CODEC}, or else the codec derived from the record. */
+  @SuppressWarnings("unchecked")
+  public static <T> Codec<T> forType(Class<T> type) {
+    return (Codec<T>) Declarations.codec(type);
+  }
+
+  /** Derives a record's codec from its {@link Field} numbers and its {@link Encoded} limit. */
+  public static <T extends Record> RecordCodec<T> of(Class<T> record) {
+    return of(record, Declarations.name(record), Declarations.maxBytes(record));
   }
 
   /**
-   * Returns the codec of a record whose components have {@link Field} numbers.
+   * Derives the codec of a record that holds the fields of another type.
    *
-   * @param type the name in rejections. In camel case, it names the message in the published
-   *     schema.
-   * @param cap the size limit of an encoded value, in bytes
+   * @param type as {@link Encoded#name}
+   * @param cap as {@link Encoded#maxBytes}
    */
   public static <T extends Record> RecordCodec<T> of(Class<T> record, String type, int cap) {
     return new RecordCodec<>(record, type, cap, Map.of(), Map.of());

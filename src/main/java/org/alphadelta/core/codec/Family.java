@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,18 +56,17 @@ public final class Family<V> {
       this.sealed = sealed;
     }
 
+    /** Adds a subtype under its own name and with its own codec. */
+    public <W extends V> Builder<V> with(int number, Class<W> type) {
+      return with(number, Declarations.words(type.getSimpleName(), '_'), type, Codec.forType(type));
+    }
+
     public <W extends V> Builder<V> with(int number, String name, Class<W> type, Codec<W> codec) {
       if (!cases.isEmpty() && number <= cases.getLast().number) {
         throw new IllegalStateException(
             "field numbers must ascend, found " + number + " of " + sealed);
       }
-      cases.add(
-          new Case<>(
-              number,
-              name,
-              type,
-              Objects.requireNonNull(
-                  codec, "codec is not initialized yet; check for a class initialization cycle")));
+      cases.add(new Case<>(number, name, type, codec));
       return this;
     }
 

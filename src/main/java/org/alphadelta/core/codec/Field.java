@@ -11,6 +11,7 @@ import java.lang.annotation.Target;
  * <ul>
  *   <li>Numbers, booleans, strings, bytes, hashes, keys and signatures are the scalars of {@link
  *       FieldType}.
+ *   <li>A record with field numbers is a nested message.
  *   <li>Any other type declares a constant: a {@link Codec} named {@code CODEC} for a nested
  *       message, a {@link FieldType} named {@code TYPE} for a scalar, or a {@link Family} named
  *       {@code FAMILY} for a {@code oneof}.
@@ -25,7 +26,7 @@ public @interface Field {
   /** The field number, or the first number of a {@code oneof}. A record's numbers must ascend. */
   int value();
 
-  /** The maximum length of a list. Every list needs one. */
+  /** The maximum length of a list. Every list needs one. A byte string may have one, in bytes. */
   int max() default 0;
 
   /** The name in the published schema, if it is not the component's name in snake case. */

@@ -30,8 +30,6 @@ final class NumberedComponent {
           Map.entry(Signature.class, FieldType.SIGNATURE),
           Map.entry(Cid.class, FieldType.CID));
 
-  private static final List<String> CONSTANTS = List.of("CODEC", "TYPE", "FAMILY");
-
   private final RecordComponent component;
   private final Field field;
 
@@ -41,9 +39,14 @@ final class NumberedComponent {
     if (field == null) {
       throw mistake("needs a @Field number");
     }
-    if (component.getType() == List.class ? field.max() <= 0 : field.max() != 0) {
-      throw mistake("must have a max if it is a list, and only then");
+    Class<?> type = component.getType();
+    if (type == List.class ? max() <= 0 : max() != 0 && type != Bytes.class) {
+      throw mistake("must have a max if it is a list, and may have one if it is a byte string");
     }
+  }
+
+  int max() {
+    return field.max();
   }
 
   int number() {
@@ -54,10 +57,16 @@ final class NumberedComponent {
   <T> FieldCodec<T, ?> codec() {
     Class<?> type = component.getType();
     if (type == List.class) {
-      return FieldCodec.list(number(), name(), field.max(), element(), accessor());
+      return FieldCodec.list(number(), name(), max(), element(), accessor());
     }
     if (type == Optional.class) {
       return FieldCodec.optional(number(), name(), element(), accessor());
+    }
+    if (max() > 0) {
+      return as(
+          FieldType.BYTES.as(
+              read -> limited(read, IllegalArgumentException::new),
+              written -> limited(written, IllegalStateException::new)));
     }
     Object encoding = encodingOf(type);
     if (encoding instanceof Family<?> family) {
@@ -72,6 +81,14 @@ final class NumberedComponent {
   /** Returns the field with the given encoding. */
   <T> FieldCodec<T, ?> as(FieldType<?> encoding) {
     return FieldCodec.of(number(), name(), encoding, accessor());
+  }
+
+  private Bytes limited(Bytes value, Function<String, RuntimeException> failure) {
+    if (value.length() > max()) {
+      throw failure.apply(
+          name() + " may have at most " + max() + " bytes, found " + value.length());
+    }
+    return value;
   }
 
   private <T, V> Function<T, V> accessor() {
@@ -93,7 +110,7 @@ final class NumberedComponent {
     if (encoding instanceof Codec<?> nested) {
       return FieldType.message(nested);
     }
-    throw mistake("needs an initialized CODEC or TYPE, found " + encoding);
+    throw mistake("cannot hold a oneof in a list or an Optional");
   }
 
   private Object encodingOf(Class<?> type) {
@@ -101,34 +118,15 @@ final class NumberedComponent {
     if (scalar != null) {
       return scalar;
     }
-    var declared = type.getDeclaredFields();
-    for (String name : CONSTANTS) {
-      for (var constant : declared) {
-        if (constant.getName().equals(name)) {
-          try {
-            constant.setAccessible(true);
-            return constant.get(null);
-          } catch (IllegalAccessException e) {
-            throw new IllegalStateException("cannot read " + constant, e);
-          }
-        }
-      }
-    }
-    throw mistake("needs one of the constants " + CONSTANTS + " in " + type.getName());
+    return Declarations.constant(type, "TYPE")
+        .or(() -> Declarations.constant(type, "FAMILY"))
+        .or(() -> Declarations.constant(type, "CODEC"))
+        .or(() -> type.isRecord() ? Optional.of(Codec.forType(type)) : Optional.empty())
+        .orElseThrow(() -> mistake("needs a record, or a type with a TYPE, FAMILY or CODEC"));
   }
 
   private String name() {
-    if (!field.name().isEmpty()) {
-      return field.name();
-    }
-    StringBuilder snake = new StringBuilder();
-    for (char letter : component.getName().toCharArray()) {
-      if (Character.isUpperCase(letter)) {
-        snake.append('_');
-      }
-      snake.append(Character.toLowerCase(letter));
-    }
-    return snake.toString();
+    return field.name().isEmpty() ? Declarations.words(component.getName(), '_') : field.name();
   }
 
   private IllegalStateException mistake(String rule) {

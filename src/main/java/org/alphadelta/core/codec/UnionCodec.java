@@ -2,17 +2,15 @@ package org.alphadelta.core.codec;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** The codec of a sealed type whose subtypes use different field numbers. */
-public final class UnionCodec<T> extends Codec<T> {
-  private final List<Class<?>> types;
-  private final List<Codec<? extends T>> codecs;
+final class UnionCodec<T> extends Codec<T> {
 
-  UnionCodec(String type, int cap, List<Class<?>> types, List<Codec<? extends T>> codecs) {
+  private final List<Codec<? extends T>> codecs = new ArrayList<>();
+
+  UnionCodec(String type, int cap, Class<T> sealed) {
     super(type, cap);
-    this.types = List.copyOf(types);
-    this.codecs = List.copyOf(codecs);
+    Family.members(sealed).forEach(member -> codecs.add(forType(member.asSubclass(sealed))));
   }
 
   @Override
@@ -33,8 +31,7 @@ public final class UnionCodec<T> extends Codec<T> {
   @Override
   @SuppressWarnings("unchecked")
   void write(CanonicalWriter out, T value) {
-    int index = types.indexOf(value.getClass());
-    ((Codec<T>) codecs.get(index)).write(out, value);
+    forType((Class<T>) value.getClass()).write(out, value);
   }
 
   @Override
@@ -47,46 +44,5 @@ public final class UnionCodec<T> extends Codec<T> {
       }
     }
     throw in.refused(type(), start, "field " + number, "a field of " + type());
-  }
-
-  /** Collects the subtypes for {@link Codec#union}. */
-  public static final class Members<T> {
-    private final String type;
-    private final int cap;
-    private final Class<T> sealed;
-    private final List<Class<?>> types = new ArrayList<>();
-    private final List<Codec<? extends T>> codecs = new ArrayList<>();
-
-    Members(String type, int cap, Class<T> sealed) {
-      this.type = type;
-      this.cap = cap;
-      this.sealed = sealed;
-    }
-
-    public <W extends T> Members<T> with(Class<W> member, Codec<W> codec) {
-      types.add(member);
-      codecs.add(
-          Objects.requireNonNull(
-              codec, "codec is not initialized yet; check for a class initialization cycle"));
-      return this;
-    }
-
-    /**
-     * Builds the codec.
-     *
-     * @throws IllegalStateException if a subtype is missing
-     */
-    public Codec<T> complete() {
-      if (!types.containsAll(Family.members(sealed))) {
-        throw new IllegalStateException(
-            "the union has codecs only for "
-                + types
-                + " of "
-                + sealed
-                + "; add the missing subtypes");
-      }
-
-      return new UnionCodec<>(type, cap, types, codecs);
-    }
   }
 }

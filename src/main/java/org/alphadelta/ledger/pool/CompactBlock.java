@@ -9,7 +9,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockLimits;
@@ -23,6 +23,7 @@ import org.alphadelta.ledger.SignedTransaction;
  * @param ids {@link #ID_BYTES} bytes for each transaction, in the block's order
  * @param attached the transactions that receivers probably lack
  */
+@Encoded(maxBytes = CompactBlock.MAX_BYTES)
 public record CompactBlock(
     @Field(1) Header header,
     @Field(2) Bytes salt,
@@ -36,9 +37,6 @@ public record CompactBlock(
   static final int MAX_ATTACHED_BYTES = 384 * 1024;
 
   public static final int MAX_BYTES = 512 * 1024;
-
-  public static final Codec<CompactBlock> CODEC =
-      Codec.of(CompactBlock.class, "compact block", MAX_BYTES);
 
   public CompactBlock {
     checkArgument(
@@ -82,10 +80,5 @@ public record CompactBlock(
 
   Bytes idAt(int position) {
     return ids.slice(position * ID_BYTES, (position + 1) * ID_BYTES);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

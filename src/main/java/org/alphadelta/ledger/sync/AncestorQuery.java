@@ -3,21 +3,17 @@ package org.alphadelta.ledger.sync;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.BlockStore;
 
 /** Asks which block precedes the {@code known} block at a lower {@code height}. */
 public record AncestorQuery(@Field(1) ChainId chain, @Field(2) long height, @Field(3) Anchor known)
     implements Canonical {
-  public static final Codec<AncestorQuery> CODEC =
-      Codec.of(AncestorQuery.class, "ancestor query", Codec.SMALL_BYTES);
 
   public AncestorQuery {
     checkArgument(
@@ -41,10 +37,5 @@ public record AncestorQuery(@Field(1) ChainId chain, @Field(2) long height, @Fie
         ? proof.check(known)
         : Optional.of(
             Rejection.of(AncestorProof.WRONG, "a proof of block " + proven, "block " + height));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

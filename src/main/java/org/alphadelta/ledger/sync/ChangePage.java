@@ -4,9 +4,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
@@ -16,6 +16,7 @@ import org.alphadelta.ledger.SplitProof;
  * {@code n * SIZE}, counted from 0. Only the last page has fewer than {@link #SIZE} changes, and it
  * alone may hold the split.
  */
+@Encoded(maxBytes = ChangePage.MAX_BYTES)
 public record ChangePage(
     @Field(value = 1, max = SIZE) List<CommitteeChange> changes,
     @Field(2) Optional<SplitProof> split)
@@ -25,8 +26,7 @@ public record ChangePage(
 
   public static final int MAX_BYTES = SIZE * CommitteeChange.MAX_BYTES + Codec.SMALL_BYTES;
 
-  public static final Codec<ChangePage> CODEC =
-      Codec.of(ChangePage.class, "change page", MAX_BYTES);
+  public static final Codec<ChangePage> CODEC = Codec.of(ChangePage.class);
 
   public ChangePage {
     checkArgument(
@@ -45,10 +45,5 @@ public record ChangePage(
 
   public boolean isLast() {
     return changes.size() < SIZE;
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

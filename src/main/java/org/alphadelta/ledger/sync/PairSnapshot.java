@@ -5,13 +5,13 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.math.LongMath;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.SplitProof;
@@ -23,12 +23,12 @@ import org.alphadelta.ledger.tree.StateTree;
  * Every Delta block refers to an Alpha block. The Delta snapshot's block refers to one at or above
  * the Alpha snapshot's height, so the node never needs an Alpha block from before its snapshot.
  */
+@Encoded(maxBytes = PairSnapshot.MAX_BYTES)
 public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapshot delta)
     implements Canonical {
   public static final int MAX_BYTES = 2 * StateSnapshot.MAX_BYTES + Codec.SMALL_BYTES;
 
-  public static final Codec<PairSnapshot> CODEC =
-      Codec.of(PairSnapshot.class, "pair snapshot", MAX_BYTES);
+  public static final Codec<PairSnapshot> CODEC = Codec.of(PairSnapshot.class);
 
   public StateSnapshot of(ChainKind kind) {
     return switch (kind) {
@@ -97,10 +97,5 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
         .filter(closing -> closing.stayers().equals(activation.stayers()))
         .flatMap(closing -> closing.header().anchor())
         .equals(Optional.of(Anchor.of(activation.header())));
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

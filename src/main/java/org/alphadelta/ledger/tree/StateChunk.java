@@ -6,6 +6,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Empty;
@@ -15,6 +16,7 @@ import org.alphadelta.ledger.tree.StateNode.Leaf;
  * The unit in which chain state is sent to peers: all entries of one subtree of a {@link
  * StateTree}, ordered by the hashes of their keys. A {@link StatePart} identifies the subtree.
  */
+@Encoded(maxBytes = StateChunk.MAX_BYTES)
 public record StateChunk(@Field(value = 1, max = MAX_ENTRIES) List<Entry> entries)
     implements Canonical {
   /** The maximum total size of a chunk's keys and values in bytes, unless it has a single entry. */
@@ -33,17 +35,10 @@ public record StateChunk(@Field(value = 1, max = MAX_ENTRIES) List<Entry> entrie
   private static final int MAX_ENTRIES = CONTENT_BYTES / 32;
 
   /** A key in UTF-8 and the canonical bytes of its value. */
-  public record Entry(@Field(1) Bytes key, @Field(2) Bytes value) implements Canonical {
-    public static final Codec<Entry> CODEC = Codec.of(Entry.class, "state entry", MAX_BYTES);
+  @Encoded(name = "state entry", maxBytes = MAX_BYTES)
+  public record Entry(@Field(1) Bytes key, @Field(2) Bytes value) implements Canonical {}
 
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
-  }
-
-  public static final Codec<StateChunk> CODEC =
-      Codec.of(StateChunk.class, "state chunk", MAX_BYTES);
+  public static final Codec<StateChunk> CODEC = Codec.of(StateChunk.class);
 
   public StateChunk {
     entries = List.copyOf(entries);
@@ -93,10 +88,5 @@ public record StateChunk(@Field(value = 1, max = MAX_ENTRIES) List<Entry> entrie
       }
     }
     return true;
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

@@ -5,11 +5,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
@@ -22,6 +22,7 @@ import org.alphadelta.ledger.tree.StateNode.Stored;
  * <p>A tree of more than {@link #MAX_PARTS} chunks is divided into sections. Each is a part with an
  * outline of its own, which lists only chunks. A node needs one section in memory at a time.
  */
+@Encoded(maxBytes = StateOutline.MAX_BYTES)
 public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> parts)
     implements Canonical {
   /** So many chunks hold about 25 million accounts, and so many sections about 70 billion. */
@@ -29,8 +30,7 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
 
   public static final int MAX_BYTES = 128 * MAX_PARTS;
 
-  public static final Codec<StateOutline> CODEC =
-      Codec.of(StateOutline.class, "state outline", MAX_BYTES);
+  public static final Codec<StateOutline> CODEC = Codec.of(StateOutline.class);
 
   public StateOutline {
     parts = List.copyOf(parts);
@@ -102,11 +102,6 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
   /** Like {@link #tree}, for the outline of a section. */
   public StateNode subtree(StatePart section, Function<StatePart, StateNode> nodes) {
     return new Walk(parts, section.prefix().bytes().toArray(), nodes).whole(section.depth());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 
   /**

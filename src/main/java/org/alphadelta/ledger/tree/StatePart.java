@@ -9,7 +9,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
@@ -30,9 +29,6 @@ public record StatePart(
     @Field(5) Optional<Hash> section)
     implements Canonical {
   private static final int MAX_DEPTH = Hash.LENGTH * Byte.SIZE;
-
-  public static final Codec<StatePart> CODEC =
-      Codec.of(StatePart.class, "state part", Codec.SMALL_BYTES);
 
   public StatePart {
     boolean empty = hash.equals(StateTree.EMPTY.root().hash());
@@ -109,10 +105,5 @@ public record StatePart(
 
   private boolean isAbove(Hash path) {
     return StateTree.share(path, prefix, depth);
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

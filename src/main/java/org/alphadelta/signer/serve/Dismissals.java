@@ -3,13 +3,13 @@ package org.alphadelta.signer.serve;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.signer.SignerMessage;
 
@@ -25,14 +25,9 @@ final class Dismissals {
   /**
    * The height of the signing state when the signer began to serve a chain, or was last recovered.
    */
+  @Encoded(name = "signer remembered since")
   record RememberedSince(@Field(1) ChainId chain, @Field(2) long height) implements Canonical {
-    static final Codec<RememberedSince> CODEC =
-        Codec.of(RememberedSince.class, "signer remembered since", Codec.SMALL_BYTES);
-
-    @Override
-    public Bytes canonical() {
-      return CODEC.encode(this);
-    }
+    static final Codec<RememberedSince> CODEC = Codec.of(RememberedSince.class);
   }
 
   private final Approvals approvals;

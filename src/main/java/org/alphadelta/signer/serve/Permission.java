@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -30,6 +31,7 @@ import org.alphadelta.signer.SignerFrame;
  * @param upgrade for a Yes on an upgrade, or a certificate: its proposal
  * @param forChange whether it allows a Yes on a validator change
  */
+@Encoded(name = "signer permission", maxBytes = SignerFrame.MAX_BYTES)
 public record Permission(
     @Field(1) Hash id,
     @Field(2) String sentence,
@@ -37,8 +39,7 @@ public record Permission(
     @Field(4) Optional<ShownUpgrade> upgrade,
     @Field(5) boolean forChange)
     implements Canonical {
-  static final Codec<Permission> CODEC =
-      Codec.of(Permission.class, "signer permission", SignerFrame.MAX_BYTES);
+  static final Codec<Permission> CODEC = Codec.of(Permission.class);
 
   private Permission(
       Hash id, String sentence, Optional<GenesisPairId> chains, Optional<ShownUpgrade> upgrade) {
@@ -152,10 +153,5 @@ public record Permission(
     return lenientFormat(
         "%s generation %s (Alpha %s, Delta %s)",
         pair.network(), pair.generation(), pair.alpha().hex(), pair.delta().hex());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

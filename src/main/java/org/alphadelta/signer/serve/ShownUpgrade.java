@@ -1,13 +1,12 @@
 package org.alphadelta.signer.serve;
 
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
@@ -20,14 +19,13 @@ import org.alphadelta.signer.SignerFrame;
  * @param source the Alpha chain that votes on it
  * @param voters the committee that has approved it, if a certificate says so
  */
+@Encoded(maxBytes = SignerFrame.MAX_BYTES)
 public record ShownUpgrade(
     @Field(1) ChainId source,
     @Field(2) Hash proposal,
     @Field(3) ProposalTerms terms,
     @Field(4) Optional<Committee> voters)
     implements Canonical {
-  static final Codec<ShownUpgrade> CODEC =
-      Codec.of(ShownUpgrade.class, "shown upgrade", SignerFrame.MAX_BYTES);
 
   public GenesisPairId target() {
     return UpgradeCertificates.successor(terms);
@@ -37,10 +35,5 @@ public record ShownUpgrade(
   Payload.AttestReadiness readiness() {
     return new Payload.AttestReadiness(
         proposal, terms.alphaExpectedHash(), terms.deltaExpectedHash());
-  }
-
-  @Override
-  public Bytes canonical() {
-    return CODEC.encode(this);
   }
 }

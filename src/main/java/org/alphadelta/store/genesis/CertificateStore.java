@@ -11,7 +11,6 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.wire.Limits;
 
 /**
  * The directory {@code signing/certificates}, which holds every upgrade certificate (proof of an
@@ -23,7 +22,7 @@ import org.alphadelta.wire.Limits;
  */
 public final class CertificateStore {
   /** The maximum size of a certificate file. */
-  public static final int MAX_FILE_BYTES = Limits.UPGRADE_CERTIFICATE_BYTES + CheckedFile.HEADER;
+  public static final int MAX_FILE_BYTES = UpgradeCertificate.MAX_BYTES + CheckedFile.HEADER;
 
   private static final String SUFFIX = ".certificate";
 
@@ -105,6 +104,6 @@ public final class CertificateStore {
   }
 
   private CheckedFile file(Path path) {
-    return new CheckedFile(disk, path, Limits.UPGRADE_CERTIFICATE_BYTES);
+    return new CheckedFile(disk, path, UpgradeCertificate.MAX_BYTES);
   }
 }

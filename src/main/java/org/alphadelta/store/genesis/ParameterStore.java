@@ -19,7 +19,6 @@ import org.alphadelta.store.disk.FetchMarks;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.wire.Limits;
 
 /**
  * Stores parameter files as {@code params/<cid>}, named by content id and verified on every read. A
@@ -94,12 +93,12 @@ public final class ParameterStore {
     String fault;
     try (DiskFile file = disk.open(path)) {
       long size = file.size();
-      Bytes content = file.read(0, (int) Math.min(size, Limits.PARAMETERS_BYTES));
+      Bytes content = file.read(0, (int) Math.min(size, GenesisParameters.MAX_FILE_BYTES));
       if (cid.names(content)) {
         return new Found(content);
       }
       fault =
-          size > Limits.PARAMETERS_BYTES
+          size > GenesisParameters.MAX_FILE_BYTES
               ? GenesisParameters.tooLarge(size).message()
               : lenientFormat(
                   "found %s bytes with content id %s, expected %s",
@@ -111,9 +110,9 @@ public final class ParameterStore {
   /** Stores a file durably under its content id, unless it is already stored. */
   public Cid write(Bytes content) {
     checkArgument(
-        content.length() <= Limits.PARAMETERS_BYTES,
+        content.length() <= GenesisParameters.MAX_FILE_BYTES,
         "a parameter file can have at most %s bytes, found %s",
-        Limits.PARAMETERS_BYTES,
+        GenesisParameters.MAX_FILE_BYTES,
         content.length());
     Cid cid = Cid.ofContent(content);
     synchronized (ONE_AT_A_TIME) {

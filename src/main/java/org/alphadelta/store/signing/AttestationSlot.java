@@ -15,7 +15,6 @@ import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.wire.Limits;
 
 /**
  * The file that holds this validator's attestation: its signature over the Alpha and Delta genesis
@@ -53,7 +52,7 @@ public final class AttestationSlot {
   public AttestationSlot(
       Disk disk, HomeLayout home, NetworkId network, int generation, PublicKey key) {
     this.path = home.attestation(network.number(), generation, key);
-    this.file = new CheckedFile(disk, path, Limits.ATTESTATION_BYTES);
+    this.file = new CheckedFile(disk, path, Attestation.MAX_BYTES);
   }
 
   /**

@@ -22,7 +22,6 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.SlotFile;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.wire.Limits;
 
 /**
  * Reads the files in {@code signing/}: signing states, which prevent double signing, and
@@ -162,7 +161,7 @@ public final class SigningFolder {
   }
 
   private Entry slot(Path path) {
-    return switch (new CheckedFile(disk, path, Limits.ATTESTATION_BYTES).read()) {
+    return switch (new CheckedFile(disk, path, Attestation.MAX_BYTES).read()) {
       case CheckedFile.Absent absent ->
           new Damaged(path, 0, "the file was deleted during the check");
       case CheckedFile.Damaged damaged -> throw new StoreDamage(path, 0, damaged.reason());

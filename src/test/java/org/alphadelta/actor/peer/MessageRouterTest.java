@@ -14,7 +14,6 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
@@ -32,7 +31,7 @@ class MessageRouterTest {
   private final TestInbox<PeerConnection.Event> mempool = TestInbox.create("mempool");
   private final TestInbox<PeerConnection.Event> search = TestInbox.create("search");
   private final TestInbox<PeerConnection.Event> store = TestInbox.create("genesis-store");
-  private final SmallBudget budget = new SmallBudget(Limits.BLOCKS_RESPONSE_BYTES + 10);
+  private final SmallBudget budget = new SmallBudget(FrameKind.BLOCKS_RESPONSE.cap() + 10);
   private final ReadGate gate = new ReadGate(budget.holder);
   private int found;
 

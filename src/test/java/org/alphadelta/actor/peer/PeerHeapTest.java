@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.Frames;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +51,9 @@ class PeerHeapTest {
     for (int i = 0; i < 24; i++) {
       Dialer member = node.member(1 + i % 3);
       writes(
-          () -> member.begin(FrameKind.PROPOSAL, Limits.PROPOSAL_MESSAGE_BYTES, 2 * 1024 * 1024),
+          () ->
+              member.begin(
+                  FrameKind.PROPOSAL, ConsensusMessage.MAX_PROPOSAL_BYTES, 2 * 1024 * 1024),
           Duration.ofMillis(300));
     }
     Dialer honest = node.member(4);

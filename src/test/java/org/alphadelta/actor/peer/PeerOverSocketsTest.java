@@ -24,6 +24,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Cost;
@@ -142,7 +143,7 @@ class PeerOverSocketsTest {
   @Test
   void acceptsOneLargeResponsePerRequest() throws IOException {
     Dialer asked = node.member(1); // an untrusted peer would be throttled for many seconds
-    Bytes content = Bytes.of(new byte[Limits.PARAMETERS_BYTES]);
+    Bytes content = Bytes.of(new byte[GenesisParameters.MAX_FILE_BYTES]);
     Cid cid = Cid.ofContent(content);
     TestProbe<PeerConnection.Event> store = node.kit.createTestProbe();
     node.peers.tell(
@@ -307,7 +308,7 @@ class PeerOverSocketsTest {
   void pausesReadingUntilALargeResponseIsPaidFor() throws IOException {
     Dialer outsider = node.outsider(HERE);
     PeerConnection connection = node.next(PeerConnection.Opened.class).connection();
-    Bytes content = Bytes.of(new byte[Limits.PARAMETERS_BYTES]);
+    Bytes content = Bytes.of(new byte[GenesisParameters.MAX_FILE_BYTES]);
     long start = System.nanoTime();
     connection.send(new GenesisMessage.ParametersResponse(Cid.ofContent(content), content));
     outsider.read(GenesisMessage.ParametersResponse.class);
@@ -407,7 +408,7 @@ class PeerOverSocketsTest {
     PeerConnection connection = node.next(PeerConnection.Opened.class).connection();
     PeerMessage answer =
         new GenesisMessage.ParametersResponse(
-            Cid.ofContent(Bytes.EMPTY), Bytes.of(new byte[Limits.PARAMETERS_BYTES]));
+            Cid.ofContent(Bytes.EMPTY), Bytes.of(new byte[GenesisParameters.MAX_FILE_BYTES]));
     for (int i = 0; i < 8; i++) {
       connection.send(answer);
     }

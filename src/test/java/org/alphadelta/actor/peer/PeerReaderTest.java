@@ -13,12 +13,12 @@ import org.alphadelta.actor.peer.budget.WorkBudget;
 import org.alphadelta.actor.peer.socket.SharedFrame;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeMessage;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +68,7 @@ class PeerReaderTest {
   void throttlesAnUntrustedPeerOnlyAfterALargeResponse() {
     reader.sending(answer(100));
     assertThat(pauses).isEmpty();
-    reader.sending(answer(Limits.PARAMETERS_BYTES));
+    reader.sending(answer(GenesisParameters.MAX_FILE_BYTES));
     assertThat(pauses)
         .singleElement()
         .satisfies(pause -> assertThat(pause).isGreaterThan(Duration.ofMillis(150)));
@@ -88,7 +88,7 @@ class PeerReaderTest {
   void debtSurvivesAReconnection() {
     connection().route(List.of());
     assertThat(pauses).isEmpty();
-    reader.sending(answer(Limits.PARAMETERS_BYTES));
+    reader.sending(answer(GenesisParameters.MAX_FILE_BYTES));
     connection().route(List.of());
     assertThat(pauses).hasSize(2);
   }

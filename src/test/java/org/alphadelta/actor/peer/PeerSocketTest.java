@@ -29,9 +29,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,7 +133,7 @@ class PeerSocketTest {
 
   /** Sends a file four times, which is more than the buffers of both sockets hold. */
   private PeerMessage fillTheSockets() {
-    byte[] content = new byte[Limits.PARAMETERS_BYTES];
+    byte[] content = new byte[GenesisParameters.MAX_FILE_BYTES];
     new Random(1).nextBytes(content);
     PeerMessage file =
         new GenesisMessage.ParametersResponse(Cid.ofContent(Bytes.EMPTY), Bytes.of(content));

@@ -10,11 +10,11 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.AfterEach;
@@ -73,7 +73,7 @@ class UnpaidWorkTest {
 
   @Test
   void framesThatNobodyReadsDoNotPileUp() throws IOException {
-    connection.send(file(Limits.PARAMETERS_BYTES));
+    connection.send(file(GenesisParameters.MAX_FILE_BYTES));
     // More than the sockets take, in frames that are too small for a lease.
     for (int i = 0; i < 400; i++) {
       connection.send(file(50_000));
@@ -86,7 +86,7 @@ class UnpaidWorkTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void whoHasItselfAskedPaysForItsAnswer(boolean malformed) throws IOException {
-    int bytes = Limits.PARAMETERS_BYTES;
+    int bytes = GenesisParameters.MAX_FILE_BYTES;
     connection.send(new GenesisMessage.ParametersRequest(CID));
     outsider.read(GenesisMessage.ParametersRequest.class);
     byte[] frame = Frames.encode(file(bytes)).toArray();

@@ -12,6 +12,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.pool.SampleBlocks;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,7 @@ class BlockTreeTest {
     BlockTree tree = new BlockTree(Long.MAX_VALUE, hashes);
     AncestorProof proof = new AncestorProof(block(1), header(Long.MAX_VALUE, OTHER), hashes);
 
-    assertThat(BlockTree.CODEC.decode(tree.canonical()).orThrow()).isEqualTo(tree);
+    assertThat(Codec.forType(BlockTree.class).decode(tree.canonical()).orThrow()).isEqualTo(tree);
     assertThat(AncestorProof.CODEC.decode(proof.canonical()).orThrow()).isEqualTo(proof);
   }
 

@@ -80,6 +80,19 @@ class RecordCodecTest {
         .containsExactly("time_millis", "chain", "even", "words");
   }
 
+  private record SmallPiece(@Field(value = 1, max = 2) Bytes content) implements Canonical {}
+
+  @Test
+  void nameAndLimitsFollowFromTheRecord() {
+    Codec<SmallPiece> codec = Codec.forType(SmallPiece.class);
+    assertThat(codec.type()).isEqualTo("small piece");
+    assertThat(codec.cap()).isEqualTo(Codec.SMALL_BYTES + 2);
+    assertThat(new SmallPiece(hex("6162")).canonical()).isEqualTo(hex("0a02 6162"));
+    assertThat(codec.decode(hex("0a02 6162")).toOptional()).isPresent();
+    assertThat(codec.decode(hex("0a03 616263")).toOptional()).isEmpty();
+    assertThatIllegalStateException().isThrownBy(new SmallPiece(hex("616263"))::canonical);
+  }
+
   @Test
   void aListIsRefusedAboveItsMaximum() {
     assertThat(CODEC.decode(hex("1801 2a00 2a00 2a00")))

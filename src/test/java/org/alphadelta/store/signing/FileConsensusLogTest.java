@@ -13,13 +13,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.RecentRounds;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.Faults;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -241,8 +242,8 @@ class FileConsensusLogTest {
   void aRecordHoldsAProposalOrACheckpointAndNoMore() {
     assertThat(LogRecords.MAX_CONTENT)
         .isEqualTo(LogEntry.MAX_BYTES)
-        .isGreaterThan(Limits.PROPOSAL_MESSAGE_BYTES)
-        .isGreaterThan(RecentRounds.CODEC.cap());
+        .isGreaterThan(ConsensusMessage.MAX_PROPOSAL_BYTES)
+        .isGreaterThan(Codec.forType(RecentRounds.class).cap());
   }
 
   @Test

@@ -8,7 +8,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.Limits;
 
 /** Serves a parameter file that decodes well, so that only its content id gives it away. */
 final class WrongParams extends Attack {
@@ -29,7 +28,7 @@ final class WrongParams extends Attack {
           .toOptional()
           .or(() -> context.host().genesis(context.pair()).map(pair -> pair.alpha().parameters()))
           .map(real -> Forgeries.parameters(real, 0).canonical())
-          .filter(forged -> forged.length() <= Limits.PARAMETERS_BYTES)
+          .filter(forged -> forged.length() <= GenesisParameters.MAX_FILE_BYTES)
           .ifPresent(forged -> message.replace(new GenesisMessage.ParametersResponse(cid, forged)));
     }
   }

@@ -31,6 +31,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -39,7 +40,6 @@ import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.Frames;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.SignedEndpoint;
@@ -88,7 +88,7 @@ final class FrameGenerator {
   synchronized byte[] frame(FrameKind kind, boolean large) {
     chain = any(List.of(ChainKind.values()));
     height = Math.max(1, working.applyAsLong(chain)) + random.nextInt(2);
-    for (int size = large ? Math.max(0, kind.cap() - 2 * Limits.SMALL_BYTES) : 0; ; size /= 2) {
+    for (int size = large ? Math.max(0, kind.cap() - 2 * Codec.SMALL_BYTES) : 0; ; size /= 2) {
       room = size;
       try {
         return Frames.encode(message(Objects.requireNonNull(types.get(kind)))).toArray();

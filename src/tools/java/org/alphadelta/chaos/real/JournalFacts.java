@@ -23,17 +23,17 @@ record JournalFacts(Homes homes, NodeHome node) {
   private static final Map<String, Codec<? extends Canonical>> CODECS =
       Map.of(
           "evidence.found.1",
-          Offence.CODEC,
+          Codec.forType(Offence.class),
           "node.sign-state-ended.1",
-          NodeEvent.SignStateEnded.CODEC,
+          Codec.forType(NodeEvent.SignStateEnded.class),
           "ratifier.proposal-approved.2",
-          RatifierEvent.ProposalApproved.CODEC,
+          Codec.forType(RatifierEvent.ProposalApproved.class),
           "ratifier.proposal-closed.2",
-          RatifierEvent.ProposalClosed.CODEC,
+          Codec.forType(RatifierEvent.ProposalClosed.class),
           "validators.change-scheduled.1",
-          ChangeEvent.ChangeScheduled.CODEC,
+          Codec.forType(ChangeEvent.ChangeScheduled.class),
           "genesis.accepted.1",
-          GenesisEvent.GenesisAccepted.CODEC);
+          Codec.forType(GenesisEvent.GenesisAccepted.class));
 
   /** Returns the event for a record, or empty if the history has no use for it. */
   Optional<Event> event(EventJson record) {

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 
 /**
@@ -44,7 +44,7 @@ public final class PeerMemory {
   public static final int RESERVED_BYTES = 4 * CONNECTION_BYTES;
 
   /** The bytes of a full proposal, as a frame and as a message. */
-  static final int PROPOSAL_BYTES = 2 * Limits.PROPOSAL_MESSAGE_BYTES;
+  static final int PROPOSAL_BYTES = 2 * ConsensusMessage.MAX_PROPOSAL_BYTES;
 
   /** The room that is kept free for a proposal on each chain. */
   public static final int CONSENSUS_BYTES = 2 * PROPOSAL_BYTES;
