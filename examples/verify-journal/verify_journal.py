@@ -711,7 +711,6 @@ governor.genesis-rebuilt.1 chain:hash proposal:hash alpha:hash delta:hash matche
 governor.vote-cast.1 chain:hash proposal:hash ballot:1-3
 governor.yes-dismissed.1 chain:hash proposal:hash
 governor.readiness-attested.1 chain:hash proposal:hash alpha:hash delta:hash
-governor.stream-pruned.1 size:u64 kept:u64 first:hash subtrees:hash* deleted_at:u64
 
 Rule name:text need:u64 have:u64 ok:0-1
 Decision committee:u32 committed:u32 rules:Rule*
@@ -1190,13 +1189,6 @@ def check_commit(name: str, block: Value, commit: Value, committee: Value, chain
 STREAM_NAME = re.compile(r"[a-z0-9._-]{1,100}")
 MAX_PAYLOAD = 16 * 1024 * 1024
 SERIALIZER, RECORD_VERSION = 7301, b"r1"
-PRUNED = "governor.stream-pruned.1"
-
-
-def follows(deleted: Value, records: int) -> bool:
-    """Returns whether a pruning event consistently describes exactly the `records` records before it."""
-    subtrees = bin(deleted["size"]).count("1")
-    return deleted["size"] == records and deleted["kept"] <= records and len(deleted["subtrees"]) == subtrees
 
 
 class JournalCheck:
@@ -1216,7 +1208,7 @@ class JournalCheck:
         report = self.report
         report.events += 1
         report.streams.add(stream)
-        last, link = self.last.get(stream) or self._beginning(stream, record)
+        last, link = self.last.get(stream, (0, bytes(32)))
         self.last[stream] = (sequence, record["link"] if record else None)
         if record is None:
             return
@@ -1230,22 +1222,6 @@ class JournalCheck:
             report.event("wrong", stream, sequence, "the hash link does not match the record's contents")
         self._compare(stream, sequence, record["link"])
         self._payload(stream, sequence, record)
-
-    def _beginning(self, stream: str, record: Value | None) -> tuple[int, bytes | None]:
-        """Returns the sequence and link before a stream's first record. They are zero unless the stream was pruned."""
-        if record is None or record["manifest"] != PRUNED:
-            return 0, bytes(32)
-        try:
-            deleted = decode(PRUNED, record["payload"])
-            require(follows(deleted, record["sequence"] - 1), "reported later, by the payload check")
-        except Malformed:
-            return 0, bytes(32)
-        if stream in self.checkpoints:
-            self.checkpoints[stream].begin(deleted)
-        known = self.anchored.get(stream)
-        if known and known["sequence"] == deleted["size"] and known["link"] != record["previous"]:
-            self.report.event("rewritten", stream, deleted["size"], "the hash link differs from the anchor file")
-        return deleted["size"], record["previous"]
 
     def _compare(self, stream: str, sequence: int, link: bytes) -> None:
         known = self.anchored.get(stream)
@@ -1263,8 +1239,6 @@ class JournalCheck:
         try:
             require(len(record["payload"]) <= MAX_PAYLOAD, f"the payload is too large: {len(record['payload'])} bytes")
             event = decode(manifest, record["payload"])
-            if manifest == PRUNED:
-                require(follows(event, sequence - 1), "the pruning event does not match the records before it")
             if manifest in ("genesis.imported.1", "genesis.accepted.1"):
                 self.accepted.add(event["pair"].raw)
             if manifest == "node.accounts-inherited.1":
@@ -1283,11 +1257,7 @@ class JournalCheck:
             if source not in self.accepted:
                 self.report.event("wrong", stream, sequence, "the upgrade's source genesis was never accepted")
         for stream, kept in self.checkpoints.items():
-            if kept.is_older:
-                self.report.event("unknown", stream, kept.size, "was pruned, so the checkpoint cannot be compared")
-            elif kept.is_other:
-                self.report.event("rewritten", stream, kept.size, "the records up to here do not match the checkpoint")
-            elif kept.seen < kept.size:
+            if kept.seen < kept.size:
                 self.report.event("rolled-back", stream, kept.size, f"is missing; the stream ends at {kept.seen}")
         for stream, known in self.anchored.items():
             last = self.last.get(stream, (0, None))[0]
@@ -1336,15 +1306,7 @@ class Checkpoint:
         self.stream = origin.split("/")[1]
         self.first = ""
         self.seen = 0
-        self.is_older = self.is_other = False
         self._subtrees: list[bytes] = []
-
-    def begin(self, deleted: Value) -> None:
-        """Starts from the Merkle subtrees that a pruning event kept of the deleted records."""
-        self.first, self.seen = f"adn/{self.stream}/{deleted['first'].hex()}", deleted["size"]
-        self._subtrees = deleted["subtrees"][::-1]
-        self.is_older = self.seen > self.size
-        self.is_other = self.seen == self.size and (self.first, self._root()) != (self.origin, self.root)
 
     def take(self, link: bytes) -> bool:
         """Adds the next link. Returns False if the checkpoint's size is reached and the records do not match it."""

@@ -34,7 +34,6 @@ class NoTestSwitchTest {
           "Configurator",
           "Credits",
           "DatabaseLease",
-          "GovernorSnapshotStore",
           "InBlocks",
           "InSeconds",
           "LogAppender",
@@ -42,7 +41,7 @@ class NoTestSwitchTest {
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */
   private static final List<String> MADE_TO_BE_EXTENDED =
-      List.of("AdnCommand", "GovernorJournal", "CommandGroup", "HelpOptions", "JournaledBehavior");
+      List.of("AdnCommand", "CommandGroup", "HelpOptions", "JournaledBehavior");
 
   /** What a user or the launcher sets, or the JDK tells. */
   private static final List<String> READERS_OF_PROPERTIES =

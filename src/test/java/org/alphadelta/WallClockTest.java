@@ -78,9 +78,6 @@ class WallClockTest {
           Map.entry("org.alphadelta.app.NodeProcess", "whether a certificate has expired"),
           Map.entry("org.alphadelta.chaos.flood.SimulatedChain", "the time of a block"),
           Map.entry(
-              "org.alphadelta.cli.journal.JournalPrune",
-              "when an operator deleted records, for people"),
-          Map.entry(
               "org.alphadelta.swap.cli.NodeChecks",
               "this machine's clock against other validators'"),
           Map.entry(

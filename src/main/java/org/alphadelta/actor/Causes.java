@@ -11,7 +11,7 @@ import org.alphadelta.journal.JournalRecord;
  * if the two records are in different journal streams. Thread-safe.
  */
 public final class Causes {
-  public static final int MAX_SUBJECTS = 1_024;
+  private static final int MAX_SUBJECTS = 1_024;
 
   private final BoundedMap<Hash, Latest> newest = new BoundedMap<>(MAX_SUBJECTS);
 

@@ -13,7 +13,6 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
-import org.alphadelta.journal.StreamPruned;
 
 /**
  * The state of an event-sourced actor. It consists of the sequence number and hash of the actor's
@@ -65,18 +64,8 @@ public record Journaled<E extends Canonical, B>(
     return after(new Linked<>(record, (E) event));
   }
 
-  /**
-   * Returns the state after applying an event.
-   *
-   * <p>A {@link StreamPruned} event only marks that old records were removed from the journal, so
-   * it leaves the domain state unchanged. Removed events that are still needed are written again
-   * after that marker.
-   */
   public Journaled<E, B> after(Linked<E> linked) {
-    Canonical event = linked.event();
     return new Journaled<>(
-        chain.after(linked),
-        event instanceof StreamPruned ? state : transition.apply(state, linked.event()),
-        transition);
+        chain.after(linked), transition.apply(state, linked.event()), transition);
   }
 }

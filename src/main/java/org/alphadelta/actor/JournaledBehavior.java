@@ -93,11 +93,13 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   }
 
   private Journaled<E, S> after(Journaled<E, S> journal, Linked<E> linked) {
-    applied(linked.record());
-    linked
-        .record()
-        .linkAt(anchored.sequence())
-        .ifPresent(link -> requireAnchored(linked.sequence(), Optional.of(link)));
+    // A new record becomes a cause only once it is durable.
+    if (!isRecovered) {
+      journaling.causes().add(linked.record());
+    }
+    if (linked.sequence() == anchored.sequence()) {
+      requireAnchored(linked.sequence(), Optional.of(linked.record().link()));
+    }
     return journal.after(linked);
   }
 
@@ -111,16 +113,6 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
             mismatch -> {
               throw new JournalDamage(mismatch.sentence());
             });
-  }
-
-  /**
-   * Called for each journal record just before its event is applied to the state, both during
-   * replay and for new events. For a new event, the call comes before the record is durable.
-   */
-  protected void applied(JournalRecord record) {
-    if (!isRecovered) {
-      journaling.causes().add(record);
-    }
   }
 
   @Override

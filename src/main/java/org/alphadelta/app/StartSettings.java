@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.alphadelta.actor.governance.GovernorJournal;
 import org.alphadelta.actor.peer.HeapShare;
 import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.actor.peer.PeerSettings;
@@ -102,9 +101,6 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
     Map<String, Object> values = new LinkedHashMap<>(storage.akka());
     values.put(
         "akka.persistence.journal.leveldb.native", LevelEngine.current() == LevelEngine.NATIVE);
-    values.put("akka.persistence.snapshot-store.local.dir", storage.home().snapshots().toString());
-    values.put(
-        GovernorJournal.SNAPSHOT_EVENTS, config.settings().get(ConfigKeys.JOURNAL_SNAPSHOT_EVENTS));
     // A clustered machine has its own shutdown hook, which waits for a gap between votes.
     values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.clustered());
     ClassLoader libraries = config.clustered() ? UsedLibraries.WITH_DATABASE : UsedLibraries.ALONE;

@@ -22,7 +22,6 @@ final class Contents {
       List.of(
           "chains",
           "journal",
-          "snapshots",
           "mempool",
           "params",
           "state",

@@ -176,7 +176,6 @@ public final class Restore {
                 home.journalAnchor(),
                 follower.journal(),
                 follower.journalAnchor(),
-                follower.snapshots(),
                 follower.laterGenesisCache(),
                 follower.certificates()))
         .filter(path -> new FileTree(disk, path).holdsFile())

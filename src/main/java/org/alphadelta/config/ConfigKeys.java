@@ -246,15 +246,6 @@ public final class ConfigKeys {
           "Whether the node uses LevelDB's native library. It uses the Java implementation "
               + "if this is false, or if the library cannot be loaded.");
 
-  public static final Setting<Integer> JOURNAL_SNAPSHOT_EVENTS =
-      Setting.of(
-          "adn.journal.snapshot-events",
-          "10000",
-          ValueFormat.integer(0, Integer.MAX_VALUE),
-          "Number of events in the governor journal stream between two snapshots of its "
-              + "state. At start-up, the node replays only the events after the last "
-              + "snapshot. 0 disables snapshots.");
-
   public static final Setting<LogFormat> LOG_FORMAT =
       Setting.of(
           "adn.log.format",
@@ -328,7 +319,6 @@ public final class ConfigKeys {
           IpfsKeys.GATEWAYS,
           IpfsKeys.TIMEOUT,
           JOURNAL_NATIVE,
-          JOURNAL_SNAPSHOT_EVENTS,
           LOG_FORMAT);
 
   private ConfigKeys() {}

@@ -24,35 +24,6 @@ public final class MerkleTree {
     private final Deque<Hash> smallestFirst = new ArrayDeque<>();
     private long size;
 
-    /**
-     * Restores a tree from the roots of its perfect subtrees, as returned by {@link #subtrees}. The
-     * leaves are not needed.
-     *
-     * @throws IllegalArgumentException if the number of subtrees does not match {@code size}
-     */
-    public static Growing of(long size, List<Hash> subtrees) {
-      if (subtrees.size() != Long.bitCount(size)) {
-        throw new IllegalArgumentException(
-            "cannot restore a Merkle tree: "
-                + subtrees.size()
-                + " subtrees do not match "
-                + size
-                + " leaves");
-      }
-      Growing tree = new Growing();
-      tree.smallestFirst.addAll(subtrees);
-      tree.size = size;
-      return tree;
-    }
-
-    /**
-     * Returns the root hashes of the perfect subtrees (those with a power of two of leaves) that
-     * make up this tree, smallest subtree first.
-     */
-    public List<Hash> subtrees() {
-      return List.copyOf(smallestFirst);
-    }
-
     public void add(Hash leaf) {
       Hash root = leaf;
       for (long rest = size; (rest & 1) == 1; rest >>>= 1) {

@@ -14,7 +14,7 @@ import org.alphadelta.governance.GovernorCommand.Observe;
  * counts, closed proposals.
  *
  * <p>If the journal already records a proposal as closed, no votes or readiness reports are added
- * for it, because the operator may have pruned them on purpose.
+ * for it, because {@link GovernorState} has forgotten them.
  */
 final class GovernanceDiff {
   private final GovernanceState known;

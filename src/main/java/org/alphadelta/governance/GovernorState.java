@@ -26,7 +26,7 @@ import org.pcollections.TreePMap;
  *
  * <p>Only differences between the chain and this state become new events, so a repeated block or a
  * restart never produces an event twice. Of a proposal that closed without approval, only the id
- * and the closing height are kept, so that it barely adds to a snapshot or to the start-up time.
+ * and the closing height are kept, so that it needs little memory.
  *
  * <p>This validator can take these steps on an upgrade proposal:
  *
@@ -98,19 +98,6 @@ public final class GovernorState {
   /** Returns this validator's latest vote on a proposal. */
   public Optional<VoteCast> ownVote(Hash proposal) {
     return Optional.ofNullable(votes.get(proposal));
-  }
-
-  /**
-   * Returns a short list of events that rebuilds this state from {@link #EMPTY}. It is not the
-   * original history.
-   */
-  public Stream<GovernorEvent> compacted() {
-    return Stream.<Stream<? extends GovernorEvent>>of(
-            CompactedEvents.of(chains, pinned),
-            rebuilt.values().stream(),
-            votes.values().stream(),
-            attested.values().stream())
-        .flatMap(events -> events);
   }
 
   public GovernorDecision decide(GovernorCommand command) {

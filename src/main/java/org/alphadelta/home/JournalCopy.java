@@ -1,12 +1,21 @@
 package org.alphadelta.home;
 
+import com.google.common.primitives.Longs;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.inspect.read.AkkaKey;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.journal.AkkaEnvelope;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.leveldb.LevelEngine;
+import org.alphadelta.store.leveldb.OtherPrograms;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.WriteOptions;
 
 /**
  * Copies a journal from any source into a home's LevelDB, in the layout of Akka Persistence. A
@@ -20,21 +29,28 @@ public final class JournalCopy {
    * return. The caller must hold the home's lock, and must verify the home's files afterwards.
    */
   public static void replace(Disk disk, HomeLayout home, RecordSource source) throws IOException {
-    JournalPruning.finish(disk, home);
-    disk.mkdirs(home.prunedJournal());
-    try (JournalWriter journal = new JournalWriter(home.prunedJournal())) {
+    finish(disk, home);
+    Path copy = home.unfinishedJournal();
+    disk.mkdirs(copy);
+    try (DB journal = LevelEngine.current().open(copy)) {
       int number = AkkaKey.FIRST_STREAM;
       for (String stream : source.streams()) {
-        write(journal, number, stream, source);
-        number++;
+        write(journal, number++, stream, source);
       }
-      journal.finish();
     }
-    JournalPruning.makeDurable(disk, home.prunedJournal());
-    JournalPruning.install(disk, home);
+    // LevelDB itself syncs only its newest log.
+    for (String name : disk.list(copy)) {
+      try (DiskFile file = disk.open(copy.resolve(name))) {
+        file.sync();
+      }
+    }
+    disk.syncDirectory(copy);
+    disk.rename(copy, home.replacementJournal());
+    disk.syncDirectory(home.journal());
+    finish(disk, home);
   }
 
-  private static void write(JournalWriter journal, int number, String stream, RecordSource source) {
+  private static void write(DB journal, int number, String stream, RecordSource source) {
     journal.put(AkkaKey.name(number), Bytes.utf8(stream).toArray());
     long[] highest = {0};
     source.read(
@@ -45,10 +61,33 @@ public final class JournalCopy {
             throw new IllegalStateException(
                 "a verified journal contains an unreadable entry: " + entry);
           }
-          journal.put(number, recorded.record());
           highest[0] = recorded.sequence();
+          journal.put(AkkaKey.record(number, highest[0]), AkkaEnvelope.of(recorded.record()));
           return true;
         });
-    journal.putCounter(number, highest[0]);
+    journal.put(
+        AkkaKey.record(number, 0), Longs.toByteArray(highest[0]), new WriteOptions().sync(true));
+  }
+
+  /**
+   * Completes or rolls back a replacement or a move of the journal that a crash interrupted. A
+   * complete replacement is copied into place, and an unfinished one is deleted. The journal's
+   * directory is never renamed, because it may be a mount point or a link. Every change to a
+   * journal starts here.
+   *
+   * @throws org.alphadelta.core.OperatorError if another program has the journal open
+   */
+  public static void finish(Disk disk, HomeLayout home) {
+    OtherPrograms.requireClosed(home.journal());
+    FileTree journal = new FileTree(disk, home.journal());
+    journal.finishMove();
+    Path replacement = home.replacementJournal();
+    if (disk.exists(replacement)) {
+      journal.deleteAllBut(String.valueOf(replacement.getFileName()));
+      new FileTree(disk, replacement).copyTo(home.journal());
+      disk.rename(replacement, home.unfinishedJournal());
+      disk.syncDirectory(home.journal());
+    }
+    new FileTree(disk, home.unfinishedJournal()).delete();
   }
 }

@@ -35,7 +35,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    * @throws StoreDamage if the journal itself is damaged
    */
   public JournalAnchor accept() {
-    JournalPruning.finish(disk, home);
+    JournalCopy.finish(disk, home);
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(home.journal(), scan).requireUndamaged();
     new LevelFiles.Report(scan.damages(home.journal()), List.of()).requireUndamaged();
@@ -61,7 +61,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    * come from {@code signing/journal.anchor}.
    */
   public Retired retire() {
-    JournalPruning.finish(disk, home);
+    JournalCopy.finish(disk, home);
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(home.journal(), scan);
     List<LinkChain> links = scan.newest(anchored());

@@ -35,7 +35,7 @@ public final class StartCheck {
 
   /** Checks and repairs a home. Returns one log line for each repair. */
   public static List<String> run(Disk disk, HomeLayout home) {
-    JournalPruning.finish(disk, home);
+    JournalCopy.finish(disk, home);
     return run(disk, home, FileCheck::journal, SharedBlocks.NONE);
   }
 
@@ -44,7 +44,7 @@ public final class StartCheck {
    * codecs. Fails with exit code 11, before any repair, if a newer version has written to it.
    */
   public static List<String> run(Disk disk, HomeLayout home, EventCodecs codecs) {
-    JournalPruning.finish(disk, home);
+    JournalCopy.finish(disk, home);
     return run(
         disk,
         home,

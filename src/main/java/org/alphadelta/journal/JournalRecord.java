@@ -77,26 +77,6 @@ public record JournalRecord(
     return new EventId(stream, sequence);
   }
 
-  /**
-   * Returns whether this record may be the first stored record of a stream. That is true for record
-   * number 1, and for the {@link StreamPruned} record that replaces the records deleted by pruning.
-   */
-  public boolean isBeginning() {
-    return sequence == 1 ? previous.equals(NOTHING_BEFORE) : manifest.equals(StreamPruned.MANIFEST);
-  }
-
-  /**
-   * Returns the hash of record number {@code number} of this stream, if this record can supply it.
-   * Every record knows its own hash. The first record of a pruned stream also knows the hash of the
-   * last deleted record.
-   */
-  public Optional<Hash> linkAt(long number) {
-    if (number == sequence) {
-      return Optional.of(link);
-    }
-    return number == sequence - 1 && isBeginning() ? Optional.of(previous) : Optional.empty();
-  }
-
   /** Returns this record with its hash ({@code link}) recomputed from the other fields. */
   public JournalRecord linked() {
     return new JournalRecord(

@@ -61,10 +61,7 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
    */
   public LinkChain after(Linked<?> linked) {
     JournalRecord record = linked.record();
-    boolean follows =
-        sequence == 0
-            ? record.isBeginning()
-            : record.sequence() == sequence + 1 && record.previous().equals(link);
+    boolean follows = record.sequence() == sequence + 1 && record.previous().equals(link);
     if (!record.stream().equals(stream)
         || !follows
         || !record.link().equals(record.expectedLink())) {

@@ -18,7 +18,7 @@ public final class NodeEvents {
     all.addAll(GenesisCodecs.ALL);
     all.addAll(EvidenceCodecs.ALL);
     all.addAll(NodeCodecs.ALL);
-    all.add(StreamPruned.EVENT);
+
     return EventCodecs.of(all);
   }
 }

@@ -180,7 +180,6 @@ public enum LogCode {
   STORAGE_SNAPSHOT_SKIPPED(WARN, FEW, "A snapshot of the chains cannot be written."),
   STORAGE_INHERITANCE_WRITTEN(INFO, FEW, "Inherited accounts are ready for joining nodes."),
   STORAGE_INHERITANCE_POSTPONED(WARN, FEW, "Inherited accounts cannot be written for peers yet."),
-  STORAGE_JOURNAL_SNAPSHOT(WARN, FEW, "A journal snapshot is unusable. Starts take longer."),
 
   // HTTP
   HTTP_REQUEST_FAILED(WARN, ONCE, "A request has failed inside the node."),

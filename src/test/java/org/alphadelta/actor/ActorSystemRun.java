@@ -80,8 +80,6 @@ public final class ActorSystemRun implements AutoCloseable {
                     Map.of(
                         "akka.persistence.journal.leveldb.dir",
                         home.resolve("journal").toString(),
-                        "akka.persistence.snapshot-store.local.dir",
-                        home.resolve("snapshots").toString(),
                         "akka.actor.testkit.typed.single-expect-default",
                         PATIENCE,
                         "akka.loglevel",

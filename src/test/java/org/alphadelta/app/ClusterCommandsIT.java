@@ -333,8 +333,7 @@ class ClusterCommandsIT extends OnClusterHome {
 
     assertThat(init(later, "m2").exitCode()).isZero();
 
-    assertThat(at(later, "journal prune --checkpoint none --yes").err())
-        .contains("clustered validator");
+    assertThat(at(later, "journal retire --yes").err()).contains("clustered validator");
   }
 
   @Test

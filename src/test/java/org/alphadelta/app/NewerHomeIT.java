@@ -3,7 +3,6 @@ package org.alphadelta.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
@@ -44,9 +43,6 @@ class NewerHomeIT {
         });
 
     assertThat(refused("start", ExitCode.WRONG_BUILD)).contains(manifest);
-    Path checkpoint = home.home().resolveSibling("checkpoint");
-    Files.writeString(checkpoint, type("journal checkpoint").out());
-    refused("journal prune --yes --checkpoint " + checkpoint, ExitCode.WRONG_BUILD);
   }
 
   private String refused(String command, int exitCode) {

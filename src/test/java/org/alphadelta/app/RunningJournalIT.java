@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.EventClient;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,10 +32,6 @@ class RunningJournalIT {
   @Test
   void aRunningNodeAnswersEveryCommandAndIsFollowedOverARestart() throws Exception {
     try (SoleValidator sole = SoleValidator.found(directory)) {
-      Files.writeString(
-          new HomeLayout(sole.home()).config(),
-          "\nadn.journal.snapshot-events = 2\n",
-          StandardOpenOption.APPEND);
       sole.start();
       Typed followed = new Typed();
       Thread tail =
@@ -67,7 +61,7 @@ class RunningJournalIT {
       sole.start();
       reader.connect();
       reader.catchUpAndLeave();
-      recoveredFromItsSnapshot(sole);
+      recoveredItsStates(sole);
       awaitStarts(followed, 2);
       assertThat(followed.out()).contains("Stopped with exit code").contains("voted no");
       sawEveryBlockAndTheVoteOnce(sole, watched);
@@ -146,14 +140,13 @@ class RunningJournalIT {
                     .hasSize(starts + 1));
   }
 
-  private static void recoveredFromItsSnapshot(SoleValidator sole) throws Exception {
+  private static void recoveredItsStates(SoleValidator sole) throws Exception {
     sole.until(
         "/v1/journal/state",
         a ->
             a.body()
                 .findValuesAsText("stream")
                 .containsAll(List.of("genesis", "governor", "node")));
-    assertThat(sole.home().resolve("snapshots/governor")).as("taken, not dropped").exists();
     replayGivesTheStatesOfTheLiveActors(sole);
   }
 

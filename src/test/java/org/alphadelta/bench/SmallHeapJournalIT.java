@@ -10,9 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
@@ -23,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Runs every {@code adn journal} subcommand on a journal that is larger than the heap. To use a
- * million events, pass {@code -Dadn.test.events=1000000 -Dadn.test.mib=96}.
+ * Runs the {@code adn journal} subcommands that stream on a journal that is larger than the heap.
+ * To use a million events, pass {@code -Dadn.test.events=1000000 -Dadn.test.mib=96}.
  */
 @NotInMainnetBuild
 @Isolated
@@ -40,11 +47,19 @@ class SmallHeapJournalIT {
     HomeLayout home = new HomeLayout(directory.resolve("home"));
     new FormatFile(home).write(new FileDisk());
     new AtomicFile(new FileDisk(), home.config()).replace();
-    try (RecorderRun run = new RecorderRun(home.journal(), home.snapshots(), 0)) {
-      for (int number = 0; number < EVENTS / RecordedProposal.EVENTS; number++) {
-        run.record(new RecordedProposal(number).events());
-      }
-    }
+    LinkChain[] end = {LinkChain.start(Streams.GOVERNOR)};
+    Forgery.write(
+        home.journal(),
+        IntStream.range(0, EVENTS / RecordedProposal.EVENTS)
+            .boxed()
+            .flatMap(number -> new RecordedProposal(number).events().stream())
+            .map(
+                event -> {
+                  Linked<GovernorEvent> next = end[0].next(event, Histories.CODECS, 1);
+                  end[0] = end[0].after(next);
+                  return next.record();
+                })
+            .iterator());
 
     Path log = directory.resolve("log");
     Process verbs =
@@ -85,8 +100,7 @@ class SmallHeapJournalIT {
               "replay --home home",
               "export --home home",
               "tail --file export",
-              "verify --file export",
-              "diff home export")) {
+              "verify --file export")) {
         String[] arguments = ("journal " + words).split(" ");
         try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(Path.of(arguments[1])))) {
           Shell own = Shell.ofProcess();

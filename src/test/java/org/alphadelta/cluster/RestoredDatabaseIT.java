@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.bench.RecordedJournal;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SignedVote;
@@ -221,30 +220,6 @@ class RestoredDatabaseIT extends OnPostgres {
                     followed.id().chain(ChainKind.DELTA), SEVEN)));
     one.shares(one.take()).putFollowedAside(new ValidatorId(governor));
     assertThat(one.home().pair(followed.id())).doesNotExist();
-  }
-
-  @Test
-  void aSnapshotIsUsedOnlyWhileTheDatabaseHasItsRecord() throws Exception {
-    Path mine = one.home().snapshots();
-    try (HeldSeat seat = one.take()) {
-      RecordedJournal journal =
-          new RecordedJournal(SharedJournal.settings(one.database(), Optional.of(seat.seat())));
-      journal.recoverAndRecord(mine, 0);
-      journal.recoverAndRecord(machine("m2").home().snapshots(), 1);
-      assertThat(journal.recoverAndRecord(mine, 2))
-          .as("one cause, and what the other machine wrote")
-          .isEqualTo(1 + 100);
-    }
-    server().renew();
-    Machine restored = machine("m3");
-    restored.fill();
-    try (HeldSeat seat = restored.take()) {
-      assertThat(
-              new RecordedJournal(
-                      SharedJournal.settings(restored.database(), Optional.of(seat.seat())))
-                  .recoverAndRecord(mine, 0))
-          .isZero();
-    }
   }
 
   /** Waits until a machine knows the newest epoch. */

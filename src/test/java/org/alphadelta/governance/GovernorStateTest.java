@@ -213,8 +213,8 @@ class GovernorStateTest {
 
     assertThat(state.pinned()).isEmpty();
     assertThat(state.rebuilt(id)).isEmpty();
-    assertThat(state.compacted()).singleElement().isInstanceOf(GovernorEvent.StatusRecorded.class);
-    state = GovernorState.EMPTY.after(state.compacted().findFirst().orElseThrow());
+    assertThat(state.journaled(CHAIN).proposals()).isEmpty();
+    assertThat(state.journaled(CHAIN).closure(id)).isPresent();
     assertThat(observe()).isEmpty();
     assertThat(
             state.decide(new GovernorCommand.Observe(CHAIN, 11, whileOpen, CommitteeHistory.of(C))))

@@ -30,8 +30,7 @@ class NodeEventsTest {
             ChangeEvent.class,
             GenesisEvent.class,
             Offence.class,
-            NodeEvent.class,
-            StreamPruned.class)
+            NodeEvent.class)
         .flatMap(family -> Samples.leaves(family).stream());
   }
 

@@ -199,7 +199,6 @@ class CommandHabitsTest {
         .contains(
             "adn proposal vote",
             "adn proposal withdraw",
-            "adn journal prune",
             "adn journal retire",
             "adn journal anchor",
             "adn signer recover",

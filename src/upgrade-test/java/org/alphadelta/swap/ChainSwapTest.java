@@ -99,8 +99,6 @@ class ChainSwapTest {
                   Map.of(
                       "akka.persistence.journal.leveldb.dir",
                       environment.home().journal().toString(),
-                      "akka.persistence.snapshot-store.local.dir",
-                      environment.home().snapshots().toString(),
                       "akka.loglevel",
                       "WARNING"))
               .withFallback(ConfigFactory.parseResources("adn-akka.conf"))

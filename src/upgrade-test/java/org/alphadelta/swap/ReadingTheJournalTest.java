@@ -38,7 +38,6 @@ class ReadingTheJournalTest {
       Pattern.compile("```console\\n\\$ adn ([^\\n]*)\\n(.*?)```", Pattern.DOTALL);
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
-  private static final int QUESTIONS = 21;
 
   @TempDir private Path directory;
 
@@ -62,7 +61,6 @@ class ReadingTheJournalTest {
     }
     assertThat(Files.readString(PAGE)).isEqualTo(told.toString());
     assertThat(told.toString()).as("its ids are of this book").doesNotContain("has no event");
-    assertThat(page.lines().filter(line -> line.startsWith("## "))).hasSize(QUESTIONS);
   }
 
   private static void writeKey(Path home) throws Exception {
@@ -105,11 +103,6 @@ class ReadingTheJournalTest {
       out = "";
     }
     String ended = exitCode == 0 ? "" : "exit code " + exitCode + "\n";
-    String today = "On [0-9-]{10}T[0-9:]{8}Z the operator";
-    // On a terminal, the warning about a dangerous step comes before its result.
-    return (typed.err().startsWith("warning: ") ? typed.err() + out : out + typed.err())
-            .replace(directory + "/", "")
-            .replaceAll(today, "On 2026-02-07T09:00:00Z the operator")
-        + ended;
+    return (out + typed.err()).replace(directory + "/", "") + ended;
   }
 }

@@ -26,8 +26,9 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.RatifierEvent;
-import org.alphadelta.inspect.read.RecordedGovernance;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.inspect.verify.BlockClaim;
+import org.alphadelta.inspect.verify.RecordedGovernance;
 import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
@@ -64,7 +65,7 @@ public final class SuccessionCheck implements SemanticCheck {
   private final Set<Hash> closed = new TreeSet<>();
   private final Map<Hash, Obstacle> blocked = new TreeMap<>();
   private final Set<GenesisPairId> accepted = new HashSet<>();
-  private final RecordedGovernance governance = new RecordedGovernance();
+  private final RecordedGovernance governance = new RecordedGovernance(false);
   private final SignatureVerifier verifier;
   private final List<BlockClaim> blocks = new ArrayList<>();
   private Set<GenesisPairId> running = Set.of();
@@ -88,11 +89,9 @@ public final class SuccessionCheck implements SemanticCheck {
   }
 
   @Override
-  public void end(Objections objections) {
+  public void end(Findings findings) {
     for (Activated activated : activations.values()) {
-      governance
-          .against(activated.certificate())
-          .forEach(objection -> objections.wrong(objection.event(), objection.what()));
+      governance.compare(activated.certificate(), findings);
     }
   }
 

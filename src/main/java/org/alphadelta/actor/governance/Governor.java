@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
+import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
@@ -44,13 +45,15 @@ import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.signer.SignerChannels;
 
 /**
  * Takes part in on-chain governance for this node. It journals proposals and votes, fetches and
  * checks parameter files, casts the operator's votes and attests readiness for upgrades.
  */
-public final class Governor extends GovernorJournal<Governor.Command> {
+public final class Governor
+    extends JournaledBehavior<Governor.Command, GovernorEvent, GovernorState> {
 
   public sealed interface Command extends LocalMessage {}
 
@@ -149,6 +152,11 @@ public final class Governor extends GovernorJournal<Governor.Command> {
    */
   static final Duration YES_TIMEOUT = Duration.ofSeconds(3);
 
+  /** Returns the state before the first event. */
+  public static Journaled<GovernorEvent, GovernorState> start() {
+    return Journaled.start(Streams.GOVERNOR, GovernorState.EMPTY, GovernorState::after);
+  }
+
   public static Behavior<Command> create(
       NodeEnvironment environment, Journaling journaling, Links links) {
     return Behaviors.setup(
@@ -163,7 +171,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       NodeEnvironment environment,
       Journaling journaling,
       Links links) {
-    super(context, journaling);
+    super(start(), journaling);
     this.timers = timers;
     this.selfRef = context.getSelf();
     this.context = context;

@@ -43,9 +43,8 @@ final class JournalQueries {
   }
 
   /**
-   * Returns up to {@code limit} consecutive records, starting at {@code from} or at the beginning
-   * of a pruned stream. Fails with {@link JournalDamage} if one of them is changed or missing, or
-   * if the stream's newest record is.
+   * Returns up to {@code limit} consecutive records, starting at {@code from}. Fails with {@link
+   * JournalDamage} if one of them is changed or missing, or if the stream's newest record is.
    */
   CompletionStage<List<JournalRecord>> records(String stream, long from, int limit) {
     // A read snapshot of the pure Java LevelDB can lose a stream's counter to a compaction,
@@ -72,14 +71,12 @@ final class JournalQueries {
             });
   }
 
-  /** Confirms that the journal has this record, or the marker with which pruning replaced it. */
+  /** Confirms that the journal has this record. */
   private CompletionStage<LinkChain> confirmed(LinkChain end) {
-    return read(end.stream(), end.sequence(), end.sequence() + 1, 1)
+    return read(end.stream(), end.sequence(), end.sequence(), 1)
         .thenApply(
             found -> {
-              if (found.stream()
-                  .flatMap(record -> record.linkAt(end.sequence()).stream())
-                  .noneMatch(end.link()::equals)) {
+              if (found.stream().map(JournalRecord::link).noneMatch(end.link()::equals)) {
                 throw missing(end.stream(), end.sequence());
               }
               return end;
@@ -92,15 +89,14 @@ final class JournalQueries {
     for (int i = 0; i < records.size(); i++) {
       JournalRecord record = records.get(i);
       boolean follows =
-          i == 0
-              ? record.sequence() == from || (record.sequence() > from && record.isBeginning())
-              : record.sequence() == next && record.previous().equals(records.get(i - 1).link());
+          record.sequence() == next
+              && (i == 0 || record.previous().equals(records.get(i - 1).link()));
       if (!follows
           || !record.stream().equals(stream)
           || !record.link().equals(record.expectedLink())) {
         throw missing(stream, next);
       }
-      next = record.sequence() + 1;
+      next++;
     }
     return next;
   }

@@ -52,7 +52,7 @@ record EventDetails(ServedJournal journal, Segments segments, EventCodecs codecs
 
   private boolean isLinked(JournalRecord record, EventId before) {
     return record.link().equals(record.expectedLink())
-        && (record.isBeginning()
+        && ((record.sequence() == 1 && record.previous().equals(JournalRecord.NOTHING_BEFORE))
             || record(before).filter(found -> found.link().equals(record.previous())).isPresent());
   }
 

@@ -47,7 +47,7 @@ final class Segments {
     }
     long first =
         records(journal.read(stream, 1, 1)).stream()
-            .filter(JournalRecord::isBeginning)
+            .filter(record -> record.sequence() == 1)
             .mapToLong(JournalRecord::sequence)
             .findFirst()
             .orElse(1);

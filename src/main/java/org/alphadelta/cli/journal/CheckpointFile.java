@@ -1,7 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,25 +43,6 @@ final class CheckpointFile {
               + named.orElse("")
               + "' is neither a verifier key nor 64 hexadecimal digits.");
     }
-  }
-
-  /**
-   * Reads the checkpoint of one journal stream from a file. Fails with exit code 3 unless the file
-   * has a checkpoint of that stream signed by {@code key}.
-   */
-  static Checkpoint of(Path file, PublicKey key, String stream) throws IOException {
-    return notes(file).stream()
-        .filter(note -> isSigned(file, note, key))
-        .flatMap(note -> checkpoints(file, note).stream())
-        .filter(checkpoint -> checkpoint.stream().equals(stream))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                OperatorError.no(
-                    lenientFormat(
-                        "%s has no checkpoint of stream %s signed by %s. Create one with 'adn"
-                            + " journal checkpoint'.",
-                        file, stream, key)));
   }
 
   /** Returns the file's note. A file from an earlier version has one note for each stream. */

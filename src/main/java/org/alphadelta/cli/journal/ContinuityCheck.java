@@ -51,7 +51,7 @@ final class ContinuityCheck extends ObservedRecords {
   }
 
   private void check(EventId expected, JournalRecord record) {
-    if (record.sequence() > expected.sequence() && !record.isBeginning()) {
+    if (record.sequence() > expected.sequence()) {
       add(
           new Timeline.Skipped(expected, record.sequence() - 1, "the record is missing")
               .sentence());

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,11 +23,7 @@ import org.alphadelta.inspect.read.ExportFile;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
-import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.VerificationReport;
-import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
@@ -52,27 +47,6 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     return new VerificationReport(0, 0, findings).verdict() == VerificationReport.Verdict.WRONG;
   }
 
-  /**
-   * Returns one message for each journal stream from which an operator has deleted records with
-   * {@code adn journal prune}.
-   */
-  List<String> deletions(EventCodecs codecs) {
-    List<String> lines = new ArrayList<>();
-    for (String stream : source.streams()) {
-      source.read(
-          stream,
-          1,
-          entry -> {
-            if (entry instanceof StoredEntry.Recorded(long sequence, JournalRecord first)
-                && StreamPruned.of(first).isPresent()) {
-              lines.add(first.id() + ": " + codecs.sentence(first));
-            }
-            return false;
-          });
-    }
-    return lines;
-  }
-
   /** Returns a copy that shows reading progress on the terminal. */
   Journal counted(ProgressLine line) {
     return through(ProgressRecords.of(source, line));
@@ -91,11 +65,10 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
    *
    * @param read the record source that the command used; the missing records and broken hash links
    *     that it has found are reported, followed by the problems found when the journal was opened
-   * @param deletions messages about records that an operator has pruned, which are reported first
    * @return whether the journal is damaged
    */
-  boolean report(ContinuityCheck read, List<String> deletions, Consumer<String> say) {
-    deletions.forEach(say);
+  boolean report(ContinuityCheck read, Consumer<String> say) {
+
     read.faults().forEach(say);
     findings.stream().map(Finding::sentence).forEach(say);
     return isDamaged() || !read.faults().isEmpty();

@@ -32,7 +32,6 @@ public final class JournalCommand extends CommandGroup {
         .addSubcommand(new JournalExport(context))
         .addSubcommand(new JournalCheckpoint(context))
         .addSubcommand(new JournalVerify(context))
-        .addSubcommand(new JournalPrune(context))
         .addSubcommand(new JournalRepairCommands.Anchor(context.shell()))
         .addSubcommand(new JournalRepairCommands.Retire(context.shell()));
   }

@@ -68,8 +68,8 @@ final class JournalDiff extends ContextCommand {
     EventCodecs codecs = Story.named(Story.named(context.codecs(), ofB), ofA);
     DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
     int exitCode = compare(facts);
-    boolean isAWrong = a.report(ofA, a.deletions(codecs), line -> shell().say(one + ": " + line));
-    boolean isBWrong = b.report(ofB, b.deletions(codecs), line -> shell().say(other + ": " + line));
+    boolean isAWrong = a.report(ofA, line -> shell().say(one + ": " + line));
+    boolean isBWrong = b.report(ofB, line -> shell().say(other + ": " + line));
     return isAWrong || isBWrong ? ExitCode.NO : exitCode;
   }
 

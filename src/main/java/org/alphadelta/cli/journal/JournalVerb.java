@@ -1,7 +1,6 @@
 package org.alphadelta.cli.journal;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
@@ -51,7 +50,7 @@ abstract class JournalVerb extends ContextCommand {
   protected final int run() throws Exception {
     Journal journal = journal();
     codecs = Story.named(codecs, journal.source());
-    List<String> deletions = journal.deletions(codecs);
+
     ContinuityCheck read = new ContinuityCheck(journal.source());
     int exitCode;
     boolean isWrong;
@@ -60,7 +59,7 @@ abstract class JournalVerb extends ContextCommand {
     } finally {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
-      isWrong = journal.report(read, deletions, shell()::say);
+      isWrong = journal.report(read, shell()::say);
     }
     return isWrong ? ExitCode.NO : exitCode;
   }

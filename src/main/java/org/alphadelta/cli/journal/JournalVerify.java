@@ -104,7 +104,7 @@ final class JournalVerify extends ContextCommand {
         new Report(
             verdict, report.events(), report.streams(), Json.list(report.findings(), Location::of));
     List<String> lines = new ArrayList<>(Json.list(report.findings(), Finding::sentence));
-    lines.addAll(journal.deletions(context.codecs()));
+
     if (format() == OutputFormat.JSON) {
       lines.forEach(shell()::say);
     }

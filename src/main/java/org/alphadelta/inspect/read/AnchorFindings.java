@@ -7,6 +7,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.journal.AnchorMismatch;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
@@ -92,7 +93,8 @@ public final class AnchorFindings {
     return found.stream()
         .filter(StoredEntry.Recorded.class::isInstance)
         .map(entry -> ((StoredEntry.Recorded) entry).record())
-        .flatMap(record -> record.linkAt(known.sequence()).stream())
+        .filter(record -> record.sequence() == known.sequence())
+        .map(JournalRecord::link)
         .findFirst();
   }
 

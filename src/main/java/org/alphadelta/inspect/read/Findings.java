@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Collects the problems found while verifying a journal, in order and without duplicates. It keeps
@@ -24,5 +26,23 @@ public final class Findings {
 
   public List<Finding> all() {
     return List.copyOf(all);
+  }
+
+  public void wrong(EventId event, String what) {
+    add(Finding.of(Finding.Kind.WRONG, event, what));
+  }
+
+  /** Reports an event that cannot be checked, although a sound journal would allow that. */
+  public void unknown(EventId event, String what) {
+    add(Finding.of(Finding.Kind.UNKNOWN, event, what));
+  }
+
+  /** Reports an event that even a sound home need not be able to confirm. */
+  public void unchecked(EventId event, String what) {
+    add(Finding.of(Finding.Kind.UNCHECKED, event, what));
+  }
+
+  public void damaged(StoreDamage damage) {
+    add(Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), damage.what()));
   }
 }

@@ -133,7 +133,7 @@ public final class JournalScan implements LevelFiles.Entries {
     private final String name;
     private final long known;
     private long records;
-    private Optional<JournalRecord> beginning = Optional.empty();
+
     private long highest;
     private Hash newest = JournalRecord.NOTHING_BEFORE;
     private Optional<Hash> anchored = Optional.empty();
@@ -160,11 +160,10 @@ public final class JournalScan implements LevelFiles.Entries {
       manifests.add(record.manifest());
       links +=
           mark(record.sequence(), record.link()) - mark(record.sequence() - 1, record.previous());
-      anchored = record.linkAt(known).or(() -> anchored);
-      if (record.isBeginning()) {
-        sound &= beginning.isEmpty();
-        beginning = Optional.of(record);
+      if (record.sequence() == known) {
+        anchored = Optional.of(record.link());
       }
+      sound &= record.sequence() > 1 || record.previous().equals(JournalRecord.NOTHING_BEFORE);
       if (record.sequence() > highest) {
         highest = record.sequence();
         newest = record.link();
@@ -174,12 +173,9 @@ public final class JournalScan implements LevelFiles.Entries {
     }
 
     private boolean isWhole() {
-      if (!sound || beginning.isEmpty()) {
-        return false;
-      }
-      long before = beginning.get().sequence() - 1;
-      return records == highest - before
-          && links == mark(highest, newest) - mark(before, beginning.get().previous());
+      return sound
+          && records == highest
+          && links == mark(highest, newest) - mark(0, JournalRecord.NOTHING_BEFORE);
     }
 
     private LevelFiles.Damage damage(String what) {

@@ -65,8 +65,8 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
   }
 
   /**
-   * Returns the directory that holds the home's journal. After a crash while a pruned journal was
-   * being copied into place, this is the directory of the pruned journal.
+   * Returns the directory that holds the home's journal. After a crash while a replacement was
+   * being copied into place, this is the directory of the replacement.
    */
   public static Path directory(HomeLayout home) {
     return new ReadOnlyDisk().exists(home.replacementJournal())

@@ -196,7 +196,7 @@ public final class Timeline {
     }
 
     private long take(StoredEntry entry) {
-      if (entry.sequence() > next && !isBeginning(entry)) {
+      if (entry.sequence() > next) {
         skip(entry.sequence() - 1, "the record is missing");
       }
       switch (entry) {
@@ -210,15 +210,6 @@ public final class Timeline {
           return 0;
         }
       }
-    }
-
-    /**
-     * Returns whether the entry is a valid first record of its stream. In a pruned stream the first
-     * record has a sequence number above 1, and the records before it must not be reported as
-     * missing.
-     */
-    private static boolean isBeginning(StoredEntry entry) {
-      return entry instanceof StoredEntry.Recorded recorded && recorded.record().isBeginning();
     }
 
     private void skip(long last, String why) {

@@ -18,7 +18,7 @@ import org.alphadelta.governance.ChangeEvent.DeltaFollowed;
 import org.alphadelta.governance.ChangeEvent.Own;
 import org.alphadelta.governance.ChangeEvent.Step;
 import org.alphadelta.governance.ValidatorChanges;
-import org.alphadelta.journal.EventId;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.journal.JournalRecord;
 
 /**
@@ -26,12 +26,9 @@ import org.alphadelta.journal.JournalRecord;
  * order, and {@link #compare} holds them against the chain.
  */
 final class ChangeCheck implements SemanticCheck {
-  private record Told(EventId at, Step step) {}
 
-  private record Closing(EventId at, DeltaFollowed event) {}
-
-  private final Map<Hash, List<Told>> steps = new TreeMap<>();
-  private final Map<Hash, Closing> closings = new TreeMap<>();
+  private final Map<Hash, List<Told<Step>>> steps = new TreeMap<>();
+  private final Map<Hash, Told<DeltaFollowed>> closings = new TreeMap<>();
 
   @Override
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
@@ -44,10 +41,10 @@ final class ChangeCheck implements SemanticCheck {
           }
           steps
               .computeIfAbsent(step.id(), first -> new ArrayList<>())
-              .add(new Told(record.id(), step));
+              .add(new Told<>(record.id(), step));
         }
         case DeltaFollowed delta -> {
-          if (closings.put(delta.id(), new Closing(record.id(), delta)) != null
+          if (closings.put(delta.id(), new Told<>(record.id(), delta)) != null
               || last(delta.id()).filter(ChangeEffective.class::isInstance).isEmpty()) {
             wrong.accept(
                 "Delta follows change " + delta.id() + " twice, or before it is effective");
@@ -58,7 +55,7 @@ final class ChangeCheck implements SemanticCheck {
   }
 
   private Optional<Step> last(Hash change) {
-    return Optional.ofNullable(steps.get(change)).map(told -> told.getLast().step());
+    return Optional.ofNullable(steps.get(change)).map(told -> told.getLast().event());
   }
 
   private static boolean mayFollow(Optional<Step> last, Step next) {
@@ -79,9 +76,9 @@ final class ChangeCheck implements SemanticCheck {
       ValidatorChanges changes,
       CommitteeHistory committees,
       HeldChain alpha,
-      Objections objections) {
-    for (List<Told> told : steps.values()) {
-      Step first = told.getFirst().step();
+      Findings findings) {
+    for (List<Told<Step>> told : steps.values()) {
+      Step first = told.getFirst().event();
       if (!first.chain().equals(chain)) {
         continue;
       }
@@ -91,12 +88,12 @@ final class ChangeCheck implements SemanticCheck {
               .map(one -> ChangeEvent.steps(chain, one, committees))
               .orElse(List.of());
       for (int i = 0; i < told.size(); i++) {
-        Step step = told.get(i).step();
+        Step step = told.get(i).event();
         long block = step instanceof ChangeEffective ? step.height() - 1 : step.height();
         if (i >= real.size() && block > alpha.height()) {
-          alpha.lacks(told.get(i).at(), block, true, objections);
+          alpha.lacks(told.get(i).at(), block, true, findings);
         } else if (i >= real.size() || !real.get(i).equals(step)) {
-          objections.wrong(
+          findings.wrong(
               told.get(i).at(), "the chain's state does not have this step of change " + step.id());
         }
       }
@@ -111,8 +108,8 @@ final class ChangeCheck implements SemanticCheck {
       ValidatorChanges changes,
       CommitteeHistory delta,
       HeldChain held,
-      Objections objections) {
-    for (Closing closing : closings.values()) {
+      Findings findings) {
+    for (Told<DeltaFollowed> closing : closings.values()) {
       DeltaFollowed event = closing.event();
       if (event.chain().equals(chain)) {
         changes
@@ -121,7 +118,7 @@ final class ChangeCheck implements SemanticCheck {
             .ifPresentOrElse(
                 height -> {
                   if (height != event.closingHeight()) {
-                    objections.wrong(
+                    findings.wrong(
                         closing.at(),
                         "Delta followed this change with block "
                             + height
@@ -131,9 +128,9 @@ final class ChangeCheck implements SemanticCheck {
                 },
                 () -> {
                   if (event.closingHeight() > held.height()) {
-                    held.lacks(closing.at(), event.closingHeight(), true, objections);
+                    held.lacks(closing.at(), event.closingHeight(), true, findings);
                   } else if (changes.get(event.id()).isPresent()) {
-                    objections.wrong(closing.at(), "Delta has not followed this change");
+                    findings.wrong(closing.at(), "Delta has not followed this change");
                   }
                 });
       }

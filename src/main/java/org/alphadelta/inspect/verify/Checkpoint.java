@@ -15,7 +15,6 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.StreamPruned;
 
 /**
  * A Merkle root over the first {@code size} records of one journal stream, in the format of a
@@ -44,31 +43,11 @@ public record Checkpoint(String origin, long size, Hash root) {
    * stream, or over all if there are fewer. Returns empty if the stream has no records.
    */
   private static Optional<Checkpoint> of(RecordSource source, String stream, long most) {
-    Leaves leaves = leaves(source, stream, most);
+    Leaves leaves = new Leaves(most);
+    source.read(stream, 1, leaves);
     return leaves.first.map(
         link ->
             new Checkpoint(PREFIX + stream + "/" + link, leaves.tree.size(), leaves.tree.root()));
-  }
-
-  /**
-   * Returns the {@link StreamPruned} event with which a journal stream starts after pruning. The
-   * event summarizes all records now in the stream as a Merkle tree of their hashes, so that
-   * checkpoints can still be computed once the records are deleted.
-   *
-   * @param kept the number of old records that pruning keeps, by copying them into the stream after
-   *     this event
-   */
-  public static StreamPruned deleted(
-      RecordSource source, String stream, long kept, long nowMillis) {
-    Leaves leaves = leaves(source, stream, Long.MAX_VALUE);
-    return new StreamPruned(
-        leaves.tree.size(), kept, leaves.first.orElseThrow(), leaves.tree.subtrees(), nowMillis);
-  }
-
-  private static Leaves leaves(RecordSource source, String stream, long most) {
-    Leaves leaves = new Leaves(most);
-    source.read(stream, 1, leaves);
-    return leaves;
   }
 
   /**
@@ -77,7 +56,7 @@ public record Checkpoint(String origin, long size, Hash root) {
    */
   private static final class Leaves implements RecordSource.Visitor {
     private final long most;
-    private MerkleTree.Growing tree = new MerkleTree.Growing();
+    private final MerkleTree.Growing tree = new MerkleTree.Growing();
     private Optional<Hash> first = Optional.empty();
 
     private Leaves(long most) {
@@ -89,11 +68,7 @@ public record Checkpoint(String origin, long size, Hash root) {
       if (!(entry instanceof StoredEntry.Recorded(long sequence, JournalRecord record))) {
         return false;
       }
-      if (first.isEmpty()) {
-        Optional<StreamPruned> deleted = StreamPruned.of(record);
-        tree = deleted.map(StreamPruned::tree).orElse(tree);
-        first = deleted.map(StreamPruned::first).or(() -> Optional.of(record.link()));
-      }
+      first = first.or(() -> Optional.of(record.link()));
       if (sequence != tree.size() + 1 || tree.size() >= most) {
         return false;
       }
@@ -147,7 +122,7 @@ public record Checkpoint(String origin, long size, Hash root) {
 
   /**
    * Checks that the journal stream still starts with the records that this checkpoint covers.
-   * Returns the problem if it does not, or if pruning has made the check impossible.
+   * Returns the problem if it does not.
    */
   public Optional<Finding> missingIn(RecordSource source) {
     Optional<Checkpoint> now = of(source, stream(), size);
@@ -158,13 +133,6 @@ public record Checkpoint(String origin, long size, Hash root) {
               now.isEmpty() ? Finding.Kind.ROLLED_BACK : Finding.Kind.REWRITTEN,
               last,
               "the checkpoint belongs to a stream that this journal does not have"));
-    }
-    if (now.get().size() > size) {
-      return Optional.of(
-          Finding.of(
-              Finding.Kind.UNKNOWN,
-              last,
-              "the checkpoint cannot be checked, because its records and later ones were pruned"));
     }
     if (now.get().size() < size) {
       return Optional.of(

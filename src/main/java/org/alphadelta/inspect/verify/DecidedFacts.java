@@ -1,16 +1,13 @@
 package org.alphadelta.inspect.verify;
 
-import java.util.HashMap;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Multimap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Bytes;
@@ -22,7 +19,6 @@ import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.GovernorEvent;
-import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.inspect.read.RecordSource;
@@ -34,7 +30,6 @@ import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.PairStarted;
-import org.alphadelta.journal.StreamPruned;
 
 /**
  * Extracts from a journal the facts on which all nodes of a network must agree, so that two nodes'
@@ -44,27 +39,12 @@ import org.alphadelta.journal.StreamPruned;
  * differ.
  */
 public final class DecidedFacts {
-  private static final int MAX_DETAILED = 200;
 
   private final EventCodecs codecs;
   private final Map<String, Fact> facts = new LinkedHashMap<>();
 
-  /**
-   * The ids of the proposals whose votes are compared one by one, because two journals disagree
-   * about them. For other proposals that ended without approval, only one hash over all votes is
-   * compared.
-   */
-  private final Set<Hash> detailed;
-
-  /** For each proposal that ended without approval, one hash over all its votes. */
-  private final Map<Hash, Hash> summed = new LinkedHashMap<>();
-
-  /**
-   * For each upgrade proposal that is still open, the keys of its votes and readiness reports in
-   * the map {@link #facts}. They are kept so that these entries can be found when the proposal
-   * ends.
-   */
-  private final Map<Hash, SortedSet<String>> open = new HashMap<>();
+  /** The keys in {@link #facts} of the votes on each open proposal. */
+  private final Multimap<Hash, String> open = HashMultimap.create();
 
   private final Set<PublicKey> ownKeys = new HashSet<>();
   private final Map<Hash, OwnVote> ownVotes = new LinkedHashMap<>();
@@ -109,27 +89,14 @@ public final class DecidedFacts {
    */
   public record Both(Map<String, Fact> first, Map<String, Fact> second, List<Disagreement> votes) {}
 
-  private DecidedFacts(EventCodecs codecs, Set<Hash> detailed) {
+  private DecidedFacts(RecordSource source, EventCodecs codecs) {
     this.codecs = codecs;
-    this.detailed = detailed;
+    Timeline.records(source, this::take);
   }
 
-  /**
-   * Extracts the facts of two journals for comparison. To save memory, the votes on a proposal that
-   * ended without approval are first reduced to one hash. If such hashes differ, both journals are
-   * read again to extract those votes individually.
-   */
   public static Both of(RecordSource one, RecordSource other, EventCodecs codecs) {
-    DecidedFacts first = read(one, codecs, Set.of());
-    DecidedFacts second = read(other, codecs, Set.of());
-    Set<Hash> unequal =
-        Stream.concat(first.unequal(second), second.unequal(first))
-            .limit(MAX_DETAILED)
-            .collect(Collectors.toSet());
-    if (!unequal.isEmpty()) {
-      first = read(one, codecs, unequal);
-      second = read(other, codecs, unequal);
-    }
+    DecidedFacts first = new DecidedFacts(one, codecs);
+    DecidedFacts second = new DecidedFacts(other, codecs);
     return new Both(first.facts, second.facts, first.disagreements(second));
   }
 
@@ -163,45 +130,18 @@ public final class DecidedFacts {
     }
   }
 
-  private static DecidedFacts read(RecordSource source, EventCodecs codecs, Set<Hash> detailed) {
-    DecidedFacts decided = new DecidedFacts(codecs, detailed);
-    Timeline.records(source, decided::take);
-    return decided;
-  }
-
-  /**
-   * Returns the upgrade proposals whose votes must be compared one by one with the other journal,
-   * because comparing one hash over all votes is not enough. These are the proposals that ended
-   * without approval in this journal, and that in the other journal are still open or have a
-   * different hash.
-   */
-  private Stream<Hash> unequal(DecidedFacts other) {
-    return summed.entrySet().stream()
-        .filter(
-            votes ->
-                other.open.containsKey(votes.getKey())
-                    || !other
-                        .summed
-                        .getOrDefault(votes.getKey(), votes.getValue())
-                        .equals(votes.getValue()))
-        .map(Map.Entry::getKey);
-  }
-
   private void take(JournalRecord record) {
     Object event = codecs.read(record) instanceof EventReading.Known known ? known.event() : record;
     noteOwn(record, event);
-    if (event instanceof GovernorEvent e) {
-      governor(record, e);
-    } else if (event instanceof RatifierEvent e) {
-      decision(record, e);
-    } else if (event instanceof GenesisEvent e) {
-      genesis(record, e);
-    } else if (event instanceof PairStarted e) {
-      accepted(record, e.target()); // comparable with a node that joined the target chain directly
-    } else if (event instanceof Offence) {
-      add(record, codecs.sentence(record), "");
-    } else if (!(event instanceof NodeEvent || event instanceof StreamPruned)) {
-      other(record);
+    switch (event) {
+      case GovernorEvent e -> governor(record, e);
+      case RatifierEvent e -> decision(record, e);
+      case GenesisEvent e -> genesis(record, e);
+      // Comparable with a node that joined the target chain directly.
+      case PairStarted e -> accepted(record, e.target());
+      case Offence e -> add(record, codecs.sentence(record), "");
+      case NodeEvent own -> {}
+      default -> other(record);
     }
   }
 
@@ -231,65 +171,31 @@ public final class DecidedFacts {
     switch (event) {
       case GovernorEvent.ProposalRecorded e ->
           add(record, "proposal " + e.proposal().id(), e.canonical().hex());
-      case GovernorEvent.VoteRecorded e ->
-          vote(
-              e.proposal(),
-              record,
-              "vote of " + codecs.name(e.chain(), e.voter()) + " on proposal " + e.proposal(),
-              e);
+      case GovernorEvent.VoteRecorded e -> vote(record, e);
       case GovernorEvent.ReadinessRecorded e ->
-          vote(
-              e.proposal(),
+          add(
               record,
               "readiness of " + codecs.name(e.chain(), e.voter()) + " for proposal " + e.proposal(),
-              e);
+              e.canonical().hex());
       case GovernorEvent.StatusRecorded e -> {
         add(record, "status of proposal " + e.proposal(), e.canonical().hex());
-        ended(record, e);
+        open.removeAll(e.proposal())
+            .forEach(about -> facts.computeIfPresent(about, (same, vote) -> vote.settled()));
       }
       case GovernorEvent.TallyRecorded e -> {} // derived from the votes
       case GovernorEvent.Own e -> {}
     }
   }
 
-  private void vote(Hash proposal, JournalRecord record, String about, GovernorEvent event) {
-    open.computeIfAbsent(proposal, id -> new TreeSet<>()).add(about);
-    Hash content = Sha256.plain(event.canonical());
-    String sentence = codecs.sentence(record);
+  private void vote(JournalRecord record, GovernorEvent.VoteRecorded vote) {
+    String about =
+        "vote of " + codecs.name(vote.chain(), vote.voter()) + " on proposal " + vote.proposal();
+    open.put(vote.proposal(), about);
+    Hash content = Sha256.plain(vote.canonical());
+    boolean isFinal = vote.cast().ballot() == Ballot.YES;
     facts.put(
         about,
-        event instanceof GovernorEvent.VoteRecorded vote
-            ? new Fact(
-                content,
-                record.id(),
-                sentence,
-                vote.cast().height(),
-                vote.cast().ballot() == Ballot.YES)
-            : new Fact(content, record.id(), sentence, 0, true));
-  }
-
-  /**
-   * Handles the end of a proposal. If it was not approved, its votes are normally replaced by one
-   * hash over all of them, because a journal may hold more such votes than fit in memory. Otherwise
-   * the votes are kept and marked as final.
-   */
-  private void ended(JournalRecord record, GovernorEvent.StatusRecorded end) {
-    SortedSet<String> votes = open.remove(end.proposal());
-    if (votes == null) {
-      return;
-    }
-    if (end.status() == ProposalStatus.APPROVED || detailed.contains(end.proposal())) {
-      votes.forEach(about -> facts.computeIfPresent(about, (same, vote) -> vote.settled()));
-      return;
-    }
-    Hash all =
-        Sha256.plain(
-            votes.stream()
-                .map(about -> Objects.requireNonNull(facts.remove(about)).content().bytes())
-                .iterator());
-    summed.put(end.proposal(), all);
-    String sentence = "All votes on the closed proposal " + end.proposal().brief() + ".";
-    facts.put("votes on proposal " + end.proposal(), new Fact(all, record.id(), sentence, 0, true));
+        new Fact(content, record.id(), codecs.sentence(record), vote.cast().height(), isFinal));
   }
 
   private void accepted(JournalRecord record, GenesisPairId pair) {

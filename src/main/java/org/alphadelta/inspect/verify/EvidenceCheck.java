@@ -10,7 +10,7 @@ import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.inspect.verify.SemanticCheck.Objections;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
@@ -42,10 +42,10 @@ final class EvidenceCheck implements SemanticCheck {
   }
 
   @Override
-  public void end(Objections objections) {
+  public void end(Findings findings) {
     departures.forEach(
         event ->
-            objections.unchecked(
+            findings.unchecked(
                 event,
                 "the signature is genuine, but only this journal says that the key had left; compare with your own node"));
   }

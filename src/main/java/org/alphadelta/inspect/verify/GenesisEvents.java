@@ -7,6 +7,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
@@ -17,9 +18,8 @@ import org.alphadelta.journal.Streams;
  * recorded in the journal.
  */
 final class GenesisEvents {
-  private record AcceptedPair(EventId at, GenesisPairId pair) {}
 
-  private final List<AcceptedPair> accepted = new ArrayList<>();
+  private final List<Told<GenesisPairId>> accepted = new ArrayList<>();
   private final List<SignedAttestation> attested = new ArrayList<>();
 
   void see(JournalRecord record, Canonical event) {
@@ -30,8 +30,8 @@ final class GenesisEvents {
 
   private void see(EventId at, GenesisEvent event) {
     switch (event) {
-      case GenesisEvent.GenesisImported e -> accepted.add(new AcceptedPair(at, e.pair()));
-      case GenesisEvent.GenesisAccepted e -> accepted.add(new AcceptedPair(at, e.pair()));
+      case GenesisEvent.GenesisImported e -> accepted.add(new Told<>(at, e.pair()));
+      case GenesisEvent.GenesisAccepted e -> accepted.add(new Told<>(at, e.pair()));
       case GenesisEvent.GenesisAttested e -> attested.add(e.attestation());
       case GenesisEvent.AttestedTwice e -> {}
       case GenesisEvent.CacheQuarantined e -> {}
@@ -45,18 +45,16 @@ final class GenesisEvents {
    * @param slots the genesis attestations that this node signed as a governor, as stored in {@code
    *     signing/}
    */
-  void compare(
-      Collection<GenesisPairId> pairs,
-      List<SignedAttestation> slots,
-      SemanticCheck.Objections objections) {
-    for (AcceptedPair entry : accepted) {
+  void compare(Collection<GenesisPairId> pairs, List<SignedAttestation> slots, Findings findings) {
+    for (Told<GenesisPairId> entry : accepted) {
       // A joining node may follow an upgrade certificate before it has stored the accepted pair.
-      boolean passed = accepted.stream().anyMatch(later -> later.pair().isLaterThan(entry.pair()));
-      if (!passed && !pairs.contains(entry.pair())) {
-        objections.wrong(
+      boolean passed =
+          accepted.stream().anyMatch(later -> later.event().isLaterThan(entry.event()));
+      if (!passed && !pairs.contains(entry.event())) {
+        findings.wrong(
             entry.at(),
             "the journal accepts the genesis of "
-                + entry.pair()
+                + entry.event()
                 + ", which this home does not have");
       }
     }
@@ -66,12 +64,12 @@ final class GenesisEvents {
         .filter(first -> !isAccepted(first))
         .ifPresent(
             first ->
-                objections.wrong(
+                findings.wrong(
                     new EventId(Streams.GENESIS, 1),
                     "this home has chains of " + first + ", but no event accepts their genesis"));
     for (SignedAttestation slot : slots) {
       if (isAccepted(slot.attestation().pair()) && !attested.contains(slot)) {
-        objections.wrong(
+        findings.wrong(
             new EventId(Streams.GENESIS, 1),
             "no event records the attestation in signing/ of " + slot.attestation().pair());
       }
@@ -79,6 +77,6 @@ final class GenesisEvents {
   }
 
   private boolean isAccepted(GenesisPairId pair) {
-    return accepted.stream().anyMatch(entry -> entry.pair().equals(pair));
+    return accepted.stream().anyMatch(entry -> entry.event().equals(pair));
   }
 }

@@ -4,7 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Path;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.inspect.verify.SemanticCheck.Objections;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.StoreDamage;
@@ -28,19 +28,19 @@ record HeldChain(Path store, ChainKind kind, long height, long pruned, boolean i
    *
    * @param wasStored whether the node records such an event only after it has stored the block
    */
-  void lacks(EventId at, long block, boolean wasStored, Objections objections) {
+  void lacks(EventId at, long block, boolean wasStored, Findings findings) {
     if (block <= pruned) {
-      objections.unchecked(
+      findings.unchecked(
           at,
           lenientFormat(
               "this node began from a snapshot above %s block %s, and never had it", kind, block));
     } else if (block <= height) {
-      objections.damaged(
+      findings.damaged(
           new StoreDamage(store, 0, lenientFormat("%s block %s cannot be read", kind, block)));
     } else if (wasStored && !isShared) {
-      objections.damaged(lost(store, "the journal records blocks after height " + height));
+      findings.damaged(lost(store, "the journal records blocks after height " + height));
     } else {
-      objections.unchecked(at, lenientFormat("this node has not fetched %s block %s", kind, block));
+      findings.unchecked(at, lenientFormat("this node has not fetched %s block %s", kind, block));
     }
   }
 

@@ -8,11 +8,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -41,7 +39,7 @@ import org.alphadelta.governance.GovernorEvent.ParametersPinned;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent.ProposalApproved;
-import org.alphadelta.inspect.read.RecordedGovernance;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
@@ -74,61 +72,56 @@ import org.alphadelta.store.signing.SigningFolder;
 final class HomeComparison implements SemanticCheck {
   private final HomeLayout home;
   private final Optional<GenesisPairId> current;
+  private final List<GenesisSummary> pairs;
   private final Optional<Pins> pins;
   private final SignatureVerifier verifier;
   private final SigningEvents signing;
   private final GenesisEvents genesis = new GenesisEvents();
   private final ChangeCheck changes = new ChangeCheck();
-  private final RecordedGovernance governance = new RecordedGovernance();
+  private final RecordedGovernance governance;
 
   private final SortedSet<Cid> parameters = new TreeSet<>();
 
   /** The parameter files of the open and approved proposals. A node deletes those of the others. */
   private final Map<Hash, GovernorEvent.ProposalRecorded> needed = new LinkedHashMap<>();
 
-  private final Set<Hash> approved = new TreeSet<>();
-
-  /** The last event that records the governance of each Alpha chain, by genesis hash. */
-  private final Map<Hash, EventId> observed = new TreeMap<>();
-
   private final Set<ChainId> inherited = new HashSet<>();
 
   /** Whether several machines have written this journal. */
   private boolean isShared;
 
-  /** The chain pairs in this home, each with the journal's events about its Alpha chain. */
-  private final Map<GenesisSummary, ChainFacts> pairs = new LinkedHashMap<>();
-
-  HomeComparison(HomeLayout home, Optional<Pins> pins, SignatureVerifier verifier) {
+  /** The caller fills {@code governance}, which must keep all votes. */
+  HomeComparison(
+      HomeLayout home,
+      Optional<Pins> pins,
+      SignatureVerifier verifier,
+      RecordedGovernance governance) {
+    this.governance = governance;
     this.home = home;
     this.pins = pins;
     this.verifier = verifier;
     this.signing = new SigningEvents(home);
     GenesisFiles files = GenesisFiles.read(new ReadOnlyDisk(), home);
     this.current = files.current();
-    files.pairs().forEach(pair -> pairs.put(pair, new ChainFacts(pair.pair().alpha())));
+    this.pairs = List.copyOf(files.pairs());
   }
 
   @Override
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
-    governance.see(record, event);
+
     signing.see(record, event);
     genesis.see(record, event);
     changes.see(record, event, reportedByTheVerifier -> {});
-    pairs.values().forEach(facts -> facts.see(record, event));
+
     if (event instanceof ParametersPinned pinned) {
       parameters.add(pinned.cid());
     }
     if (event instanceof GovernorEvent.ProposalRecorded recorded) {
       needed.put(recorded.proposal().id(), recorded);
-      observed.put(recorded.chain(), record.id());
     }
-    if (event instanceof GovernorEvent.StatusRecorded end) {
-      if (end.status() == ProposalStatus.APPROVED) {
-        approved.add(end.proposal());
-      } else {
-        release(end.proposal());
-      }
+    if (event instanceof GovernorEvent.StatusRecorded end
+        && end.status() != ProposalStatus.APPROVED) {
+      release(end.proposal());
     }
     if (event instanceof NodeEvent.AccountsInherited accounts) {
       inherited.add(accounts.chain());
@@ -168,16 +161,16 @@ final class HomeComparison implements SemanticCheck {
    */
   private boolean keepsFiles(GovernorEvent.ProposalRecorded recorded) {
     return !isLeft(recorded.chain())
-        || (approved.contains(recorded.proposal().id())
+        || (governance.of(recorded.proposal().id()).isComplete()
             && holds(recorded.proposal().terms().alphaExpectedHash()));
   }
 
   private boolean holds(Hash alpha) {
-    return pairs.keySet().stream().anyMatch(pair -> pair.pair().alpha().equals(alpha));
+    return pairs.stream().anyMatch(pair -> pair.pair().alpha().equals(alpha));
   }
 
   private boolean isLeft(Hash alpha) {
-    return pairs.keySet().stream()
+    return pairs.stream()
         .map(GenesisSummary::pair)
         .filter(pair -> pair.alpha().equals(alpha))
         .anyMatch(pair -> Standing.of(pair, current) == Standing.LEFT);
@@ -206,28 +199,28 @@ final class HomeComparison implements SemanticCheck {
    * the other checks of this verification. They supply the blocks and upgrade certificates that the
    * journal refers to.
    */
-  void end(List<SemanticCheck> others, Objections objections) {
+  void end(List<SemanticCheck> others, Findings findings) {
     List<BlockClaim> claims = others.stream().flatMap(c -> c.blocks().stream()).toList();
     guarded(
-        objections,
+        findings,
         () -> {
           if (isArchive()) {
-            objections.unchecked(
+            findings.unchecked(
                 new EventId(Streams.NODE, 1),
                 "an archive has no signing state; that stays in the node's home");
           } else {
-            signing.compare(objections);
+            signing.compare(findings);
           }
         });
     genesis.compare(
-        pairs.keySet().stream().map(GenesisSummary::pair).toList(),
+        pairs.stream().map(GenesisSummary::pair).toList(),
         new SigningFolder(home)
             .entries().stream()
                 .filter(SigningFolder.Attested.class::isInstance)
                 .map(entry -> ((SigningFolder.Attested) entry).attestation())
                 .toList(),
-        objections);
-    guarded(objections, () -> certificates(objections));
+        findings);
+    guarded(findings, () -> certificates(findings));
     CertificateStore store = new CertificateStore(new ReadOnlyDisk(), home);
     Stream.concat(
             needed.values().stream()
@@ -239,29 +232,33 @@ final class HomeComparison implements SemanticCheck {
         .filter(file -> !Files.exists(file))
         .forEach(
             file ->
-                objections.damaged(
+                findings.damaged(
                     new StoreDamage(
                         file, 0, "the file is missing, although the journal refers to it")));
-    for (GenesisSummary pair : pairs.keySet()) {
-      guarded(objections, () -> pins(pair, objections));
+    for (GenesisSummary pair : pairs) {
+      guarded(findings, () -> pins(pair, findings));
       if (new ChainDirectory(new ReadOnlyDisk(), home, pair.pair()).isDropped()) {
-        objections.unchecked(
-            observed.getOrDefault(pair.pair().alpha(), new EventId(Streams.GENESIS, 1)),
+        findings.unchecked(
+            governance
+                .lastEvents()
+                .getOrDefault(pair.pair().alpha(), new EventId(Streams.GENESIS, 1)),
             "the blocks of " + pair.pair() + " were dropped, so no event was compared with them");
       } else {
-        guarded(objections, () -> stores(pair.pair(), objections));
-        guarded(objections, () -> blocks(pair, claims, objections));
+        guarded(findings, () -> stores(pair.pair(), findings));
+        guarded(findings, () -> blocks(pair, claims, findings));
       }
     }
     claims.stream()
         .filter(claim -> !holds(claim.alpha()))
-        .forEach(claim -> withoutPair(claim.at(), claim.alpha(), claim.wasStored(), objections));
-    observed.forEach(
-        (chain, at) -> {
-          if (!holds(chain)) {
-            withoutPair(at, chain, true, objections);
-          }
-        });
+        .forEach(claim -> withoutPair(claim.at(), claim.alpha(), claim.wasStored(), findings));
+    governance
+        .lastEvents()
+        .forEach(
+            (chain, at) -> {
+              if (!holds(chain)) {
+                withoutPair(at, chain, true, findings);
+              }
+            });
   }
 
   /** A handover to mainnet moves the journal to a home without keys and signing state. */
@@ -275,17 +272,17 @@ final class HomeComparison implements SemanticCheck {
                     next -> current.filter(last -> next.isLaterThan(last.network())).isPresent());
   }
 
-  private void withoutPair(EventId at, Hash alpha, boolean wasStored, Objections objections) {
+  private void withoutPair(EventId at, Hash alpha, boolean wasStored, Findings findings) {
     if (wasStored && !isShared) {
-      objections.damaged(
+      findings.damaged(
           HeldChain.lost(home.chains(), "the journal records blocks of chain " + alpha.brief()));
     } else {
-      objections.unchecked(at, "this node has not run chain " + alpha.brief());
+      findings.unchecked(at, "this node has not run chain " + alpha.brief());
     }
   }
 
   /** Reports the block stores that are gone, although another file shows that their chain ran. */
-  private void stores(GenesisPairId pair, Objections objections) {
+  private void stores(GenesisPairId pair, Findings findings) {
     boolean hasSnapshot = new SnapshotFiles(new ReadOnlyDisk(), home).offered(pair).isPresent();
     for (ChainKind kind : ChainKind.values()) {
       boolean hasRun =
@@ -294,53 +291,60 @@ final class HomeComparison implements SemanticCheck {
               || (inherited.contains(pair.chain(kind)) && !isShared)
               || StoredBlocks.height(home.blocks(pair, ChainKind.DELTA)) > 0;
       if (hasRun && !LevelCopy.isDatabase(home.blocks(pair, kind))) {
-        objections.damaged(HeldChain.lost(home.blocks(pair, kind), "this node has run that chain"));
+        findings.damaged(HeldChain.lost(home.blocks(pair, kind), "this node has run that chain"));
       }
     }
   }
 
-  private static void guarded(Objections objections, Runnable comparison) {
+  private static void guarded(Findings findings, Runnable comparison) {
     try {
       comparison.run();
     } catch (StoreDamage damage) {
-      objections.damaged(damage);
+      findings.damaged(damage);
     } catch (DiskFailure failure) {
-      objections.damaged(StoreDamage.of(failure));
+      findings.damaged(StoreDamage.of(failure));
     }
   }
 
   /**
    * Compares the journal with the stored certificates, except those that the home has ruled out.
    */
-  private void certificates(Objections objections) {
+  private void certificates(Findings findings) {
     Disk disk = new ReadOnlyDisk();
     Optional<Trust> trust =
         pins.map(pinned -> new TrustStore(disk, home, pinned, Ed25519.verifier()).get());
     for (UpgradeCertificate certificate : new CertificateStore(disk, home).all()) {
       if (trust.flatMap(known -> known.rulesOut(certificate.history())).isEmpty()) {
-        governance.against(certificate).forEach(o -> objections.wrong(o.event(), o.what()));
+        governance.compare(certificate, findings);
       }
     }
   }
 
-  private void pins(GenesisSummary pair, Objections objections) {
+  private void pins(GenesisSummary pair, Findings findings) {
     pins.filter(trusted -> isOf(trusted, pair.pair()))
         .filter(trusted -> !trusted.governors().equals(pair.committee().keys(Role.GOVERNOR)))
         .ifPresent(
             trusted ->
-                objections.damaged(
+                findings.damaged(
                     new StoreDamage(
                         home.pins(),
                         0,
                         "the pin file lists other governors than the genesis of " + pair.pair())));
   }
 
-  private void blocks(GenesisSummary pair, List<BlockClaim> claims, Objections objections) {
+  private void blocks(GenesisSummary pair, List<BlockClaim> claims, Findings findings) {
     Hash chain = pair.pair().alpha();
-    List<RecordedGovernance.Told<VoteRecorded>> votes =
-        governance.votes().getOrDefault(chain, List.of());
-    List<RecordedGovernance.Told<ProposalApproved>> approvals =
-        governance.approvals().stream().filter(a -> a.event().chain().equals(chain)).toList();
+    List<Told<VoteRecorded>> votes =
+        governance.all().stream()
+            .filter(facts -> !facts.hasFailed())
+            .flatMap(facts -> facts.votes.values().stream())
+            .filter(vote -> vote.event().chain().equals(chain))
+            .toList();
+    List<Told<ProposalApproved>> approvals =
+        governance.all().stream()
+            .flatMap(facts -> facts.approval().stream())
+            .filter(a -> a.event().chain().equals(chain))
+            .toList();
     SortedSet<Long> ofAlpha = new TreeSet<>();
     votes.forEach(vote -> ofAlpha.add(vote.event().cast().height()));
     approvals.forEach(approval -> ofAlpha.add(approval.event().height()));
@@ -351,21 +355,21 @@ final class HomeComparison implements SemanticCheck {
     HeldChain heldAlpha = HeldChain.read(alpha, ChainKind.ALPHA, isShared);
     HeldChain heldDelta =
         HeldChain.read(home.blocks(pair.pair(), ChainKind.DELTA), ChainKind.DELTA, isShared);
-    for (RecordedGovernance.Told<VoteRecorded> vote : votes) {
+    for (Told<VoteRecorded> vote : votes) {
       // The committees above the stored blocks are unknown, and so is the vote's block.
       if (vote.event().cast().height() <= heldAlpha.height() + 1) {
-        voter(vote, committees, objections);
+        ProposalFacts.checkVoter(vote, committees.at(vote.event().cast().height()), findings);
       }
-      vote(vote, alphaBlocks, heldAlpha, objections);
+      vote(vote, alphaBlocks, heldAlpha, findings);
     }
-    changes.compare(chain, state.changes(), committees, heldAlpha, objections);
+    changes.compare(chain, state.changes(), committees, heldAlpha, findings);
     changes.compareDelta(
         chain,
         state.changes(),
         StoredBlocks.committees(heldDelta.store(), pair.committee()),
         heldDelta,
-        objections);
-    approvals.forEach(approval -> approval(approval, alphaBlocks, objections));
+        findings);
+    approvals.forEach(approval -> approval(approval, alphaBlocks, findings));
     for (HeldChain held : List.of(heldAlpha, heldDelta)) {
       List<BlockClaim> own =
           claims.stream()
@@ -374,34 +378,19 @@ final class HomeComparison implements SemanticCheck {
       Map<Long, Hash> hashes =
           StoredBlocks.hashes(
               held.store(), own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
-      own.forEach(claim -> claim(claim, hashes, held, objections));
+      own.forEach(claim -> claim(claim, hashes, held, findings));
     }
-    ChainFacts facts = Objects.requireNonNull(pairs.get(pair));
-    facts.compare(state, heldAlpha, objections);
+    ChainFacts facts = new ChainFacts(governance, chain);
+    facts.compare(state, heldAlpha, findings);
     Set<PublicKey> own = Set.copyOf(new ValidatorKeyFiles(home.validatorKey()).publicKeys());
     home.validatorId()
         .filter(id -> signing.isFirst() && !signing.isAtSigner(pair.pair().chain(ChainKind.ALPHA)))
         .map(id -> signing.raised(pair.pair().chain(ChainKind.ALPHA), id))
-        .ifPresent(raised -> facts.compareOwn(state, own, raised, objections));
-  }
-
-  private static void voter(
-      RecordedGovernance.Told<VoteRecorded> vote,
-      CommitteeHistory committees,
-      Objections objections) {
-    VoteRecorded cast = vote.event();
-    if (!committees.at(cast.cast().height()).role(cast.voter()).equals(Optional.of(cast.role()))) {
-      objections.wrong(
-          vote.at(),
-          "voter " + cast.voter() + " is not a " + cast.role() + " member of the committee");
-    }
+        .ifPresent(raised -> facts.compareOwn(state, own, raised, findings));
   }
 
   private void vote(
-      RecordedGovernance.Told<VoteRecorded> vote,
-      StoredBlocks blocks,
-      HeldChain alpha,
-      Objections objections) {
+      Told<VoteRecorded> vote, StoredBlocks blocks, HeldChain alpha, Findings findings) {
     VoteRecorded cast = vote.event();
     long height = cast.cast().height();
     Optional<CommittedBlock> block = Optional.ofNullable(blocks.blocks().get(height));
@@ -409,11 +398,11 @@ final class HomeComparison implements SemanticCheck {
     if (block.isEmpty()
         && (height > alpha.pruned()
             || StoredBlocks.hashes(alpha.store(), Set.of(height)).isEmpty())) {
-      alpha.lacks(vote.at(), height, true, objections);
+      alpha.lacks(vote.at(), height, true, findings);
     } else if (block.stream()
         .flatMap(one -> one.block().transactions().stream())
         .noneMatch(t -> casts(t, cast))) {
-      objections.wrong(
+      findings.wrong(
           vote.at(),
           "block " + cast.cast().height() + " of this chain does not contain the recorded vote");
     }
@@ -430,9 +419,7 @@ final class HomeComparison implements SemanticCheck {
   }
 
   private static void approval(
-      RecordedGovernance.Told<ProposalApproved> approval,
-      StoredBlocks blocks,
-      Objections objections) {
+      Told<ProposalApproved> approval, StoredBlocks blocks, Findings findings) {
     ProposalApproved approved = approval.event();
     Optional.ofNullable(blocks.blocks().get(approved.height()))
         .map(block -> block.block().header())
@@ -442,19 +429,19 @@ final class HomeComparison implements SemanticCheck {
                     || !header.nextCommittee().equals(approved.stayers().hash()))
         .ifPresent(
             header ->
-                objections.wrong(
+                findings.wrong(
                     approval.at(),
                     "block " + approved.height() + " does not contain the recorded approval"));
   }
 
   private static void claim(
-      BlockClaim claim, Map<Long, Hash> hashes, HeldChain held, Objections objections) {
+      BlockClaim claim, Map<Long, Hash> hashes, HeldChain held, Findings findings) {
     Optional<Hash> block = Optional.ofNullable(hashes.get(claim.height()));
     String name = claim.kind() + " block " + claim.height();
     if (block.isEmpty()) {
-      held.lacks(claim.at(), claim.height(), claim.wasStored(), objections);
+      held.lacks(claim.at(), claim.height(), claim.wasStored(), findings);
     } else if (!block.get().equals(claim.block())) {
-      objections.wrong(
+      findings.wrong(
           claim.at(),
           lenientFormat(
               "the event refers to %s %s, but this home has %s",

@@ -21,7 +21,6 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
@@ -38,7 +37,7 @@ import org.alphadelta.store.disk.StoreDamage;
 public final class JournalVerifier {
   private final EventCodecs codecs;
   private final SignatureVerifier verifier;
-  private final List<Supplier<SemanticCheck>> checks;
+  private final List<Supplier<SemanticCheck>> more;
 
   /**
    * Creates a verifier with the standard checks.
@@ -49,16 +48,7 @@ public final class JournalVerifier {
       EventCodecs codecs, SignatureVerifier verifier, List<Supplier<SemanticCheck>> more) {
     this.codecs = codecs;
     this.verifier = verifier;
-    List<Supplier<SemanticCheck>> all = new ArrayList<>();
-    all.add(GovernorCheck::new);
-    all.add(RatifierCheck::new);
-
-    all.add(ChangeCheck::new);
-    all.add(NodeCheck::new);
-    all.add(() -> new GenesisCheck(verifier));
-    all.add(() -> new EvidenceCheck(verifier));
-    all.addAll(more);
-    this.checks = List.copyOf(all);
+    this.more = List.copyOf(more);
   }
 
   /**
@@ -74,7 +64,7 @@ public final class JournalVerifier {
    * caller has already found.
    */
   public VerificationReport verify(RecordSource source, List<Finding> before) {
-    Verification records = new Verification(before, List.of(new ApprovalCheck(false)));
+    Verification records = new Verification(before, false);
     records.walk(source);
     return records.report(source);
   }
@@ -82,12 +72,11 @@ public final class JournalVerifier {
   /** Verifies the journal and compares it with the other files of its home. */
   public VerificationReport verify(
       RecordSource source, List<Finding> before, HomeLayout home, Optional<Pins> pins) {
-    HomeComparison comparison = new HomeComparison(home, pins, verifier);
-    Verification all =
-        new Verification(
-            before, List.of(new ApprovalCheck(true), comparison, new SnapshotCheck(home)));
+    Verification all = new Verification(before, true);
+    HomeComparison comparison = new HomeComparison(home, pins, verifier, all.governance);
+    all.checks.add(comparison);
     all.walk(source);
-    comparison.end(all.fresh, all);
+    comparison.end(all.checks, all.findings);
     all.pointer(home);
     return all.report(source);
   }
@@ -110,22 +99,29 @@ public final class JournalVerifier {
    * One run of the verifier. It reads every stream of the journal once and collects the problems
    * that it finds.
    */
-  private final class Verification implements SemanticCheck.Objections {
+  private final class Verification {
     private final Findings findings = new Findings();
-    private final List<SemanticCheck> fresh = new ArrayList<>();
+    private final RecordedGovernance governance;
+    private final List<SemanticCheck> checks = new ArrayList<>();
     private long events;
 
-    private Verification(List<Finding> before, List<SemanticCheck> more) {
+    private Verification(List<Finding> before, boolean hasHome) {
       before.forEach(findings::add);
-      checks.forEach(check -> fresh.add(check.get()));
-      fresh.addAll(more);
+      governance = new RecordedGovernance(hasHome);
+      checks.add(new GovernorCheck(governance));
+      checks.add(new RatifierCheck(governance, hasHome));
+      checks.add(new ChangeCheck());
+      checks.add(new NodeCheck());
+      checks.add(new GenesisCheck(verifier));
+      checks.add(new EvidenceCheck(verifier));
+      more.forEach(check -> checks.add(check.get()));
     }
 
     private void walk(RecordSource source) {
       for (String stream : source.streams()) {
-        events += new StreamWalk(stream).walk(source);
+        new StreamWalk(stream).walk(source);
       }
-      fresh.forEach(check -> check.end(this));
+      checks.forEach(check -> check.end(findings));
     }
 
     private VerificationReport report(RecordSource source) {
@@ -135,7 +131,7 @@ public final class JournalVerifier {
     private void pointer(HomeLayout home) {
 
       Set<GenesisPairId> running =
-          fresh.stream()
+          checks.stream()
               .map(SemanticCheck::running)
               .filter(pairs -> !pairs.isEmpty())
               .reduce(Set.of(), JournalVerifier::running);
@@ -159,30 +155,9 @@ public final class JournalVerifier {
       }
     }
 
-    @Override
-    public void wrong(EventId event, String what) {
-      findings.add(Finding.of(Finding.Kind.WRONG, event, what));
-    }
-
-    @Override
-    public void damaged(StoreDamage damage) {
-      findings.add(Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), damage.what()));
-    }
-
-    @Override
-    public void unknown(EventId event, String what) {
-      findings.add(Finding.of(Finding.Kind.UNKNOWN, event, what));
-    }
-
-    @Override
-    public void unchecked(EventId event, String what) {
-      findings.add(Finding.of(Finding.Kind.UNCHECKED, event, what));
-    }
-
     /** Verifies one stream from its first entry to its last. */
     private final class StreamWalk {
       private final String stream;
-      private long events;
       private long sequence;
       private Hash link = JournalRecord.NOTHING_BEFORE;
 
@@ -190,7 +165,7 @@ public final class JournalVerifier {
         this.stream = stream;
       }
 
-      private long walk(RecordSource source) {
+      private void walk(RecordSource source) {
         source.read(stream, 1, this::take);
         OptionalLong remembered = source.highest(stream);
         if (remembered.isPresent() && remembered.getAsLong() != sequence) {
@@ -201,14 +176,11 @@ public final class JournalVerifier {
                   + " records, but it ends at "
                   + sequence);
         }
-        return events;
       }
 
       private boolean take(StoredEntry entry) {
         events++;
-        if (events == 1 && entry.sequence() > 1) {
-          begin(entry);
-        }
+
         if (entry.sequence() != sequence + 1) {
           wrong(
               entry.sequence(),
@@ -220,18 +192,6 @@ public final class JournalVerifier {
           case StoredEntry.Recorded recorded -> record(recorded.record());
         }
         return true;
-      }
-
-      /**
-       * If the stream was pruned, starts the verification at its first remaining record, so that
-       * the deleted records are not reported as missing.
-       */
-      private void begin(StoredEntry entry) {
-        if (entry instanceof StoredEntry.Recorded(long at, JournalRecord record)
-            && record.isBeginning()) {
-          sequence = at - 1;
-          link = record.previous();
-        }
       }
 
       private void record(JournalRecord record) {
@@ -249,30 +209,26 @@ public final class JournalVerifier {
         link = record.link();
         switch (codecs.read(record)) {
           case EventReading.Unknown unknown ->
-              findings.add(
-                  Finding.of(
-                      Finding.Kind.UNKNOWN,
-                      new EventId(stream, sequence),
-                      "this build has no codec for " + unknown.manifest()));
+              findings.unknown(
+                  new EventId(stream, sequence),
+                  "this build has no codec for " + unknown.manifest());
           case EventReading.Malformed malformed ->
               wrong(sequence, malformed.manifest() + " is malformed: " + malformed.why());
           case EventReading.Known known -> {
-            if (known.event() instanceof StreamPruned pruned
-                && (events > 1 || !pruned.follows(sequence - 1))) {
-              wrong(sequence, "the pruning record does not match its position in the stream");
-            }
             if (!record.manifest().startsWith(stream.split("-", 2)[0] + ".")) {
               wrong(
                   sequence,
                   "the event " + record.manifest() + " does not belong in stream " + stream);
             }
-            fresh.forEach(check -> check.see(record, known.event(), what -> wrong(sequence, what)));
+            checks.forEach(
+                check -> check.see(record, known.event(), what -> wrong(sequence, what)));
+            governance.see(record, known.event());
           }
         }
       }
 
       private void wrong(long at, String what) {
-        findings.add(Finding.of(Finding.Kind.WRONG, new EventId(stream, at), what));
+        findings.wrong(new EventId(stream, at), what);
       }
     }
   }

@@ -7,9 +7,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.journal.EventId;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Checks that the events in a journal could really have happened, for example that no vote precedes
@@ -22,7 +21,7 @@ public interface SemanticCheck {
   void see(JournalRecord record, Canonical event, Consumer<String> wrong);
 
   /** Runs the checks that need the whole journal. Called after the last event. */
-  default void end(Objections objections) {}
+  default void end(Findings findings) {}
 
   /**
    * Returns the chain pairs that the node may be running, according to the journal events that this
@@ -55,22 +54,5 @@ public interface SemanticCheck {
    */
   default List<UpgradeCertificate> certificates() {
     return List.of();
-  }
-
-  /**
-   * Receives the problems that a check finds: journal events that are wrong or cannot be checked,
-   * and damaged files.
-   */
-  interface Objections {
-    void wrong(EventId event, String what);
-
-    /** Reports an event that cannot be checked, although a sound journal would allow that. */
-    void unknown(EventId event, String what);
-
-    /** Reports an event that even a sound home need not be able to confirm. */
-    void unchecked(EventId event, String what);
-
-    /** Reports a file of the home that is too damaged to be compared with the journal. */
-    void damaged(StoreDamage damage);
   }
 }

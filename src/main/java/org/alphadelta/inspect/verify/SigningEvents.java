@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent.GenesisAttested;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
@@ -117,14 +118,14 @@ final class SigningEvents {
         .orElse(0L);
   }
 
-  void compare(SemanticCheck.Objections objections) {
+  void compare(Findings findings) {
     List<SigningFolder.Entry> entries = new SigningFolder(home).entries();
     Map<Path, SigningFolder.Entry> found = new TreeMap<>();
     entries.forEach(entry -> found.put(entry.path(), entry));
     states.forEach(
         (path, known) ->
             objection(known, Optional.ofNullable(found.get(path)))
-                .ifPresent(what -> objections.wrong(known.at(), what)));
+                .ifPresent(what -> findings.wrong(known.at(), what)));
     stopped.ifPresent(
         at ->
             entries.stream()
@@ -132,13 +133,13 @@ final class SigningEvents {
                 .filter(entry -> !states.containsKey(entry.path()))
                 .forEach(
                     entry ->
-                        objections.wrong(
+                        findings.wrong(
                             at,
                             "no event records the creation of the signing state "
                                 + entry.path().getFileName())));
     for (Attested attested : attestations) {
       if (entries.stream().noneMatch(entry -> holds(entry, attested.attestation()))) {
-        objections.wrong(attested.at(), "the recorded attestation is missing from signing/");
+        findings.wrong(attested.at(), "the recorded attestation is missing from signing/");
       }
     }
   }

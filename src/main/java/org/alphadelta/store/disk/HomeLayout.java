@@ -231,15 +231,15 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the directory in which a replacement journal is built when the journal is pruned or
-   * copied. It is inside the journal's directory, which may be a volume of its own.
+   * Returns the directory in which a replacement journal is built. It is inside the journal's
+   * directory, which may be a volume of its own.
    */
-  public Path prunedJournal() {
+  public Path unfinishedJournal() {
     return journal().resolve("unfinished");
   }
 
   /**
-   * Returns the name that {@link #prunedJournal} gets when it is complete. While this directory
+   * Returns the name that {@link #unfinishedJournal} gets when it is complete. While this directory
    * exists, it holds the home's journal.
    */
   public Path replacementJournal() {
@@ -252,10 +252,6 @@ public record HomeLayout(Path home, Path records) {
    */
   public Path journalAnchor() {
     return signing().resolve("journal.anchor");
-  }
-
-  public Path snapshots() {
-    return records.resolve("snapshots");
   }
 
   public Path genesisCache() {

@@ -58,9 +58,7 @@ public final class Volumes {
             home.genesisChunks(),
             home.quarantine()));
     for (HomeLayout own : List.of(new HomeLayout(home.home()), home.follower())) {
-      folders.addAll(
-          List.of(
-              own.records(), own.signing(), own.certificates(), own.journal(), own.snapshots()));
+      folders.addAll(List.of(own.records(), own.signing(), own.certificates(), own.journal()));
     }
     return folders.stream().distinct().toList();
   }

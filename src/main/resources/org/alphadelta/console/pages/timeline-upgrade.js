@@ -2,7 +2,7 @@
 
 /**
  * An upgrade, from its journal events. A node that joined later has only `certificate`, an item of
- * /network/genesis/certificate. Any event may be missing, because journals can be pruned, and any
+ * /network/genesis/certificate. Any event may be missing, because a journal can be retired, and any
  * event may lack its fields, because the mainnet build cannot decode the events of a swap.
  */
 export class Upgrade {

@@ -39,7 +39,6 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
-import org.alphadelta.journal.StreamPruned;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,17 +128,15 @@ class BrowsingRoutesTest {
   }
 
   @Test
-  void aMissingEventIsShownButAPrunedOneIsNot() {
-    journal.records.add(record("governor", 300, StreamPruned.MANIFEST, 1, Optional.empty()));
-    journal.records.add(record("governor", 302, 2, Optional.empty()));
-
-    assertThat(all("order=oldest")).containsExactly("governor 300", "governor 301", "governor 302");
-    assertThat(all("order=newest")).containsExactly("governor 302", "governor 301", "governor 300");
-    assertThat(get("streams/governor/events/301").at("/event/reading").asText())
+  void aMissingEventIsShown() {
+    journal.records.add(record("governor", 1, 1, Optional.empty()));
+    journal.records.add(record("governor", 3, 2, Optional.empty()));
+    assertThat(all("order=oldest")).containsExactly("governor 1", "governor 2", "governor 3");
+    assertThat(all("order=newest")).containsExactly("governor 3", "governor 2", "governor 1");
+    assertThat(get("streams/governor/events/2").at("/event/reading").asText())
         .isEqualTo("unreadable");
-    assertThat(get("streams/governor/events/300").path("intact").asBoolean()).isTrue();
-    assertThat(get("streams/governor/events/302").path("intact").asBoolean()).isFalse();
-    isRefused("streams/governor/events/299", "unknown-event");
+    assertThat(get("streams/governor/events/1").path("intact").asBoolean()).isTrue();
+    assertThat(get("streams/governor/events/3").path("intact").asBoolean()).isFalse();
   }
 
   @ParameterizedTest

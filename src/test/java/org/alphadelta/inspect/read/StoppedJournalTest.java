@@ -53,7 +53,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Journals that Akka Persistence wrote, with real LevelDB files. */
-public class StoppedJournalTest {
+class StoppedJournalTest {
   private static final JournalVerifier VERIFIER =
       new JournalVerifier(Histories.CODECS, Ed25519.verifier(), List.of());
 
@@ -238,7 +238,7 @@ public class StoppedJournalTest {
   }
 
   /** One actor per stream persists its events; the actor system ends before this returns. */
-  public static void run(HomeLayout home, Map<String, List<? extends Canonical>> streams) {
+  private static void run(HomeLayout home, Map<String, List<? extends Canonical>> streams) {
     ActorSystemSetup setup =
         ActorSystemSetup.create(
             BootstrapSetup.create(config(home)), AdnSerialization.ofEvents(Histories.CODECS));
@@ -302,14 +302,20 @@ public class StoppedJournalTest {
   private static Config config(HomeLayout home) {
     return ConfigFactory.parseMap(
             Map.of(
-                "akka.persistence.journal.plugin", "akka.persistence.journal.leveldb",
-                "akka.persistence.journal.leveldb.dir", home.journal().toString(),
-                "akka.persistence.journal.leveldb.fsync", "on",
-                "akka.persistence.journal.leveldb.checksum", "on",
-                "akka.persistence.journal.leveldb.native", "on",
-                "akka.persistence.snapshot-store.plugin", "akka.persistence.snapshot-store.local",
-                "akka.persistence.snapshot-store.local.dir", home.snapshots().toString(),
-                "akka.loglevel", "WARNING"))
+                "akka.persistence.journal.plugin",
+                "akka.persistence.journal.leveldb",
+                "akka.persistence.journal.leveldb.dir",
+                home.journal().toString(),
+                "akka.persistence.journal.leveldb.fsync",
+                "on",
+                "akka.persistence.journal.leveldb.checksum",
+                "on",
+                "akka.persistence.journal.leveldb.native",
+                "on",
+                "akka.persistence.snapshot-store.plugin",
+                "akka.persistence.no-snapshot-store",
+                "akka.loglevel",
+                "WARNING"))
         .withFallback(ConfigFactory.parseResources("adn-serialization.conf"))
         .withFallback(ConfigFactory.load())
         .resolve();

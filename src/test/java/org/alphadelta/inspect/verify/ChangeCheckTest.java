@@ -21,13 +21,12 @@ import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.explain.ChangeStory;
 import org.alphadelta.inspect.explain.ProposalStory;
+import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.disk.StoreDamage;
 import org.junit.jupiter.api.Test;
 
 /** Verifies and explains the journal of a chain on which v4 rotates to v7, and then leaves. */
@@ -98,40 +97,22 @@ class ChangeCheckTest {
           journal.get((int) record.sequence() - 1),
           what -> found.add("order " + record.sequence()));
     }
-    SemanticCheck.Objections objections =
-        new SemanticCheck.Objections() {
-          @Override
-          public void wrong(EventId event, String what) {
-            found.add("wrong " + event.sequence());
-          }
-
-          @Override
-          public void unknown(EventId event, String what) {
-            found.add("unknown " + event.sequence());
-          }
-
-          @Override
-          public void unchecked(EventId event, String what) {
-            found.add("unchecked " + event.sequence());
-          }
-
-          @Override
-          public void damaged(StoreDamage damage) {
-            throw damage;
-          }
-        };
+    Findings findings = new Findings();
     check.compare(
         chain,
         changes(),
         chains.alpha.committees(),
         held(ChainKind.ALPHA, chains.alpha.height()),
-        objections);
+        findings);
     check.compareDelta(
         chain,
         changes(),
         chains.delta.committees(),
         held(ChainKind.DELTA, chains.delta.height()),
-        objections);
+        findings);
+    findings
+        .all()
+        .forEach(one -> found.add(one.kind().label() + " " + one.event().orElseThrow().sequence()));
     return found;
   }
 

@@ -2,6 +2,7 @@ package org.alphadelta.inspect.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +32,11 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.RatifierEvent.ProposalApproved;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.Histories;
-import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.Findings;
+import org.alphadelta.journal.Linked;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
@@ -41,9 +44,9 @@ import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.TrustStore;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,28 +62,31 @@ class HomeComparisonTest {
   private static final int ACTIVATION = 40;
   private static final List<Integer> YES = List.of(1, 2, 3);
 
-  private final TestChains chains = Pairs.chains(SOURCE);
-  @TempDir private Path folder;
+  private static final TestChains chains = Pairs.chains(SOURCE);
+  @TempDir private static Path original;
+  private static Hash id;
+
   private HomeLayout home;
-  private Hash id;
 
   @BeforeEach
-  void aHomeWithAnApprovedUpgrade() {
-    home = new HomeLayout(folder);
+  void copyTheHome(@TempDir Path folder) throws IOException {
+    home = new HomeLayout(folder.resolve("home"));
+    Directories.copy(original, home.home());
+  }
+
+  @BeforeAll
+  static void aHomeWithAnApprovedUpgrade() {
+    HomeLayout home = new HomeLayout(original);
     ProposalTerms terms =
         Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false);
     id = chains.upgrade(terms, YES);
     new ChainDirectory(new FileDisk(), home, SOURCE.id()).ensure(SOURCE);
     new ChainPointer(new FileDisk(), home).pointAt(SOURCE.id());
-    try (LevelBlockStore alpha = open(ChainKind.ALPHA);
-        LevelBlockStore delta = open(ChainKind.DELTA)) {
+    try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(SOURCE.id(), ChainKind.ALPHA));
+        LevelBlockStore delta = LevelBlockStore.open(home.blocks(SOURCE.id(), ChainKind.DELTA))) {
       chains.storeAlpha(alpha);
       delta.initialize(chains.delta.origin());
     }
-  }
-
-  private LevelBlockStore open(ChainKind kind) {
-    return LevelBlockStore.open(home.blocks(SOURCE.id(), kind));
   }
 
   private GenesisAccepted accepted(int governors) {
@@ -120,51 +126,26 @@ class HomeComparisonTest {
   }
 
   /** Returns the findings for a journal with these events. */
-  private GenesisPair pinned = SOURCE;
-
   private List<String> found(
       GenesisAccepted accepted, List<GovernorEvent> governor, ProposalApproved approved) {
     List<String> found = new ArrayList<>();
+    RecordedGovernance governance = new RecordedGovernance(true);
     HomeComparison comparison =
-        new HomeComparison(home, Optional.of(Pairs.pins(pinned)), TestChains.VERIFIER);
-    see(comparison, "genesis", List.of(accepted), found);
-    see(comparison, "governor", governor, found);
-    see(comparison, "ratifier", List.of(approved), found);
-    comparison.end(
-        List.of(),
-        new SemanticCheck.Objections() {
-          @Override
-          public void wrong(EventId event, String what) {
-            found.add(what);
-          }
-
-          @Override
-          public void unknown(EventId event, String what) {
-            found.add(what);
-          }
-
-          @Override
-          public void unchecked(EventId event, String what) {
-            found.add("unchecked");
-          }
-
-          @Override
-          public void damaged(StoreDamage damage) {
-            found.add(damage.what());
-          }
-        });
-    return found;
-  }
-
-  private static void see(
-      HomeComparison comparison,
-      String stream,
-      List<? extends Canonical> events,
-      List<String> found) {
-    List<JournalRecord> records = Histories.stream(stream, events);
-    for (int i = 0; i < events.size(); i++) {
-      comparison.see(records.get(i), events.get(i), found::add);
+        new HomeComparison(home, Optional.of(Pairs.pins(SOURCE)), TestChains.VERIFIER, governance);
+    List<Linked<Canonical>> journal =
+        new ArrayList<>(Histories.linked("genesis", List.of(accepted)));
+    journal.addAll(Histories.linked("governor", governor));
+    journal.addAll(Histories.linked("ratifier", List.of(approved)));
+    for (Linked<Canonical> next : journal) {
+      comparison.see(next.record(), next.event(), found::add);
+      governance.see(next.record(), next.event());
     }
+    Findings findings = new Findings();
+    comparison.end(List.of(), findings);
+    findings
+        .all()
+        .forEach(one -> found.add(one.kind() == Finding.Kind.UNCHECKED ? "unchecked" : one.what()));
+    return found;
   }
 
   private List<GovernorEvent> withFirstVote(UnaryOperator<CastBallot> change) {

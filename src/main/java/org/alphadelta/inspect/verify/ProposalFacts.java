@@ -1,0 +1,219 @@
+package org.alphadelta.inspect.verify;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.BallotCount;
+import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.Decision;
+import org.alphadelta.governance.GovernorEvent.ProposalRecorded;
+import org.alphadelta.governance.GovernorEvent.ReadinessRecorded;
+import org.alphadelta.governance.GovernorEvent.StatusRecorded;
+import org.alphadelta.governance.GovernorEvent.TallyRecorded;
+import org.alphadelta.governance.GovernorEvent.VoteRecorded;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.governance.RatifierEvent.ProposalApproved;
+import org.alphadelta.inspect.read.Findings;
+
+/**
+ * What a journal says about one upgrade proposal. {@link RecordedGovernance} fills the fields. They
+ * can be checked against the approval rules, and against an upgrade certificate, which contains the
+ * signed votes and so cannot be forged.
+ */
+final class ProposalFacts {
+  Optional<Told<ProposalRecorded>> recorded = Optional.empty();
+  Optional<TallyRecorded> tally = Optional.empty();
+  Optional<Told<StatusRecorded>> status = Optional.empty();
+  Optional<Told<RatifierEvent>> decision = Optional.empty();
+
+  /** The last vote of each voter. */
+  final Map<PublicKey, Told<VoteRecorded>> votes = new TreeMap<>();
+
+  final Map<PublicKey, Told<ReadinessRecorded>> ready = new TreeMap<>();
+
+  /** Every ballot that this validator has decided to cast. */
+  final Set<Ballot> ownBallots = EnumSet.noneOf(Ballot.class);
+
+  Optional<Proposal> proposal() {
+    return recorded.map(told -> told.event().proposal());
+  }
+
+  Optional<Told<ProposalApproved>> approval() {
+    return decision.flatMap(
+        told ->
+            told.event() instanceof ProposalApproved approved
+                ? Optional.of(new Told<>(told.at(), approved))
+                : Optional.empty());
+  }
+
+  /** Returns whether the proposal has ended without approval. */
+  boolean hasFailed() {
+    return status.filter(told -> told.event().status() != ProposalStatus.APPROVED).isPresent();
+  }
+
+  /**
+   * Returns whether both the submission and the approval are recorded, and so all votes must be.
+   */
+  boolean isComplete() {
+    return recorded.isPresent() && status.isPresent() && !hasFailed();
+  }
+
+  BallotCount count(Role role) {
+    BallotCount count = BallotCount.NONE;
+    for (Told<VoteRecorded> vote : votes.values()) {
+      if (vote.event().role() == role) {
+        count = count.plus(vote.event().cast().ballot());
+      }
+    }
+    return count;
+  }
+
+  /** Reports a voter that lacks its recorded role in the committee. Returns whether it has it. */
+  static boolean checkVoter(Told<VoteRecorded> vote, Committee committee, Findings findings) {
+    VoteRecorded cast = vote.event();
+    boolean isMember = committee.role(cast.voter()).equals(Optional.of(cast.role()));
+    if (!isMember) {
+      findings.wrong(
+          vote.at(),
+          "voter " + cast.voter() + " is not a " + cast.role() + " member of the committee");
+    }
+    return isMember;
+  }
+
+  /**
+   * Checks that the votes justify an approval. The thresholds depend on the whole committee, which
+   * is reconstructed as the Yes voters plus the validators that stay on the old chain. Requires
+   * {@link #isComplete}.
+   */
+  void justify(Told<ProposalApproved> approval, Findings findings) {
+    Committee stayers = approval.event().stayers();
+    List<Member> members = new ArrayList<>(stayers.members());
+    SortedSet<PublicKey> yes = new TreeSet<>();
+    boolean isConsistent = true;
+    for (Told<VoteRecorded> vote : votes.values()) {
+      VoteRecorded cast = vote.event();
+      if (cast.cast().ballot() != Ballot.YES) {
+        isConsistent &= checkVoter(vote, stayers, findings);
+      } else if (stayers.contains(cast.voter())) {
+        isConsistent = false;
+        findings.wrong(
+            vote.at(),
+            "validator "
+                + cast.voter()
+                + " voted Yes but is listed among the remaining validators");
+      } else {
+        yes.add(cast.voter());
+        members.add(new Member(cast.voter(), cast.role()));
+      }
+    }
+    if (isConsistent) {
+      recount(
+          approval.event(),
+          Committee.of(members),
+          yes,
+          what -> findings.wrong(approval.at(), what));
+    }
+  }
+
+  private void recount(
+      ProposalApproved approved,
+      Committee committee,
+      SortedSet<PublicKey> yes,
+      Consumer<String> wrong) {
+    ProposalTerms terms = proposal().orElseThrow().terms();
+    SortedSet<PublicKey> committed = new TreeSet<>(yes);
+    committed.retainAll(terms.successor().keys());
+    if (terms.readinessRequired()) {
+      committed.removeIf(
+          key ->
+              Optional.ofNullable(ready.get(key))
+                  .filter(told -> Approval.matches(terms, told.event().readiness()))
+                  .isEmpty());
+    }
+    Approval counted = Approval.of(terms, committee, yes, committed);
+    for (Approval.Rule rule : counted.rules()) {
+      if (!rule.ok()) {
+        wrong.accept(
+            lenientFormat(
+                "the proposal was approved although rule %s counted %s and needs %s",
+                rule.name(), rule.have(), rule.need()));
+      }
+    }
+    if (approved.height() != terms.activationHeight()) {
+      wrong.accept(
+          lenientFormat(
+              "the proposal was approved at height %s, expected %s",
+              approved.height(), terms.activationHeight()));
+    }
+    if (approved
+        .decision()
+        .filter(said -> !said.equals(Decision.of(counted, committee)))
+        .isPresent()) {
+      wrong.accept("the rule results in the decision do not match the recorded votes");
+    }
+  }
+
+  void compare(UpgradeCertificate certificate, Findings findings) {
+    if (proposal().filter(known -> !known.terms().equals(certificate.terms())).isPresent()) {
+      findings.wrong(
+          recorded.orElseThrow().at(),
+          "the proposal's terms differ from those in the upgrade certificate");
+    }
+    Optional<Told<ProposalApproved>> approval = approval();
+    if (approval.isPresent()
+        && !(approval.get().event().block().equals(certificate.activation().hash())
+            && approval.get().event().stayers().equals(certificate.stayers()))) {
+      findings.wrong(
+          approval.get().at(),
+          "the block or the remaining validators differ from those in the upgrade certificate");
+    }
+    compareVotes(certificate, findings);
+  }
+
+  /**
+   * Each voter must be in the certificate's committee, and the Yes votes must be the signed ones.
+   */
+  private void compareVotes(UpgradeCertificate certificate, Findings findings) {
+    Map<PublicKey, Hash> signed = new TreeMap<>();
+    certificate.yesVotes().forEach(v -> signed.put(v.transaction().sender(), v.id()));
+    for (Told<VoteRecorded> vote : votes.values()) {
+      CastBallot cast = vote.event().cast();
+      Optional<Hash> certified = Optional.ofNullable(signed.remove(vote.event().voter()));
+      Optional<Hash> claimed =
+          cast.ballot() == Ballot.YES ? Optional.of(cast.transaction()) : Optional.empty();
+      if (checkVoter(vote, certificate.committee(), findings) && !certified.equals(claimed)) {
+        findings.wrong(
+            vote.at(),
+            lenientFormat(
+                "the recorded vote %s of %s contradicts the signed votes in the upgrade certificate",
+                cast.ballot(), vote.event().voter()));
+      }
+    }
+    if (isComplete() && !signed.isEmpty()) {
+      findings.wrong(
+          status.orElseThrow().at(),
+          "the journal lacks Yes votes that the upgrade certificate contains, from "
+              + signed.keySet());
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package org.alphadelta.inspect.verify;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorEvent.ProposalRecorded;
+import org.alphadelta.governance.GovernorEvent.ReadinessRecorded;
+import org.alphadelta.governance.GovernorEvent.StatusRecorded;
+import org.alphadelta.governance.GovernorEvent.TallyRecorded;
+import org.alphadelta.governance.GovernorEvent.VoteRecorded;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.inspect.read.Findings;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+
+/** Collects what a journal says about each upgrade proposal, for all checks that need the votes. */
+public final class RecordedGovernance {
+  private final Map<Hash, ProposalFacts> proposals = new TreeMap<>();
+  private final Map<Hash, EventId> lastEvents = new TreeMap<>();
+  private final boolean keepsAllVotes;
+
+  /**
+   * Creates an empty collection.
+   *
+   * @param keepsAllVotes false saves memory: the votes on a proposal are forgotten when it ends
+   *     without approval
+   */
+  public RecordedGovernance(boolean keepsAllVotes) {
+    this.keepsAllVotes = keepsAllVotes;
+  }
+
+  /** Takes the next event. Only the streams {@code governor} and {@code ratifier} count. */
+  public void see(JournalRecord record, Canonical event) {
+    EventId at = record.id();
+    if (event instanceof GovernorEvent governor) {
+      lastEvents.put(governor.chain(), at);
+    }
+    switch (event) {
+      case ProposalRecorded e -> add(e.proposal().id()).recorded = Optional.of(new Told<>(at, e));
+      case VoteRecorded e -> add(e.proposal()).votes.put(e.voter(), new Told<>(at, e));
+      case ReadinessRecorded e -> add(e.proposal()).ready.put(e.voter(), new Told<>(at, e));
+      case TallyRecorded e -> add(e.proposal()).tally = Optional.of(e);
+      case GovernorEvent.VoteCast e -> add(e.proposal()).ownBallots.add(e.ballot());
+      case RatifierEvent e -> add(e.proposal()).decision = Optional.of(new Told<>(at, e));
+      case StatusRecorded e -> {
+        ProposalFacts facts = add(e.proposal());
+        facts.status = Optional.of(new Told<>(at, e));
+        if (facts.hasFailed() && !keepsAllVotes) {
+          facts.votes.clear();
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private ProposalFacts add(Hash proposal) {
+    return proposals.computeIfAbsent(proposal, id -> new ProposalFacts());
+  }
+
+  /** Returns the facts so far, which are empty for an unknown proposal. */
+  ProposalFacts of(Hash proposal) {
+    return proposals.getOrDefault(proposal, new ProposalFacts());
+  }
+
+  Collection<ProposalFacts> all() {
+    return proposals.values();
+  }
+
+  /** Returns the last event of stream {@code governor} for each Alpha genesis hash. */
+  Map<Hash, EventId> lastEvents() {
+    return lastEvents;
+  }
+
+  /** Compares the journal with an upgrade certificate, which the caller must have verified. */
+  public void compare(UpgradeCertificate certificate, Findings findings) {
+    of(certificate.proposal()).compare(certificate, findings);
+  }
+}

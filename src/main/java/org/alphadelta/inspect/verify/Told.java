@@ -1,0 +1,6 @@
+package org.alphadelta.inspect.verify;
+
+import org.alphadelta.journal.EventId;
+
+/** An event and its position in the journal. */
+record Told<E>(EventId at, E event) {}

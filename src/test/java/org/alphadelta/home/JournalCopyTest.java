@@ -1,0 +1,115 @@
+package org.alphadelta.home;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.TestVolumes;
+import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JournalCopyTest {
+  private static final RecordSource OLD = RecordSource.of(Histories.records());
+  private static final RecordSource NEW = RecordSource.of(Histories.withARejection());
+
+  @TempDir private Path directory;
+  private HomeLayout home;
+
+  @BeforeEach
+  void journal() throws IOException {
+    home = new HomeLayout(directory);
+    Files.createDirectories(home.signing());
+    Files.createDirectories(home.journal());
+    Forgery.write(home.journal(), Histories.records());
+  }
+
+  private List<StoredEntry> governor() {
+    StoppedJournal journal = StoppedJournal.of(StoppedJournal.directory(home));
+    assertThat(journal.files().damages()).isEmpty();
+    assertThat(journal.keys()).isEmpty();
+    return journal.source().entries("governor");
+  }
+
+  @Test
+  void aPowerFailureAtAnyStepLeavesTheOldOrTheNewJournal() throws IOException {
+    boolean isDone = false;
+    for (int operation = 1; !isDone; operation++) {
+      try {
+        JournalCopy.replace(failingAt(operation), home, NEW);
+        isDone = true;
+        assertThat(governor()).isEqualTo(NEW.entries("governor"));
+      } catch (PowerFailure failure) {
+        List<StoredEntry> left = governor();
+        assertThat(left).isIn(OLD.entries("governor"), NEW.entries("governor"));
+        JournalCopy.finish(new FileDisk(), home);
+        assertThat(home.replacementJournal()).doesNotExist();
+        assertThat(governor()).as("after operation %d", operation).isEqualTo(left);
+      }
+    }
+  }
+
+  @Test
+  void replacesAndRetiresAJournalThatIsALink() throws IOException {
+    Path target = directory.resolve("volume/journal");
+    TestVolumes.link(home.journal(), target);
+    Files.createDirectory(target.resolve("lost+found"));
+
+    JournalCopy.replace(new FileDisk(), home, NEW);
+    Path kept = new JournalRepair(new FileDisk(), home).retire().kept().orElseThrow();
+
+    assertThat(home.journal()).isSymbolicLink();
+    assertThat(target.toFile().list()).containsExactly("lost+found");
+    assertThat(StoppedJournal.of(kept).source().entries("governor"))
+        .isEqualTo(NEW.entries("governor"));
+  }
+
+  /** LevelDB syncs only its newest log. */
+  @Test
+  void everyFileIsSyncedBeforeTheOldJournalIsDeleted() throws IOException {
+    FileDisk disk = new FileDisk();
+    List<Object> opened = new ArrayList<>();
+    Disk watched =
+        InterceptedDisk.of(
+            disk,
+            (operation, file) -> {
+              if (operation.equals("open")) {
+                opened.add(file);
+              }
+            });
+    JournalCopy.replace(watched, home, NEW);
+    for (String name : disk.list(home.journal())) {
+      assertThat(opened).contains(home.unfinishedJournal().resolve(name));
+    }
+  }
+
+  private static final class PowerFailure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /** Returns a real disk that fails at the given write operation. */
+  private static Disk failingAt(int failing) {
+    int[] changes = {0};
+    return InterceptedDisk.of(
+        new FileDisk(),
+        (operation, file) -> {
+          if (!Set.of("exists", "list", "open", "size", "read", "close").contains(operation)
+              && ++changes[0] == failing) {
+            throw new PowerFailure();
+          }
+        });
+  }
+}
