@@ -52,7 +52,7 @@ test("addresses", () => {
 });
 
 test("transfers", () => {
-  for (const vector of [...vectors.transfers, vectors.idempotent]) {
+  for (const vector of [...vectors.transfers, ...vectors.amounts, vectors.idempotent]) {
     const kind = vector.chain === "alpha" ? m.ALPHA : m.DELTA;
     const chain = { network: numberOf(vector.network), generation: BigInt(vector.generation), kind, genesis: vector.genesis_hash };
     assert.deepEqual(signTransfer(chain, key, BigInt(vector.sequence), transferOf(vector)), { id: vector.id, signed: vector.signed });

@@ -122,6 +122,7 @@ class WalletVectorsTest {
                 300,
                 new TransferPublic(v(2), Long.MAX_VALUE - 1, Bytes.utf8("invoice 42"))
                     .withMaxFee(0)));
+    addAmounts(all.putArray("amounts"));
     all.set("idempotent", idempotent());
     all.set("chains", Json.tree(GenesisApi.PairJson.of(PAIR.id())));
     ObjectNode genesis = all.putObject("genesis");
@@ -132,6 +133,15 @@ class WalletVectorsTest {
     addBlocks(all);
     addChanged(all.putObject("changed"));
     return all;
+  }
+
+  /** Adds a transfer of the largest amount for each length of a varint, from 1 to 9 bytes. */
+  private static void addAmounts(ArrayNode amounts) {
+    for (int length = 1; length <= 9; length++) {
+      long largest = Long.MAX_VALUE >>> (7 * (9 - length));
+      TransferPublic payload = new TransferPublic(v(2), largest).withMaxFee(0);
+      amounts.add(transfer(PAIR.alpha().header().chain(), 0, payload));
+    }
   }
 
   /** Adds two validator changes of Alpha, and a block that the last committee has certified. */
