@@ -3,7 +3,7 @@
 name: adn
 
 x-validator: &validator
-  image: ${IMAGE:-adn:0.1.0}
+  image: ${IMAGE:-adn:0.2.0}
   command: [start, --home, /var/lib/adn]
   environment:
     ADN_JAVA_OPTS: -Xmx256m

@@ -8,12 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,7 +27,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NotInMainnetBuild
 class ReleasedHomeIT {
   private static final Path HOMES = Path.of("src/test/resources/released-homes");
+
+  /** {@link FirstReleaseHomeTest} shows that this home is refused. */
   private static final String REFUSED = "0.1.0.txt";
+
   private static final List<String> CHAINS = List.of("alpha", "delta");
   private static final Address PAYEE = new Address(SoleValidator.NETWORK, Actors.v(2));
 
@@ -56,14 +57,6 @@ class ReleasedHomeIT {
 
   static List<String> releases() {
     return new FileDisk().list(HOMES).stream().filter(name -> !name.equals(REFUSED)).toList();
-  }
-
-  @Test
-  void aHomeOfTheFirstReleaseIsRefused(@TempDir Path home) throws IOException {
-    PackedHome.unpack(Files.readString(HOMES.resolve(REFUSED)), home);
-
-    assertThat(Adn.run(Typed.words("start --home %s", home)).exitCode())
-        .isEqualTo(ExitCode.WRONG_BUILD);
   }
 
   @ParameterizedTest

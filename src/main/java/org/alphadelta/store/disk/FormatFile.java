@@ -20,8 +20,10 @@ import org.alphadelta.core.OperatorError;
  * it.
  */
 public record FormatFile(HomeLayout home) {
-  /** The format that this build reads and writes. Release 0.1.0 had format 2. */
+  /** The format that this build reads and writes. */
   public static final int CURRENT = 3;
+
+  private static final int FIRST_RELEASE = 2;
 
   private static final int MAX_BYTES = 4096;
 
@@ -48,6 +50,12 @@ public record FormatFile(HomeLayout home) {
 
   /** Fails with exit code 11 unless this build reads the format of a directory or a backup. */
   public static void requireCurrent(Path subject, long format) {
+    if (format == FIRST_RELEASE) {
+      throw new OperatorError(
+          ExitCode.WRONG_BUILD,
+          subject
+              + " was written by adn 0.1.0, whose chains this version does not continue. Nothing was changed. Keep using 0.1.0, or bring the balances to a new network: see docs/reference/formats.md.");
+    }
     if (format != CURRENT) {
       throw otherVersion(
           subject,
