@@ -68,8 +68,6 @@
     <scala.version>2.13.18</scala.version>
     <akka.version>2.8.5</akka.version>
     <akka.persistence.jdbc.version>5.2.1</akka.persistence.jdbc.version>
-    <akka.management.version>1.4.0</akka.management.version>
-    <akka.http.version>10.5.3</akka.http.version>
     <flyway.version>11.8.2</flyway.version>
     <postgresql.version>42.7.14</postgresql.version>
     <leveldbjni.version>1.8</leveldbjni.version>
@@ -140,31 +138,6 @@
         <groupId>com.typesafe.akka</groupId>
         <artifactId>akka-cluster_${scala.binary}</artifactId>
         <version>${akka.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-discovery_${scala.binary}</artifactId>
-        <version>${akka.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-pki_${scala.binary}</artifactId>
-        <version>${akka.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-http_${scala.binary}</artifactId>
-        <version>${akka.http.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-http-core_${scala.binary}</artifactId>
-        <version>${akka.http.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-http-spray-json_${scala.binary}</artifactId>
-        <version>${akka.http.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -315,28 +288,8 @@
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-discovery_${scala.binary}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-coordination_${scala.binary}</artifactId>
       <version>${akka.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.lightbend.akka.management</groupId>
-      <artifactId>akka-management_${scala.binary}</artifactId>
-      <version>${akka.management.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.lightbend.akka.management</groupId>
-      <artifactId>akka-management-cluster-bootstrap_${scala.binary}</artifactId>
-      <version>${akka.management.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.lightbend.akka.discovery</groupId>
-      <artifactId>akka-discovery-kubernetes-api_${scala.binary}</artifactId>
-      <version>${akka.management.version}</version>
-      <scope>runtime</scope>
     </dependency>
 
     <!-- Bytes. -->
@@ -781,7 +734,6 @@
                   </excludes>
                   <includes>
                     <include>com.typesafe.akka:*:[${akka.version}]</include>
-                    <include>com.typesafe.akka:*:[${akka.http.version}]</include>
                   </includes>
                   <message>Akka is pinned to the newest releases under Apache 2.0; [2.8.6,) and milestones are under another licence.</message>
                 </bannedDependencies>
@@ -1168,8 +1120,6 @@
                 <dependency>com.typesafe.akka:akka-slf4j_${scala.binary}</dependency>
                 <!-- Named in the settings of a clustered validator's journal. -->
                 <dependency>com.lightbend.akka:akka-persistence-jdbc_${scala.binary}</dependency>
-                <!-- Named in the settings of Cluster Bootstrap. -->
-                <dependency>com.lightbend.akka.discovery:akka-discovery-kubernetes-api_${scala.binary}</dependency>
                 <!-- Served to browsers by the web console. -->
                 <dependency>org.webjars.npm:*</dependency>
                 <!-- Found by Flyway. -->

@@ -18,8 +18,6 @@
   <logger name="akka.io.TcpListener" level="OFF"/>
   <!-- The database connection pool. The node itself logs the failures that make it lose the seat. -->
   <logger name="com.zaxxer.hikari" level="ERROR"/>
-  <!-- It logs every few seconds for each unreachable machine. Use 'adn cluster status' to see those machines. -->
-  <logger name="akka.management.cluster.bootstrap.internal.HttpContactPointBootstrap" level="OFF"/>
   <!-- 'adn cluster schema' reports the result of a migration itself. -->
   <logger name="org.flywaydb" level="OFF"/>
   <!-- Any HTTP client can make Jetty log a warning. The node logs the HTTP failures that matter. -->

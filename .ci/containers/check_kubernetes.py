@@ -12,7 +12,7 @@ import subprocess
 import sys
 
 from containers import HOST, REPOSITORY, alpha, background, isolate, require, shell, status, wait_for
-from kubelet import NAMESPACE, Kubelet, api, start_control_plane, token
+from kubelet import NAMESPACE, Kubelet, api, start_control_plane
 
 SINGLE = "10.0.0.10"
 
@@ -82,7 +82,6 @@ def clustered():
     found_network(1, init)  # so the chain needs the clustered validator's vote
     type_all(rest)
     require_cluster()
-    require(api(NAMESPACE + "/secrets", token=token("adn"))["code"] == 403, "the pods may not read Secrets")
     wait_for("the disruption budget", lambda: budget()["disruptionsAllowed"] == 1)
     require(evict("adn-2") == 201 and evict("adn-1") == 429, "only one pod may be evicted")
     type_all(commands("Rolling updates"))
@@ -90,7 +89,7 @@ def clustered():
 
 
 def require_cluster():
-    """With a pod selector, the machines do not use the database's list to join. Only the API can have told them."""
+    """A replaced pod has a new address, so this also shows that its old one is forgotten."""
     query = ["runuser", "-u", "postgres", "--", "psql", "-h", "/run/db", "-At", "adn", "-c", "SELECT host FROM adn.machine WHERE joined"]
     wait_for("a cluster of three", lambda: sorted(subprocess.check_output(query, text=True, cwd="/").split())
              == sorted(pod.address for pod in list(kubelet.pods.values())))

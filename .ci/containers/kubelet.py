@@ -18,24 +18,20 @@ from containers import HOST, Container, background, get, shell, wait_for
 PORT = 6443
 ADMIN = "admin-token"
 NAMESPACE = "/api/v1/namespaces/adn"
-CONTROLLERS = "statefulset,job,disruption,serviceaccount,root-ca-cert-publisher,garbagecollector,pvc-protection"
+CONTROLLERS = "statefulset,job,disruption,serviceaccount,garbagecollector,pvc-protection"
 
 
-def api(path, body=None, method=None, token=ADMIN):
+def api(path, body=None, method=None):
     """Returns the API server's response. A refusal is a Status object, which has a `code`."""
     kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
     data = None if body is None else json.dumps(body).encode()
-    headers = {"Authorization": "Bearer " + token, "Content-Type": kind}
+    headers = {"Authorization": "Bearer " + ADMIN, "Content-Type": kind}
     request = urllib.request.Request(f"https://{HOST}:{PORT}{path}", data, headers, method=method)
     try:
         with urllib.request.urlopen(request, context=ssl.create_default_context(cafile="ca.pem")) as response:
             return json.load(response)
     except urllib.error.HTTPError as refusal:
         return json.load(refusal)
-
-
-def token(account):
-    return api(f"{NAMESPACE}/serviceaccounts/{account}/token", {"spec": {}})["status"]["token"]
 
 
 def start_control_plane():
@@ -60,7 +56,7 @@ def start_control_plane():
     wait_for("the API server", is_ready)
     background("kube-controller-manager", [
         "kube-controller-manager", "--kubeconfig=kubeconfig", "--leader-elect=false", "--secure-port=0",
-        "--root-ca-file=ca.pem", "--controllers=" + CONTROLLERS])
+        "--controllers=" + CONTROLLERS])
 
 
 def is_ready():
@@ -74,17 +70,11 @@ def field(pod, path, address):
     return address if path == "status.podIP" else pod["metadata"][path.removeprefix("metadata.")]
 
 
-def files(source, pod):
-    """Returns the contents of a ConfigMap, a Secret or a projection, by file name."""
+def files(source):
+    """Returns the contents of a ConfigMap or a Secret, by file name."""
     if "configMap" in source:
         return {k: v.encode() for k, v in api(f"{NAMESPACE}/configmaps/{source['configMap']['name']}")["data"].items()}
-    if "secret" in source:
-        return {k: base64.b64decode(v) for k, v in api(f"{NAMESPACE}/secrets/{source['secret']['secretName']}")["data"].items()}
-    if "serviceAccountToken" in source:
-        return {source["serviceAccountToken"]["path"]: token(pod["spec"]["serviceAccountName"]).encode()}
-    if "downwardAPI" in source:
-        return {i["path"]: field(pod, i["fieldRef"]["fieldPath"], "").encode() for i in source["downwardAPI"]["items"]}
-    return {k: v for part in source["projected"]["sources"] for k, v in files(part, pod).items()}
+    return {k: base64.b64decode(v) for k, v in api(f"{NAMESPACE}/secrets/{source['secret']['secretName']}")["data"].items()}
 
 
 def volume(source, pod):
@@ -98,10 +88,10 @@ def volume(source, pod):
     folder.mkdir(parents=True, exist_ok=True)
     os.chown(folder, 0, group)
     folder.chmod(0o2775)
-    for kind in {"configMap", "secret", "projected"} & source.keys():
+    for kind in {"configMap", "secret"} & source.keys():
         (folder / "..first").mkdir(mode=0o755)
         (folder / "..data").symlink_to("..first")
-        for name, content in files(source, pod).items():
+        for name, content in files(source).items():
             file = folder / "..first" / name
             file.write_bytes(content)
             shutil.chown(file, 0, group)
@@ -117,7 +107,7 @@ class Pod:
         self.name, self.address, self.reported = pod["metadata"]["name"], address, None
         self.spec, security = pod["spec"], pod["spec"]["securityContext"]
         (container,) = self.spec["containers"]
-        variables = {"KUBERNETES_SERVICE_HOST": HOST, "KUBERNETES_SERVICE_PORT": str(PORT)}
+        variables = {}
         for one in container.get("env", []):
             variables[one["name"]] = (
                 re.sub(r"\$\((\w+)\)", lambda name: variables[name[1]], one["value"]) if "value" in one

@@ -4,7 +4,6 @@ kind: Kustomization
 resources:
   - statefulset.yaml
   - services.yaml
-  - rbac.yaml
   - disruption-budget.yaml
   - network-policy.yaml
 images:

@@ -15,8 +15,7 @@ spec:
         - podSelector: {}
         - namespaceSelector:
             matchLabels: {adn-client: "true"}
-    # The management port has no password.
-    - ports: [{port: cluster}, {port: management}]
+    - ports: [{port: cluster}]
       from:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: adn}

@@ -16,7 +16,7 @@ spec:
     metadata:
       labels: {app.kubernetes.io/name: adn}
     spec:
-      serviceAccountName: adn
+      automountServiceAccountToken: false
       # After SIGTERM, the signing pod first hands the seat to another one.
       terminationGracePeriodSeconds: 90
       affinity:
@@ -42,6 +42,7 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            # Each pod writes its current address into the database, where the others find it.
             - name: ADN_CLUSTER_HOST
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
@@ -49,8 +50,6 @@ spec:
             - {name: ADN_KEYS_NODE_KEY_FILE, value: keys/$(POD_NAME).key}
             - {name: ADN_CLUSTER_MACHINES, value: "3"}
             - {name: ADN_CLUSTER_PORT, value: "4133"}
-            - {name: ADN_CLUSTER_MANAGEMENT_PORT, value: "8558"}
-            - {name: ADN_CLUSTER_BOOTSTRAP_POD_SELECTOR, value: app.kubernetes.io/name=adn}
             - {name: ADN_P2P_HOST, value: 0.0.0.0}
             - {name: ADN_REST_HOST, value: 0.0.0.0}
             - {name: ADN_JAVA_OPTS, value: -Xmx768m}
@@ -58,7 +57,6 @@ spec:
             - {name: p2p, containerPort: 4130}
             - {name: rest, containerPort: 4180}
             - {name: cluster, containerPort: 4133}
-            - {name: management, containerPort: 8558}
           # The port opens after the node has checked its files, which may take minutes.
           startupProbe:
             httpGet: {path: /livez, port: rest}

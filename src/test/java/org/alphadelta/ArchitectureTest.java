@@ -151,7 +151,7 @@ public class ArchitectureTest {
           .resideOutsideOfPackage("org.alphadelta.actor.machine")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("akka.cluster..", "akka.remote..", "akka.management..")
+          .resideInAnyPackage("akka.cluster..", "akka.remote..")
           .because("signing must not wait for cluster membership");
 
   @ArchTest

@@ -35,11 +35,6 @@ final class PortCheck {
     if (config.clustered()) {
       String host = config.settings().get(ClusterKeys.HOST);
       require(ClusterKeys.PORT, host, config.clusterPort(), wait);
-      require(
-          ClusterKeys.MANAGEMENT_PORT,
-          host,
-          config.settings().get(ClusterKeys.MANAGEMENT_PORT),
-          wait);
     }
   }
 

@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
  * start.
  */
 final class UsedLibraries extends ClassLoader {
-  private static final String CLUSTER =
-      "akka-(cluster|remote|distributed-data|coordination|discovery|management|http|parsing)";
+  private static final String CLUSTER = "akka-(cluster|remote|distributed-data|coordination)";
 
   static final ClassLoader ALONE = new UsedLibraries(CLUSTER + "|akka-persistence-jdbc|slick");
   static final ClassLoader WITH_DATABASE = new UsedLibraries(CLUSTER);

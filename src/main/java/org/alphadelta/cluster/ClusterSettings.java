@@ -2,15 +2,11 @@ package org.alphadelta.cluster;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.alphadelta.actor.machine.MembershipSettings;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
@@ -92,59 +88,21 @@ public record ClusterSettings(
   }
 
   /**
-   * Reads from the configuration how this machine finds the other machines of its validator.
+   * Reads the settings of the Akka Cluster.
    *
-   * @throws OperatorError with exit code 2 if the configuration keys contradict each other
+   * @throws OperatorError with exit code 2 if this machine's address cannot be dialed
    */
   public static MembershipSettings membership(Settings settings) {
     String host = settings.get(ClusterKeys.HOST);
-    InetAddress address = resolved(host);
-    int management = settings.get(ClusterKeys.MANAGEMENT_PORT);
-    if (address.isAnyLocalAddress()) {
+    if (resolved(host).isAnyLocalAddress()) {
       throw OperatorError.usage(
           ClusterKeys.HOST.key(), host, "an address that the other machines can dial");
-    }
-    if (management != 0 && !isPrivate(address)) {
-      throw OperatorError.usage(
-          ClusterKeys.HOST.key(),
-          host,
-          "a loopback or private address, because the management port has no password");
-    }
-    Optional<MembershipSettings.Discovery> discovery = discovery(settings);
-    if (discovery.isPresent() && management == 0) {
-      throw OperatorError.usage(
-          ClusterKeys.MANAGEMENT_PORT.key()
-              + " is 0. Set a port, because the machines discover each other through it.");
     }
     return new MembershipSettings(
         host,
         settings.get(ClusterKeys.PORT),
         settings.get(ClusterKeys.ADVERTISED_PORT),
-        settings.get(ClusterKeys.MACHINES),
-        settings.get(ClusterKeys.SEEDS),
-        management == 0 ? Optional.empty() : Optional.of(new ListenAddress(host, management)),
-        discovery);
-  }
-
-  private static Optional<MembershipSettings.Discovery> discovery(Settings settings) {
-    Map<String, MembershipSettings.Discovery> chosen = new LinkedHashMap<>();
-    settings
-        .get(ClusterKeys.DNS_NAME)
-        .map(name -> new MembershipSettings.Dns(name, settings.get(ClusterKeys.DNS_SERVERS)))
-        .ifPresent(dns -> chosen.put(ClusterKeys.DNS_NAME.key(), dns));
-    List<ListenAddress> points = settings.get(ClusterKeys.CONTACT_POINTS);
-    if (!points.isEmpty()) {
-      chosen.put(ClusterKeys.CONTACT_POINTS.key(), new MembershipSettings.Configured(points));
-    }
-    settings
-        .get(ClusterKeys.POD_SELECTOR)
-        .map(MembershipSettings.Kubernetes::new)
-        .ifPresent(pods -> chosen.put(ClusterKeys.POD_SELECTOR.key(), pods));
-    if (chosen.size() > 1) {
-      throw OperatorError.usage(
-          String.join(" and ", chosen.keySet()) + " are set together. Use only one of them.");
-    }
-    return chosen.values().stream().findFirst();
+        settings.get(ClusterKeys.MACHINES));
   }
 
   private static InetAddress resolved(String host) {
@@ -157,18 +115,5 @@ public record ClusterSettings(
               "%s: cannot resolve %s. If this persists, use an address of this machine.",
               ClusterKeys.HOST.key(), host));
     }
-  }
-
-  /**
-   * Returns whether an address is loopback or private (RFC 1918, RFC 4193). That includes
-   * 100.64.0.0/10 (RFC 6598), from which many Kubernetes clusters take the addresses of pods.
-   */
-  private static boolean isPrivate(InetAddress address) {
-    byte[] bytes = address.getAddress();
-    return address.isLoopbackAddress()
-        || address.isSiteLocalAddress()
-        || (address instanceof Inet6Address
-            ? (bytes[0] & 0xfe) == 0xfc
-            : bytes[0] == 100 && (bytes[1] & 0xc0) == 64);
   }
 }

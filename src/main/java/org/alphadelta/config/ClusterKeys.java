@@ -1,7 +1,6 @@
 package org.alphadelta.config;
 
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.wire.ListenAddress;
 
 /** The configuration keys of a clustered validator, which runs on several machines. */
@@ -41,50 +40,7 @@ public final class ClusterKeys {
           ValueFormat.port(),
           "Port that the other machines dial, if it is forwarded to adn.cluster.port. 0 "
               + "means adn.cluster.port.");
-  public static final Setting<List<ListenAddress>> SEEDS =
-      Setting.of(
-          "adn.cluster.seeds",
-          "[]",
-          ValueFormat.addresses(),
-          "Addresses of other machines to join, in addition to those registered in the "
-              + "database.");
-  public static final Setting<Integer> MANAGEMENT_PORT =
-      Setting.of(
-          "adn.cluster.management-port",
-          "0",
-          ValueFormat.port(),
-          "TCP port of Akka Management's read-only HTTP server. It listens on "
-              + "adn.cluster.host, which must then be a loopback or private address. 0 "
-              + "disables it.");
-  public static final Setting<List<ListenAddress>> CONTACT_POINTS =
-      Setting.of(
-          "adn.cluster.bootstrap.contact-points",
-          "[]",
-          ValueFormat.addresses(),
-          "Host and management port of every machine. If set, the machines discover "
-              + "each other through these instead of the seeds.");
-  public static final Setting<Optional<String>> DNS_NAME =
-      Setting.of(
-          "adn.cluster.bootstrap.dns-name",
-          "\"\"",
-          ValueFormat.optionalHost(),
-          "DNS name that resolves to all machines, as an alternative to contact-points. "
-              + "All machines must use the same management port.");
-  public static final Setting<List<ListenAddress>> DNS_SERVERS =
-      Setting.of(
-          "adn.cluster.bootstrap.dns-servers",
-          "[]",
-          ValueFormat.addresses(),
-          "DNS servers that resolve dns-name, as address:port. If empty, the system's "
-              + "servers are used.");
-  public static final Setting<Optional<String>> POD_SELECTOR =
-      Setting.of(
-          "adn.cluster.bootstrap.pod-selector",
-          "\"\"",
-          ValueFormat.optionalLabels(),
-          "Labels of this validator's pods, as an alternative to contact-points. The machines ask "
-              + "the Kubernetes API for such pods in their namespace. All machines must use the "
-              + "same management port.");
+
   public static final Setting<List<ListenAddress>> DATABASE_SERVERS =
       Setting.of(
           "adn.cluster.database.servers",

@@ -102,17 +102,6 @@ public record ValueFormat<T>(
                 .map(t -> Optional.of(t).filter(any -> !any.isEmpty()).map(PublicKey::ofHex)));
   }
 
-  /** Accepts an equality-based Kubernetes label selector, or the empty string. */
-  public static ValueFormat<Optional<String>> optionalLabels() {
-    String pair = "[A-Za-z0-9._/-]{1,317}=[A-Za-z0-9._-]{1,63}";
-    return new ValueFormat<>(
-        "label=value pairs, separated by commas, or \"\" for none",
-        raw ->
-            text(raw)
-                .filter(t -> t.isEmpty() || t.matches(pair + "(," + pair + "){0,15}"))
-                .map(t -> Optional.of(t).filter(any -> !any.isEmpty())));
-  }
-
   public static ValueFormat<String> fileName() {
     return new ValueFormat<>(
         "the name of a file",

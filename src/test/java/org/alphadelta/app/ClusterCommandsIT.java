@@ -69,7 +69,7 @@ class ClusterCommandsIT extends OnClusterHome {
   @Test
   void aDatabaseThatDoesNotAnswerIsOneLineAndExitCode5() throws Exception {
     init(home, "m1");
-    assertThat(at(home, "cluster seat show").out()).startsWith("epoch");
+    assertThat(at(home, "cluster status").out()).startsWith("epoch");
     RecordSource open =
         DatabaseRecords.journal(
             HomeFiles.config(HomeFiles.existing(home), Main.context(new Typed().shell())));
@@ -422,14 +422,8 @@ class ClusterCommandsIT extends OnClusterHome {
     Files.copy(key.resolveSibling("node.key"), key);
     isUsageError(at(home, "start"), "the other machines use");
     Path config = new HomeLayout(home).config();
-    Files.writeString(
-        config, "adn.cluster.bootstrap.dns-name = machines.test\n", StandardOpenOption.APPEND);
-    isUsageError(at(home, "start"), "management-port is 0");
-    Files.writeString(
-        config,
-        "adn.cluster.management-port = 8558\nadn.cluster.host = 192.0.2.1\n",
-        StandardOpenOption.APPEND);
-    isUsageError(at(home, "start"), "expected a loopback or private address");
+    Files.writeString(config, "adn.cluster.host = 0.0.0.0\n", StandardOpenOption.APPEND);
+    isUsageError(at(home, "start"), "that the other machines can dial");
   }
 
   @Test

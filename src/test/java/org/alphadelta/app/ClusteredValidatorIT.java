@@ -55,7 +55,7 @@ class ClusteredValidatorIT extends OnPostgres {
 
   @TempDir private Path directory;
   private final List<Integer> ports =
-      Ports.free(6, 7 * (int) ProcessHandle.current().pid()).stream().sorted().toList();
+      Ports.free(4, 7 * (int) ProcessHandle.current().pid()).stream().sorted().toList();
 
   @BeforeEach
   void empty() {
@@ -363,14 +363,8 @@ class ClusteredValidatorIT extends OnPostgres {
     Files.write(
         new HomeLayout(home).config(),
         List.of(
-            "adn.rest.port = " + ports.get(2 + machine),
-            "adn.cluster.port = " + ports.get(4 + machine),
-            "adn.cluster.management-port = " + ports.get(machine),
-            "adn.cluster.bootstrap.contact-points = \"127.0.0.1:"
-                + ports.get(0)
-                + ",127.0.0.1:"
-                + ports.get(1)
-                + "\""),
+            "adn.rest.port = " + ports.get(machine),
+            "adn.cluster.port = " + ports.get(2 + machine)),
         StandardOpenOption.APPEND);
     SoleValidator.command(
         "cluster",
@@ -424,8 +418,6 @@ class ClusteredValidatorIT extends OnPostgres {
                         "org.flywaydb.",
                         "akka.cluster.",
                         "akka.remote.artery.",
-                        "akka.management.",
-                        "akka.http.",
                         "akka.persistence.jdbc.")
                     .anyMatch(line::contains));
   }

@@ -368,4 +368,13 @@ class ConfigLoaderTest {
   private void write(String text) throws Exception {
     Files.writeString(home.configFile(), text);
   }
+
+  @Test
+  void machinesThatShareAKeysDirectoryEachHaveANodeKey() throws ConfigException {
+    Home pod = new Home(Path.of("/var/lib/adn"));
+    String text = "adn.network = devnet\nadn.keys.node-key-file = keys/adn-1.key";
+
+    assertThat(ConfigLoader.check(pod, text, List.of()).nodeKeyFile())
+        .isEqualTo(pod.keys().resolve("adn-1.key"));
+  }
 }

@@ -8,8 +8,12 @@ import org.alphadelta.wire.ListenAddress;
 
 /**
  * Decides which Akka cluster one of a validator's machines joins. Any of the machines may found the
- * cluster, so there is no single point of failure. Every machine registers in the shared database.
- * That list normally keeps two machines from founding separate clusters, and reveals it if they do.
+ * cluster, so there is no single point of failure.
+ *
+ * <p>The machines find each other only through their database. Each heartbeat replaces the address
+ * under the machine's name, and an address counts for three seconds. A machine may therefore return
+ * at any address. The list normally keeps two machines that start at once from founding separate
+ * clusters, and reveals it if they do.
  */
 record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
   private static final Comparator<ListenAddress> ORDER = Comparator.comparing(String::valueOf);
@@ -18,14 +22,11 @@ record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
    * Returns the seed nodes. Akka founds a new cluster if this machine is the first seed and no
    * other seed responds.
    */
-  List<ListenAddress> seeds(List<ListenAddress> configured) {
+  List<ListenAddress> seeds() {
     List<ListenAddress> running =
         listed.stream().map(MachinePort.Listed::address).sorted(ORDER).toList();
     boolean founds = running.indexOf(self) == 0 && joined().allMatch(self::equals);
-    return Stream.concat(running.stream(), configured.stream())
-        .filter(seed -> founds || !seed.equals(self))
-        .distinct()
-        .toList();
+    return running.stream().filter(seed -> founds || !seed.equals(self)).distinct().toList();
   }
 
   /**

@@ -12,15 +12,12 @@ import akka.cluster.typed.Down;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.coordination.lease.javadsl.Lease;
 import akka.coordination.lease.javadsl.LeaseProvider;
-import akka.discovery.Discovery;
-import akka.management.cluster.bootstrap.ClusterBootstrap;
-import akka.management.javadsl.AkkaManagement;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import org.alphadelta.actor.machine.MembershipSettings.Kubernetes;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.ListenAddress;
 
@@ -43,7 +40,6 @@ public final class Membership implements AutoCloseable {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
   private static final Duration LEAVING = Duration.ofSeconds(3);
 
-  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration ENDING = Duration.ofSeconds(10);
 
   /**
@@ -99,13 +95,6 @@ public final class Membership implements AutoCloseable {
             SYSTEM,
             setup.and(BootstrapSetup.create(settings.akka())));
     try {
-      if (settings.management().isPresent()) {
-        AkkaManagement.get(system).start().toCompletableFuture().get();
-      }
-      settings.bootstrap().ifPresent(any -> ClusterBootstrap.get(system).start());
-      if (settings.bootstrap().filter(Kubernetes.class::isInstance).isPresent()) {
-        tryKubernetes(system);
-      }
       monitor(system, health);
     } finally {
       machine.list(new MachinePort.Listed(address(system.address()), false));
@@ -145,8 +134,8 @@ public final class Membership implements AutoCloseable {
     for (long poll = 0; !cluster.isTerminated() && !health.isLost(); poll++) {
       machine.list(new MachinePort.Listed(self, health.isJoined()));
       JoinRule rule = new JoinRule(self, machine.listed());
-      if (cluster.state().members().isEmpty() && settings.bootstrap().isEmpty()) {
-        join(cluster, rule.seeds(settings.seeds()));
+      if (cluster.state().members().isEmpty()) {
+        join(cluster, rule.seeds());
       }
       health.poll(rule);
       if (settings.needsLease() && poll % POLLS_BETWEEN_TRIALS == 0) {
@@ -179,22 +168,6 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  /** Logs why pods cannot be listed. Cluster Bootstrap would only try again in silence. */
-  private void tryKubernetes(ActorSystem<?> system) {
-    var unused =
-        Discovery.get(system)
-            .loadServiceDiscovery(Kubernetes.METHOD)
-            .lookup(SYSTEM, LOOKUP_TIMEOUT)
-            .whenComplete(
-                (pods, failure) -> {
-                  if (failure != null) {
-                    LogCode.CLUSTER_MEMBERSHIP.log(
-                        "cannot list this validator's pods; see docs/tasks/kubernetes.md: "
-                            + failure.getMessage());
-                  }
-                });
-  }
-
   private void tryLease(ActorSystem<?> system) throws InterruptedException, ExecutionException {
     String name = machine.view().name();
     Lease lease = LeaseProvider.get(system).getLease("trial of " + name, "adn-lease", name);
@@ -214,10 +187,6 @@ public final class Membership implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-    try {
-      thread.join(LEAVING);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptibles.joinUninterruptibly(thread, LEAVING);
   }
 }

@@ -112,14 +112,6 @@ final class ClusterInitCommand extends ContextCommand {
       description = "Number of machines in the cluster (adn.cluster.machines).")
   private Optional<String> machines = Optional.empty();
 
-  @Option(
-      names = "--seed",
-      paramLabel = "HOST:PORT",
-      description =
-          "Address of a machine to contact when joining the cluster (adn.cluster.seeds). "
-              + "Can be repeated.")
-  private List<String> seeds = new ArrayList<>();
-
   ClusterInitCommand(CliContext context) {
     super(context);
   }
@@ -201,9 +193,6 @@ final class ClusterInitCommand extends ContextCommand {
               chosen.put(ClusterKeys.HOST.key(), at.host());
               chosen.put(ClusterKeys.PORT.key(), String.valueOf(at.port()));
             });
-    if (!seeds.isEmpty()) {
-      chosen.put(ClusterKeys.SEEDS.key(), String.join(",", seeds));
-    }
     return chosen;
   }
 

@@ -23,14 +23,14 @@ class JoinRuleTest {
 
   @Test
   void theLowestMachineThatRunsFoundsACluster() {
-    assertThat(of(B, List.of(C, B)).seeds(List.of(A, B, C))).containsExactly(B, C, A);
-    assertThat(of(C, List.of(C, B)).seeds(List.of(A, B, C))).containsExactly(B, A);
+    assertThat(of(B, List.of(C, B)).seeds()).containsExactly(B, C);
+    assertThat(of(C, List.of(C, B)).seeds()).containsExactly(B);
   }
 
   @Test
   void doesNotFoundASecondClusterOrFoundWithoutTheDatabase() {
-    assertThat(of(A, List.of(A, B), B).seeds(List.of(A))).containsExactly(B);
-    assertThat(of(A, List.of()).seeds(List.of(A, B))).containsExactly(B);
+    assertThat(of(A, List.of(A, B), B).seeds()).containsExactly(B);
+    assertThat(of(A, List.of()).seeds()).isEmpty();
   }
 
   @Test
