@@ -783,22 +783,6 @@
         </configuration>
         <executions>
           <execution>
-            <!-- Messages between the actors on the machines of one clustered validator. -->
-            <id>cluster</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <sourceDirectories>
-                <sourceDirectory>src/main/proto</sourceDirectory>
-                <sourceDirectory>${adn.variant}/proto</sourceDirectory>
-              </sourceDirectories>
-              <includes>
-                <include>serial.proto</include>
-              </includes>
-            </configuration>
-          </execution>
-          <execution>
             <!--
               The published schema of wire, journal and store: tests hold the codecs against it. They need its descriptors
               only; Java generated from it would be most of what the test compiler reads.
@@ -812,9 +796,6 @@
                 <sourceDirectory>src/main/proto</sourceDirectory>
                 <sourceDirectory>${adn.variant}/proto</sourceDirectory>
               </sourceDirectories>
-              <excludes>
-                <exclude>serial.proto</exclude>
-              </excludes>
               <javaEnabled>false</javaEnabled>
               <registerAsCompilationRoot>false</registerAsCompilationRoot>
               <failOnMissingTargets>false</failOnMissingTargets>
@@ -1393,9 +1374,6 @@
               <includes>
                 <include>org/alphadelta/**</include>
               </includes>
-              <excludes>
-                <exclude>**/proto/**</exclude>
-              </excludes>
             </configuration>
             <executions>
               <execution>
@@ -1461,7 +1439,7 @@
       <properties>
         <!-- Only checks that fail the build are enabled. Warnings go unread and double the time. -->
         <errorprone.common>-XepDisableAllWarnings</errorprone.common>
-        <errorprone.main>${errorprone.common} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.alphadelta -XepOpt:NullAway:UnannotatedSubPackages=org\.alphadelta\..*proto</errorprone.main>
+        <errorprone.main>${errorprone.common} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.alphadelta</errorprone.main>
         <errorprone.test>${errorprone.common} -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=org.alphadelta</errorprone.test>
       </properties>
       <build>

@@ -222,16 +222,6 @@ public class ArchitectureTest {
           .because("a test network checks only what any user can observe");
 
   @ArchTest
-  static final ArchRule onlyCodecsUseGeneratedProtobuf =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages(in("serial"))
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("org.alphadelta..proto", "org.alphadelta..proto..")
-          .because("messages become domain values at the edge, before anything looks at them");
-
-  @ArchTest
   static final ArchRule pureCodeHasNoRandomness =
       noClasses()
           .that()

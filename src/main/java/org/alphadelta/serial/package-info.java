@@ -4,7 +4,7 @@
  * package.
  *
  * <p>Start with {@link org.alphadelta.serial.AdnSerialization} and {@link
- * org.alphadelta.serial.MessageCodec}.
+ * org.alphadelta.serial.MessageSerializer}.
  */
 @NullMarked
 package org.alphadelta.serial;
