@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class NodeIncarnation {
       return Optional.of(node.runToEnd(recovered)).filter(why -> !why.equals(over.get()));
     } finally {
       beside.interrupt();
-      join(beside);
+      Uninterruptibles.joinUninterruptibly(beside);
     }
   }
 
@@ -63,14 +64,6 @@ final class NodeIncarnation {
     } catch (RuntimeException e) {
       OperatorError told = Failures.told(e);
       node.end(new Node.Stop(told.exitCode(), String.join("; ", told.lines())));
-    }
-  }
-
-  private static void join(Thread thread) {
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
@@ -48,11 +47,7 @@ public final class ClusterKey {
   public static void ensure(NodeConfig config, Database database, SecureRandom random)
       throws KeyFileException {
     HomeLayout home = new HomeLayout(config.home().root());
-    try (Connection session = database.watch();
-        PreparedStatement first =
-            session.prepareStatement(
-                "UPDATE seat SET epoch = epoch + 1, cluster_key = ? WHERE cluster_key = '' OR"
-                    + " validator = ''")) {
+    try (Connection session = database.watch()) {
       Seat seat = Database.seat(session);
       boolean isNew =
           (seat.clusterKey().isEmpty() || seat.validator().isEmpty())
@@ -62,8 +57,10 @@ public final class ClusterKey {
       if (seat.validator().isEmpty()) {
         database.register(database.machine());
       }
-      first.setString(1, own.hex());
-      first.executeUpdate();
+      Sql.execute(
+          session,
+          "UPDATE seat SET epoch = epoch + 1, cluster_key = ? WHERE cluster_key = '' OR validator = ''",
+          own.hex());
       // The file comes last. A key that an empty database does not know belongs to another cluster.
       if (isNew) {
         KeyFile.write(home.clusterKey(), key, Passphrase.read(config.passphraseFile()), random);

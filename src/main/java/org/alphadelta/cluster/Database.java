@@ -1,15 +1,15 @@
 package org.alphadelta.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.security.SecureRandom;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
@@ -27,6 +27,20 @@ public final class Database {
   private static final int TOKEN_BYTES = 16;
 
   private static final SecureRandom RANDOM = new SecureRandom();
+
+  private static final String LEASE =
+      """
+      INSERT INTO lease VALUES (?, ?, clock_timestamp() + ? * interval '1 ms')
+      ON CONFLICT (name) DO UPDATE SET owner = excluded.owner, until = excluded.until
+      WHERE lease.owner = excluded.owner OR lease.until < clock_timestamp()
+      """;
+
+  /** Frees the seat of an epoch, and reserves it for a machine. */
+  static final String OFFER =
+      """
+      UPDATE seat SET epoch = epoch + 1, holder = '', offered = ?, taken_at = clock_timestamp()
+      WHERE epoch = ?
+      """;
 
   private final ClusterSettings settings;
   private final Sessions sessions;
@@ -79,7 +93,7 @@ public final class Database {
    * been moved out of it. An unreachable database is not an error here, because it may come back.
    */
   public void requireUsable(HomeLayout home, MachinePoller.Identity keys) {
-    try (Connection connection = sessions.open(Optional.empty())) {
+    try (Connection connection = watch()) {
       Seat seen = seat(connection);
       requireOwn(seen, keys.validator().hex());
       ClusterKey.require(seen, home, keys.cluster());
@@ -113,7 +127,7 @@ public final class Database {
    * right to sign).
    */
   HeldSeat reader() throws SQLException {
-    Connection connection = sessions.open(Optional.empty());
+    Connection connection = watch();
     return new HeldSeat(connection, seat(connection));
   }
 
@@ -135,7 +149,7 @@ public final class Database {
    */
   public HeldSeat take(ValidatorId validator, SeatPoll seen) throws SQLException {
     long epoch = seen.seat().epoch();
-    try (Connection connection = sessions.open(Optional.empty())) {
+    try (Connection connection = watch()) {
       if (!SeatPoll.at(connection, machine()).server().equals(seen.server())) {
         throw new SQLException("the database server has changed since the last poll");
       }
@@ -225,17 +239,8 @@ public final class Database {
    * {@code owner} holds it. It uses its own session, so that other work cannot delay it.
    */
   boolean lease(String name, String owner, Duration time) throws SQLException {
-    try (Connection connection = watch();
-        PreparedStatement take =
-            connection.prepareStatement(
-                "INSERT INTO lease VALUES (?, ?, clock_timestamp() + ? * interval '1 ms') ON"
-                    + " CONFLICT (name) DO UPDATE SET owner = excluded.owner, until ="
-                    + " excluded.until WHERE lease.owner = excluded.owner OR lease.until <"
-                    + " clock_timestamp()")) {
-      take.setString(1, name);
-      take.setString(2, owner);
-      take.setLong(3, time.toMillis());
-      return take.executeUpdate() == 1;
+    try (Connection connection = watch()) {
+      return Sql.execute(connection, LEASE, name, owner, time.toMillis()) == 1;
     }
   }
 
@@ -248,17 +253,7 @@ public final class Database {
    * @throws SQLException if the seat has changed hands since that read
    */
   public void offer(long epoch, String machine) throws SQLException {
-    try (Connection connection = sessions.open(Optional.empty());
-        PreparedStatement update =
-            connection.prepareStatement(
-                "UPDATE seat SET epoch = epoch + 1, holder = '', offered = ?,"
-                    + " taken_at = clock_timestamp() WHERE epoch = ?")) {
-      update.setString(1, machine);
-      update.setLong(2, epoch);
-      if (update.executeUpdate() == 0) {
-        throw new SQLException("another machine has taken the seat in the meantime");
-      }
-    }
+    changeSeat(OFFER, machine, epoch);
   }
 
   /**
@@ -268,7 +263,7 @@ public final class Database {
    * @throws SQLException also if the database belongs to a different validator
    */
   public boolean hasValidator(ValidatorId validator) throws SQLException {
-    try (Connection connection = sessions.open(Optional.empty())) {
+    try (Connection connection = watch()) {
       Seat seen = seat(connection);
       if (!seen.validator().isEmpty()) {
         requireOwn(seen, validator.hex());
@@ -279,7 +274,7 @@ public final class Database {
 
   /** Fails with exit code 2 if the database already stores a validator's data. */
   void requireEmpty() throws SQLException {
-    try (Connection connection = sessions.open(Optional.empty())) {
+    try (Connection connection = watch()) {
       requireEmpty(seat(connection));
     }
   }
@@ -287,17 +282,10 @@ public final class Database {
   private void requireEmpty(Seat seen) {
     if (!seen.validator().isEmpty()) {
       throw OperatorError.usage(
-          "database "
-              + settings.database()
-              + " already holds validator "
-              + seen.validator()
-              + ". Use an empty database.");
+          lenientFormat(
+              "database %s already holds validator %s. Use an empty database.",
+              settings.database(), seen.validator()));
     }
-  }
-
-  /** A callback that writes a validator's signing files and journal into an empty database. */
-  interface Filling {
-    void with(HeldSeat seat);
   }
 
   /**
@@ -305,28 +293,19 @@ public final class Database {
    *
    * @throws OperatorError if the database already stores a validator's data
    */
-  void fill(ValidatorId validator, Filling filling) throws SQLException {
-    try (Connection connection = sessions.open(Optional.empty())) {
+  void fill(ValidatorId validator, Consumer<HeldSeat> filling) throws SQLException {
+    try (Connection connection = watch()) {
       Seat seen = seat(connection);
       requireEmpty(seen);
       Seat taken = raise(connection, seen.epoch(), "", settings.machine());
       try (HeldSeat seat = new HeldSeat(sessions.open(Optional.of(taken)), taken)) {
-        seat.run(Database::begin);
-        filling.with(seat);
+        // The session is idle while the local files are read.
+        seat.execute("SET idle_in_transaction_session_timeout = '60s'");
+        seat.execute("BEGIN");
+        filling.accept(seat);
         seat.run(session -> raise(session, taken.epoch(), validator.hex(), ""));
-        seat.run(session -> session.createStatement().execute("COMMIT"));
+        seat.execute("COMMIT");
       }
-    }
-  }
-
-  /**
-   * Starts the transaction that copies a validator's local files into the database. It sets the
-   * idle timeout to 60 seconds, because the session is idle while those files are read.
-   */
-  private static boolean begin(Connection session) throws SQLException {
-    try (Statement command = session.createStatement()) {
-      command.execute("SET idle_in_transaction_session_timeout = '60s'");
-      return command.execute("BEGIN");
     }
   }
 
@@ -358,16 +337,14 @@ public final class Database {
    */
   static void doubt(Connection connection, Seat seen, long epoch, String reason)
       throws SQLException {
-    try (PreparedStatement update =
-        connection.prepareStatement(
-            "UPDATE seat SET epoch = greatest(epoch, ?) + 1, holder = '', token = '', doubt = ?,"
-                + " doubted = greatest(epoch, ?) + 1, complete = false WHERE epoch = ?")) {
-      update.setLong(1, epoch);
-      update.setString(2, reason);
-      update.setLong(3, epoch);
-      update.setLong(4, seen.epoch());
-      update.executeUpdate();
-    }
+    Sql.execute(
+        connection,
+        "UPDATE seat SET epoch = greatest(epoch, ?) + 1, holder = '', token = '', doubt = ?,"
+            + " doubted = greatest(epoch, ?) + 1, complete = false WHERE epoch = ?",
+        epoch,
+        reason,
+        epoch,
+        seen.epoch());
   }
 
   /**
@@ -375,7 +352,7 @@ public final class Database {
    * rollback was detected. They show which signatures the database has lost.
    */
   public SigningRecovery recollection() throws SQLException {
-    try (Connection connection = sessions.open(Optional.empty())) {
+    try (Connection connection = watch()) {
       return SigningRecovery.of(connection);
     }
   }
@@ -386,25 +363,25 @@ public final class Database {
    * signed nothing newer than what is known.
    */
   public void complete(Seat seen) throws SQLException {
-    try (Connection connection = sessions.open(Optional.empty());
-        PreparedStatement update =
-            connection.prepareStatement(
-                "UPDATE seat SET epoch = epoch + 1, complete = true, server = server_id() WHERE epoch = ?")) {
-      update.setLong(1, seen.epoch());
-      if (update.executeUpdate() == 0) {
+    changeSeat(
+        "UPDATE seat SET epoch = epoch + 1, complete = true, server = server_id() WHERE epoch = ?",
+        seen.epoch());
+  }
+
+  private void changeSeat(String update, Object... values) throws SQLException {
+    try (Connection connection = watch()) {
+      if (Sql.execute(connection, update, values) == 0) {
         throw new SQLException("another machine has taken the seat in the meantime");
       }
     }
   }
 
   public static Seat seat(Connection connection) throws SQLException {
-    try (Statement query = connection.createStatement();
-        ResultSet row = query.executeQuery("SELECT " + Seat.COLUMNS + " FROM seat")) {
-      if (!row.next()) {
-        throw DatabaseFailures.unsuitable("the table adn.seat is empty. Restore the database.");
-      }
-      return Seat.of(row);
-    }
+    return Sql.rows(connection, "SELECT " + Seat.COLUMNS + " FROM seat", Seat::of).stream()
+        .findFirst()
+        .orElseThrow(
+            () ->
+                DatabaseFailures.unsuitable("the table adn.seat is empty. Restore the database."));
   }
 
   /**
@@ -413,14 +390,11 @@ public final class Database {
    * that takes over.
    */
   private static void endSessions(Connection connection, long epoch) throws SQLException {
-    try (PreparedStatement query =
-        connection.prepareStatement(
-            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-                + " WHERE datname = current_database() AND usename = current_user"
-                + " AND application_name = ?")) {
-      query.setString(1, Sessions.name(epoch));
-      query.execute();
-    }
+    Sql.execute(
+        connection,
+        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+            + " WHERE datname = current_database() AND usename = current_user AND application_name = ?",
+        Sessions.name(epoch));
   }
 
   /**
@@ -432,23 +406,16 @@ public final class Database {
       throws SQLException {
     byte[] token = new byte[TOKEN_BYTES];
     RANDOM.nextBytes(token);
-    try (PreparedStatement update =
-        connection.prepareStatement(
-            "UPDATE seat SET epoch = epoch + 1, token = ?, holder = ?, validator = ?, offered = '',"
-                + " timeline = left(pg_walfile_name(pg_current_wal_insert_lsn()), 8),"
-                + " server = server_id(), taken_at = clock_timestamp() WHERE epoch = ?"
-                + " RETURNING "
-                + Seat.COLUMNS)) {
-      update.setString(1, HexFormat.of().formatHex(token));
-      update.setString(2, holder);
-      update.setString(3, validator);
-      update.setLong(4, epoch);
-      try (ResultSet row = update.executeQuery()) {
-        if (!row.next()) {
-          throw new SQLException("another machine has taken the seat after epoch " + epoch);
-        }
-        return Seat.of(row);
-      }
-    }
+    String update =
+        "UPDATE seat SET epoch = epoch + 1, token = ?, holder = ?, validator = ?, offered = '',"
+            + " timeline = left(pg_walfile_name(pg_current_wal_insert_lsn()), 8),"
+            + " server = server_id(), taken_at = clock_timestamp() WHERE epoch = ? RETURNING "
+            + Seat.COLUMNS;
+    return Sql.rows(
+            connection, update, Seat::of, HexFormat.of().formatHex(token), holder, validator, epoch)
+        .stream()
+        .findFirst()
+        .orElseThrow(
+            () -> new SQLException("another machine has taken the seat after epoch " + epoch));
   }
 }

@@ -1,8 +1,8 @@
 package org.alphadelta.cluster;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -69,6 +69,16 @@ public final class HeldSeat implements AutoCloseable {
     }
   }
 
+  /** Runs one statement like {@link #run}, and returns the number of changed rows. */
+  int execute(String sql, Object... values) {
+    return run(session -> Sql.execute(session, sql, values));
+  }
+
+  /** Runs one query like {@link #run}. */
+  <T> List<T> rows(String sql, Sql.Row<T> read, Object... values) {
+    return run(session -> Sql.rows(session, sql, read, values));
+  }
+
   /**
    * Closes this database session after a failure, so that this machine can no longer sign until it
    * takes the seat (the right to sign) again. Returns the exception for the caller to throw.
@@ -85,40 +95,27 @@ public final class HeldSeat implements AutoCloseable {
    * operator has asked to move it to another machine.
    */
   public boolean check() {
-    return run(
-        session -> {
-          try (var query = session.createStatement();
-              var row =
-                  query.executeQuery(
-                      "SELECT epoch || ':' || token = current_setting('adn.seat'), epoch, holder,"
-                          + " EXISTS (SELECT FROM machine WHERE follows = epoch) FROM seat")) {
-            if (!row.next() || !row.getBoolean(1)) {
-              throw new SQLException(
-                  "the seat is at epoch " + row.getLong(2) + " and held by " + row.getString(3));
-            }
-            return row.getBoolean(4);
-          }
-        });
+    String query =
+        "SELECT epoch || ':' || token = current_setting('adn.seat'), epoch, holder,"
+            + " EXISTS (SELECT FROM machine WHERE follows = epoch) FROM seat";
+    return run(session -> Sql.row(session, query, HeldSeat::isWanted));
+  }
+
+  private static boolean isWanted(ResultSet row) throws SQLException {
+    if (!row.getBoolean(1)) {
+      throw new SQLException(
+          "the seat is at epoch " + row.getLong(2) + " and held by " + row.getString(3));
+    }
+    return row.getBoolean(4);
   }
 
   /** Returns the validator's other running machines. */
   public List<SeatHandoff.Standby> standbys() {
-    return run(
-        session -> {
-          List<SeatHandoff.Standby> standbys = new ArrayList<>();
-          try (var query = session.createStatement();
-              var row =
-                  query.executeQuery(
-                      "SELECT name, (follows = epoch) IS TRUE, trouble = '' FROM machine, seat"
-                          + " WHERE name <> holder AND process <> ''"
-                          + " AND seen_at > clock_timestamp() - interval '3 s' ORDER BY name")) {
-            while (row.next()) {
-              standbys.add(
-                  new SeatHandoff.Standby(row.getString(1), row.getBoolean(2), row.getBoolean(3)));
-            }
-          }
-          return standbys;
-        });
+    return rows(
+        "SELECT name, (follows = epoch) IS TRUE, trouble = '' FROM machine, seat"
+            + " WHERE name <> holder AND process <> ''"
+            + " AND seen_at > clock_timestamp() - interval '3 s' ORDER BY name",
+        row -> new SeatHandoff.Standby(row.getString(1), row.getBoolean(2), row.getBoolean(3)));
   }
 
   /** Releases the seat (the right to sign for the validator). Any machine may then take it. */
@@ -128,17 +125,7 @@ public final class HeldSeat implements AutoCloseable {
 
   /** Releases the seat, and reserves it for {@code machine} for a few seconds. */
   public void giveUpTo(String machine) {
-    run(
-        session -> {
-          try (var update =
-              session.prepareStatement(
-                  "UPDATE seat SET epoch = epoch + 1, holder = '', offered = ?, taken_at ="
-                      + " clock_timestamp() WHERE epoch = ?")) {
-            update.setString(1, machine);
-            update.setLong(2, seat.epoch());
-            return update.executeUpdate();
-          }
-        });
+    execute(Database.OFFER, machine, seat.epoch());
   }
 
   /**
@@ -163,16 +150,10 @@ public final class HeldSeat implements AutoCloseable {
    * sign). Call this once the database has all signatures again.
    */
   void trust() {
-    run(
-        session -> {
-          try (var update =
-              session.prepareStatement(
-                  "UPDATE seat SET epoch = epoch + 1, holder = '', doubt = '', complete = false,"
-                      + " trusted = epoch + 1 WHERE epoch = ?")) {
-            update.setLong(1, seat.epoch());
-            return update.executeUpdate();
-          }
-        });
+    execute(
+        "UPDATE seat SET epoch = epoch + 1, holder = '', doubt = '', complete = false,"
+            + " trusted = epoch + 1 WHERE epoch = ?",
+        seat.epoch());
   }
 
   /**
@@ -182,20 +163,11 @@ public final class HeldSeat implements AutoCloseable {
    * @throws SeatLost if the seat has changed hands, so that another machine may have signed
    */
   void halt(String reason) {
-    run(
-        session -> {
-          try (var update =
-              session.prepareStatement(
-                  "UPDATE seat SET epoch = epoch + 1, holder = '', halted = ? WHERE epoch = ? AND token = ?")) {
-            update.setString(1, reason);
-            update.setLong(2, seat.epoch());
-            update.setString(3, seat.token());
-            if (update.executeUpdate() == 0) {
-              throw new SQLException("the seat has changed hands after epoch " + seat.epoch());
-            }
-            return true;
-          }
-        });
+    String update =
+        "UPDATE seat SET epoch = epoch + 1, holder = '', halted = ? WHERE epoch = ? AND token = ?";
+    if (execute(update, reason, seat.epoch(), seat.token()) == 0) {
+      throw lose("the seat has changed hands after epoch " + seat.epoch());
+    }
   }
 
   @Override

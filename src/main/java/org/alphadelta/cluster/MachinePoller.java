@@ -1,5 +1,6 @@
 package org.alphadelta.cluster;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -496,10 +497,6 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-    try {
-      thread.join(LEAVING);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptibles.joinUninterruptibly(thread, LEAVING);
   }
 }

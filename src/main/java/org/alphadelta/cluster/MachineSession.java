@@ -1,18 +1,17 @@
 package org.alphadelta.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.ImmutableMap;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.core.Hash;
@@ -50,8 +49,7 @@ public record MachineSession(Connection open, String name, String process) imple
       """
       SELECT name, process <> '' AND seen_at > clock_timestamp() - interval '3 s', trouble = '',
         (SELECT greatest(0, max(value::bigint - (own.heights ->> key)::bigint))
-          FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights)),
-        (1000 * extract(epoch FROM clock_timestamp() - last_signature()))::bigint
+          FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights))
       FROM machine own ORDER BY name
       """;
 
@@ -87,7 +85,14 @@ public record MachineSession(Connection open, String name, String process) imple
 
   @Override
   public boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException {
-    return SigningRecovery.tell(this, doubt, signed, machines);
+    SigningRecovery.name(open, machines);
+    String update =
+        "UPDATE machine SET signed = ?, doubted = ?, told_to = server_id()"
+            + " WHERE name = ? AND (process = ? OR ? AND seen_at < clock_timestamp() - interval '3 s')";
+    // A command reports for a machine whose process was killed.
+    boolean isCommand = process.isEmpty();
+    return Sql.execute(open, update, String.join("\n", signed), doubt, name, process, isCommand)
+        == 1;
   }
 
   @Override
@@ -100,17 +105,19 @@ public record MachineSession(Connection open, String name, String process) imple
     ObjectNode heights = JsonNodeFactory.instance.objectNode();
     beat.heights().forEach((chain, height) -> heights.put(chain.genesis().hex(), height));
     Optional<ListenAddress> address = beat.listed().map(MachinePort.Listed::address);
-    try (PreparedStatement seen = open.prepareStatement(SEEN)) {
-      seen.setString(1, name);
-      seen.setString(2, process);
-      seen.setString(3, beat.nodeKey().hex());
-      seen.setString(4, address.map(ListenAddress::host).orElse(""));
-      seen.setInt(5, address.map(ListenAddress::port).orElse(0));
-      seen.setBoolean(6, beat.listed().filter(MachinePort.Listed::joined).isPresent());
-      seen.setString(7, heights.toString());
-      seen.setString(8, beat.trouble());
-      return seen.executeUpdate() == 1;
-    }
+    int written =
+        Sql.execute(
+            open,
+            SEEN,
+            name,
+            process,
+            beat.nodeKey().hex(),
+            address.map(ListenAddress::host).orElse(""),
+            address.map(ListenAddress::port).orElse(0),
+            beat.listed().filter(MachinePort.Listed::joined).isPresent(),
+            heights.toString(),
+            beat.trouble());
+    return written == 1;
   }
 
   /**
@@ -122,32 +129,22 @@ public record MachineSession(Connection open, String name, String process) imple
 
   /** Records that this machine has just sent a new vote, which its remote signer has signed. */
   void reportSignature() throws SQLException {
-    try (PreparedStatement update =
-        open.prepareStatement(
-            "UPDATE machine SET signed_at = clock_timestamp() WHERE process = ?")) {
-      update.setString(1, process);
-      update.executeUpdate();
-    }
+    Sql.execute(
+        open, "UPDATE machine SET signed_at = clock_timestamp() WHERE process = ?", process);
   }
 
   /** Returns a text that changes whenever the validator signs. */
   String lastSignature() throws SQLException {
-    try (Statement query = open.createStatement();
-        ResultSet row = query.executeQuery("SELECT coalesce(last_signature()::text, '')")) {
-      row.next();
-      return row.getString(1);
-    }
+    return Sql.texts(open, "SELECT coalesce(last_signature()::text, '')").getFirst();
   }
 
   void publish(Outlook outlook) throws SQLException {
-    try (PreparedStatement update =
-        open.prepareStatement(
-            "UPDATE machine SET block_interval_millis = ?, obstacle = ? WHERE process = ?")) {
-      update.setLong(1, outlook.blockIntervalMillis());
-      update.setString(2, outlook.obstacle());
-      update.setString(3, process);
-      update.executeUpdate();
-    }
+    Sql.execute(
+        open,
+        "UPDATE machine SET block_interval_millis = ?, obstacle = ? WHERE process = ?",
+        outlook.blockIntervalMillis(),
+        outlook.obstacle(),
+        process);
   }
 
   /**
@@ -155,11 +152,7 @@ public record MachineSession(Connection open, String name, String process) imple
    * then register under that name without waiting for the old heartbeat to expire.
    */
   void leave() throws SQLException {
-    try (PreparedStatement update =
-        open.prepareStatement("UPDATE machine SET process = '', port = 0 WHERE process = ?")) {
-      update.setString(1, process);
-      update.executeUpdate();
-    }
+    Sql.execute(open, "UPDATE machine SET process = '', port = 0 WHERE process = ?", process);
   }
 
   /**
@@ -167,77 +160,54 @@ public record MachineSession(Connection open, String name, String process) imple
    * started earlier.
    */
   void requireUniqueNodeKey(HomeLayout home, PublicKey nodeKey) throws SQLException {
-    try (PreparedStatement query = open.prepareStatement(TWIN)) {
-      query.setString(1, nodeKey.hex());
-      query.setString(2, name);
-      query.setString(3, process);
-      try (ResultSet row = query.executeQuery()) {
-        if (row.next()) {
-          throw OperatorError.usage(
-              home.nodeKey()
-                  + " is also the node key of machine "
-                  + row.getString(1)
-                  + ". Each machine needs its own; 'adn init' creates one.");
-        }
-      }
+    List<String> twins = Sql.texts(open, TWIN, nodeKey.hex(), name, process);
+    if (!twins.isEmpty()) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s is also the node key of machine %s. Each machine needs its own; 'adn init' creates one.",
+              home.nodeKey(), twins.getFirst()));
     }
   }
 
   List<MachinePort.Listed> listed() throws SQLException {
-    try (PreparedStatement query =
-            open.prepareStatement(
-                "SELECT host, port, joined FROM machine WHERE port <> 0 AND seen_at >"
-                    + " clock_timestamp() - interval '3 s'");
-        ResultSet row = query.executeQuery()) {
-      List<MachinePort.Listed> listed = new ArrayList<>();
-      while (row.next()) {
-        listed.add(
+    return Sql.rows(
+        open,
+        "SELECT host, port, joined FROM machine WHERE port <> 0 AND seen_at > clock_timestamp() - interval '3 s'",
+        row ->
             new MachinePort.Listed(
                 new ListenAddress(row.getString(1), row.getInt(2)), row.getBoolean(3)));
-      }
-      return listed;
-    }
   }
 
   /** Returns all machines, and the age of the validator's last signature. */
   SeatStatus.Roster roster() throws SQLException {
-    try (Statement query = open.createStatement();
-        ResultSet row = query.executeQuery(ROSTER)) {
-      List<SeatStatus.Member> members = new ArrayList<>();
-      Optional<Long> signed = Optional.empty();
-      while (row.next()) {
-        boolean runs = row.getBoolean(2);
-        members.add(
-            new SeatStatus.Member(
-                row.getString(1), runs, runs && row.getBoolean(3), row.getLong(4)));
-        signed = Optional.ofNullable(row.getObject(5, Long.class));
-      }
-      return new SeatStatus.Roster(List.copyOf(members), signed);
-    }
+    List<SeatStatus.Member> members = Sql.rows(open, ROSTER, MachineSession::member);
+    String age = "SELECT (1000 * extract(epoch FROM clock_timestamp() - last_signature()))::bigint";
+    return new SeatStatus.Roster(
+        List.copyOf(members),
+        Sql.row(open, age, row -> Optional.ofNullable(row.getObject(1, Long.class))));
+  }
+
+  private static SeatStatus.Member member(ResultSet row) throws SQLException {
+    boolean runs = row.getBoolean(2);
+    return new SeatStatus.Member(row.getString(1), runs, runs && row.getBoolean(3), row.getLong(4));
   }
 
   /** Returns the heights in the signing machine's last heartbeat, by genesis hash. */
   Map<Hash, Long> holderHeights() throws SQLException {
-    try (Statement query = open.createStatement();
-        ResultSet row =
-            query.executeQuery(
-                "SELECT key, value::bigint FROM seat JOIN machine ON name = holder,"
-                    + " jsonb_each_text(heights)")) {
-      Map<Hash, Long> heights = new TreeMap<>();
-      while (row.next()) {
-        heights.put(Hash.ofHex(row.getString(1)), row.getLong(2));
-      }
-      return heights;
-    }
+    return ImmutableMap.copyOf(
+        Sql.rows(
+            open,
+            "SELECT key, value::bigint FROM seat JOIN machine ON name = holder, jsonb_each_text(heights)",
+            row -> Map.entry(Hash.ofHex(row.getString(1)), row.getLong(2))));
   }
 
   void forgetStoredBlocks() throws SQLException {
-    execute("SELECT forget_stored_blocks()");
+    Sql.execute(open, "SELECT forget_stored_blocks()");
   }
 
   /** Subscribes to changes of the seat (the right to sign), for {@link #awaitChange}. */
   public void listen() throws SQLException {
-    execute("LISTEN seat");
+    Sql.execute(open, "LISTEN seat");
   }
 
   /** Waits for a change of the seat (the right to sign). Returns false on timeout. */
@@ -253,26 +223,11 @@ public record MachineSession(Connection open, String name, String process) imple
    *     released; the request lapses when the counter changes
    */
   public void askForSeat(long epoch) throws SQLException {
-    try (PreparedStatement ask =
-        open.prepareStatement("UPDATE machine SET follows = ? WHERE name = ?")) {
-      ask.setLong(1, epoch);
-      ask.setString(2, name);
-      ask.executeUpdate();
-    }
+    Sql.execute(open, "UPDATE machine SET follows = ? WHERE name = ?", epoch, name);
   }
 
   /** Withdraws the request of {@link #askForSeat}. */
   public void withdrawRequest() throws SQLException {
-    try (PreparedStatement update =
-        open.prepareStatement("UPDATE machine SET follows = NULL WHERE name = ?")) {
-      update.setString(1, name);
-      update.executeUpdate();
-    }
-  }
-
-  private void execute(String sql) throws SQLException {
-    try (Statement command = open.createStatement()) {
-      command.execute(sql);
-    }
+    Sql.execute(open, "UPDATE machine SET follows = NULL WHERE name = ?", name);
   }
 }

@@ -1,16 +1,15 @@
 package org.alphadelta.cluster;
 
+import com.google.common.collect.ImmutableSortedMap;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The status of a clustered validator: the seat (the right to sign), every known machine, and the
@@ -78,39 +77,35 @@ public record Overview(
 
   /** Reads the status in an open session. */
   public static Overview of(Connection open) throws SQLException {
-    List<Machine> machines = new ArrayList<>();
-    Map<String, String> settings = new TreeMap<>();
     List<String> warnings = new ArrayList<>();
     for (SQLWarning next = open.getWarnings(); next != null; next = next.getNextWarning()) {
       warnings.add(String.valueOf(next.getMessage()));
     }
-    try (Statement query = open.createStatement()) {
-      for (ResultSet row = query.executeQuery(MACHINES); row.next(); ) {
-        boolean runs = row.getBoolean(3) && row.getDouble(2) < SILENCE;
-        machines.add(
-            new Machine(
-                row.getString(1),
-                row.getDouble(2),
-                runs,
-                runs && row.getBoolean(4),
-                row.getString(5),
-                row.getLong(6),
-                row.getLong(7) <= MAX_LAG));
-      }
-      for (ResultSet row = query.executeQuery(SETTINGS); row.next(); ) {
-        settings.put(row.getString(1), row.getString(2));
-      }
-      ResultSet row = query.executeQuery("SELECT extract(epoch FROM taken_at)::bigint FROM seat");
-      row.next();
-      return new Overview(
-          Database.seat(open),
-          Instant.ofEpochSecond(row.getLong(1)),
-          machines,
-          settings,
-          Signing.of(open),
-          Replication.of(open),
-          warnings);
-    }
+    List<Machine> machines = Sql.rows(open, MACHINES, Overview::machine);
+    var settings = Sql.rows(open, SETTINGS, row -> Map.entry(row.getString(1), row.getString(2)));
+    long since =
+        Sql.row(
+            open, "SELECT extract(epoch FROM taken_at)::bigint FROM seat", row -> row.getLong(1));
+    return new Overview(
+        Database.seat(open),
+        Instant.ofEpochSecond(since),
+        machines,
+        ImmutableSortedMap.copyOf(settings),
+        Signing.of(open),
+        Replication.of(open),
+        warnings);
+  }
+
+  private static Machine machine(ResultSet row) throws SQLException {
+    boolean runs = row.getBoolean(3) && row.getDouble(2) < SILENCE;
+    return new Machine(
+        row.getString(1),
+        row.getDouble(2),
+        runs,
+        runs && row.getBoolean(4),
+        row.getString(5),
+        row.getLong(6),
+        row.getLong(7) <= MAX_LAG);
   }
 
   /**

@@ -1,11 +1,9 @@
 package org.alphadelta.cluster;
 
 import java.nio.ByteBuffer;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.BlockBatch;
@@ -38,43 +37,33 @@ public final class PostgresStore implements SharedStore {
 
   @Override
   public synchronized SortedMap<String, Entry> entries() {
-    return seat.run(
-        session -> {
-          SortedMap<String, Entry> entries = new TreeMap<>();
-          try (Statement query = session.createStatement();
-              ResultSet row =
-                  query.executeQuery("SELECT name, version, size, position FROM file")) {
-            while (row.next()) {
-              versions.put(row.getString(1), row.getLong(2));
-              entries.put(
-                  row.getString(1),
-                  new Entry(row.getLong(3), Optional.ofNullable(row.getString(4))));
-            }
-          }
-          return entries;
-        });
+    record Stored(String name, long version, Entry entry) {}
+    List<Stored> files =
+        seat.rows(
+            "SELECT name, version, size, position FROM file",
+            row ->
+                new Stored(
+                    row.getString(1),
+                    row.getLong(2),
+                    new Entry(row.getLong(3), Optional.ofNullable(row.getString(4)))));
+    SortedMap<String, Entry> entries = new TreeMap<>();
+    for (Stored file : files) {
+      versions.put(file.name(), file.version());
+      entries.put(file.name(), file.entry());
+    }
+    return entries;
   }
 
   @Override
   public Bytes read(String name, Entry entry) {
-    return seat.run(
-        session -> {
-          ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(entry.size()));
-          try (PreparedStatement query =
-              session.prepareStatement(
-                  "SELECT number, content FROM block WHERE name = ?"
-                      + " UNION ALL SELECT ?, last FROM file WHERE name = ?")) {
-            query.setString(1, name);
-            query.setInt(2, SharedStore.lastBlock(entry.size()));
-            query.setString(3, name);
-            try (ResultSet row = query.executeQuery()) {
-              while (row.next()) {
-                content.put(row.getInt(1) * BLOCK, row.getBytes(2));
-              }
-            }
-          }
-          return Bytes.of(content.array());
-        });
+    ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(entry.size()));
+    seat.rows(
+        "SELECT number, content FROM block WHERE name = ? UNION ALL SELECT ?, last FROM file WHERE name = ?",
+        row -> content.put(row.getInt(1) * BLOCK, row.getBytes(2)),
+        name,
+        SharedStore.lastBlock(entry.size()),
+        name);
+    return Bytes.of(content.array());
   }
 
   /**
@@ -128,17 +117,17 @@ public final class PostgresStore implements SharedStore {
   public void share(ChainId chain, BlockBatch batch) {
     List<CommittedBlock> blocks = batch.committed();
     String rows = String.join(", ", Collections.nCopies(blocks.size(), "(?, ?, ?)"));
+    String sql = "INSERT INTO decided VALUES " + rows + " ON CONFLICT DO NOTHING";
+    Object[] values =
+        blocks.stream()
+            .flatMap(
+                one ->
+                    Stream.<Object>of(
+                        chain.genesis().hex(), one.block().height(), one.canonical().toArray()))
+            .toArray();
     seat.run(
         session -> {
-          try (PreparedStatement insert =
-              session.prepareStatement(
-                  "INSERT INTO decided VALUES " + rows + " ON CONFLICT DO NOTHING")) {
-            int parameter = 1;
-            for (CommittedBlock one : blocks) {
-              insert.setString(parameter++, chain.genesis().hex());
-              insert.setLong(parameter++, one.block().height());
-              insert.setBytes(parameter++, one.canonical().toArray());
-            }
+          try (PreparedStatement insert = Sql.prepare(session, sql, values)) {
             insert.executeUpdate();
             Replication.requireConfirmed(insert.getWarnings());
             return true;
@@ -148,46 +137,22 @@ public final class PostgresStore implements SharedStore {
 
   @Override
   public Optional<CommittedBlock> block(ChainId chain, long height) {
-    return seat.run(
-        session -> {
-          try (PreparedStatement query =
-                  about(
-                      session,
-                      "SELECT content FROM decided WHERE chain = ? AND height = ?",
-                      chain,
-                      height);
-              ResultSet row = query.executeQuery()) {
-            return row.next()
-                ? Optional.of(CommittedBlock.CODEC.decode(Bytes.of(row.getBytes(1))).orThrow())
-                : Optional.empty();
-          }
-        });
+    return seat
+        .rows(
+            "SELECT content FROM decided WHERE chain = ? AND height = ?",
+            row -> CommittedBlock.CODEC.decode(Bytes.of(row.getBytes(1))).orThrow(),
+            chain.genesis().hex(),
+            height)
+        .stream()
+        .findFirst();
   }
 
   @Override
   public boolean hasBlocks(ChainId chain, long above, long upTo) {
-    return seat.run(
-        session -> {
-          try (PreparedStatement query =
-              about(
-                  session,
-                  "SELECT count(*) FROM decided WHERE chain = ? AND height > ? AND height <= ?",
-                  chain,
-                  above)) {
-            query.setLong(3, upTo);
-            try (ResultSet row = query.executeQuery()) {
-              return row.next() && row.getLong(1) == upTo - above;
-            }
-          }
-        });
-  }
-
-  private static PreparedStatement about(Connection session, String sql, ChainId chain, long height)
-      throws SQLException {
-    PreparedStatement statement = session.prepareStatement(sql);
-    statement.setString(1, chain.genesis().hex());
-    statement.setLong(2, height);
-    return statement;
+    String query = "SELECT count(*) FROM decided WHERE chain = ? AND height > ? AND height <= ?";
+    long stored =
+        seat.rows(query, row -> row.getLong(1), chain.genesis().hex(), above, upTo).getFirst();
+    return stored == upTo - above;
   }
 
   @Override

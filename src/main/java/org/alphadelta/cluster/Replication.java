@@ -1,10 +1,8 @@
 package org.alphadelta.cluster;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -40,12 +38,12 @@ public record Replication(String setting, List<String> connected, boolean stalle
   }
 
   static Replication of(Connection open) throws SQLException {
-    try (Statement query = open.createStatement();
-        ResultSet row = query.executeQuery(QUERY)) {
-      row.next();
-      return new Replication(
-          row.getString(1), row.getString(2).lines().toList(), row.getBoolean(3));
-    }
+    return Sql.row(
+        open,
+        QUERY,
+        row ->
+            new Replication(
+                row.getString(1), row.getString(2).lines().toList(), row.getBoolean(3)));
   }
 
   /**

@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.store.disk.AtomicFile;
@@ -68,11 +67,9 @@ public record RollbackDetector(
     return file.read(LIMIT)
         .map(
             bytes ->
-                switch (CODEC.decode(bytes)) {
-                  case Decoded.Ok<RollbackDetector> ok -> ok.value();
-                  case Decoded.Malformed<RollbackDetector> malformed ->
-                      throw new StoreDamage(file.path(), 0, malformed.rejection().sentence());
-                });
+                CODEC
+                    .decode(bytes)
+                    .orThrow(why -> new StoreDamage(file.path(), 0, why.sentence())));
   }
 
   /**

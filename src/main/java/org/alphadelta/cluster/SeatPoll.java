@@ -1,7 +1,6 @@
 package org.alphadelta.cluster;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -90,28 +89,25 @@ public record SeatPoll(
    * now.
    */
   static SeatPoll at(Connection open, String machine) throws SQLException {
-    try (PreparedStatement query = open.prepareStatement(QUERY)) {
-      query.setString(1, machine);
-      query.setString(2, machine);
-      try (ResultSet row = query.executeQuery()) {
-        row.next();
-        Seat seat = Seat.of(row);
-        return new SeatPoll(
-            seat,
-            new RollbackDetector(
-                row.getString(11),
-                row.getString(12),
-                seat.epoch(),
-                row.getLong(13),
-                lines(row, 14),
-                lines(row, 15)),
-            row.getString(17),
-            Continuity.valueOf(row.getString("continuity")),
-            row.getBoolean("synchronous"),
-            row.getInt(16),
-            Optional.ofNullable(row.getString(18)));
-      }
-    }
+    return Sql.row(open, QUERY, SeatPoll::of, machine, machine);
+  }
+
+  private static SeatPoll of(ResultSet row) throws SQLException {
+    Seat seat = Seat.of(row);
+    return new SeatPoll(
+        seat,
+        new RollbackDetector(
+            row.getString(11),
+            row.getString(12),
+            seat.epoch(),
+            row.getLong(13),
+            lines(row, 14),
+            lines(row, 15)),
+        row.getString(17),
+        Continuity.valueOf(row.getString("continuity")),
+        row.getBoolean("synchronous"),
+        row.getInt(16),
+        Optional.ofNullable(row.getString(18)));
   }
 
   /** Returns whether the server has passed a check for lost writes since it started. */

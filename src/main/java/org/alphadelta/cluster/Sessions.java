@@ -9,6 +9,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.logging.Level;
@@ -24,7 +25,8 @@ import org.postgresql.PGConnection;
 record Sessions(ClusterSettings settings) {
   private static final String UNSAFE =
       """
-      SELECT name, current_setting(name) FROM unnest(ARRAY['fsync', 'synchronous_commit']) AS name
+      SELECT format('%s: found %s, expected on', name, current_setting(name))
+      FROM unnest(ARRAY['fsync', 'synchronous_commit']) AS name
       WHERE current_setting(name) NOT IN ('on', 'remote_apply')
       """;
 
@@ -136,13 +138,9 @@ record Sessions(ClusterSettings settings) {
   /** Rejects a connection pooler, which could pass one client's session settings to another. */
   private static void requireDirect(Connection connection) throws SQLException {
     int own = connection.unwrap(PGConnection.class).getBackendPID();
-    try (Statement query = connection.createStatement();
-        ResultSet row = query.executeQuery("SELECT pg_backend_pid()")) {
-      row.next();
-      if (row.getInt(1) != own) {
-        throw DatabaseFailures.unsuitable(
-            "The database address leads to a connection pooler. Connect directly to PostgreSQL.");
-      }
+    if (Sql.row(connection, "SELECT pg_backend_pid()", row -> row.getInt(1)) != own) {
+      throw DatabaseFailures.unsuitable(
+          "The database address leads to a connection pooler. Connect directly to PostgreSQL.");
     }
   }
 
@@ -151,23 +149,16 @@ record Sessions(ClusterSettings settings) {
    * committed write. The database also checks these settings on every write, but this check reports
    * them earlier. A running machine keeps reconnecting until they are corrected.
    */
-  private void requireDurable(Connection connection) throws SQLException {
-    try (Statement query = connection.createStatement();
-        ResultSet row = query.executeQuery(UNSAFE)) {
-      if (row.next()) {
-        throw new SQLException(
-            row.getString(1) + ": found " + row.getString(2) + ", expected on",
-            DatabaseFailures.UNSAFE);
-      }
+  private static void requireDurable(Connection connection) throws SQLException {
+    List<String> unsafe = Sql.texts(connection, UNSAFE);
+    if (!unsafe.isEmpty()) {
+      throw new SQLException(unsafe.getFirst(), DatabaseFailures.UNSAFE);
     }
   }
 
   /** Returns which privilege of those that signing needs the role lacks, as a sentence. */
   static Optional<String> missingPrivilege(Connection connection) throws SQLException {
-    try (Statement query = connection.createStatement();
-        ResultSet row = query.executeQuery(MISSING_PRIVILEGE)) {
-      return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
-    }
+    return Sql.texts(connection, MISSING_PRIVILEGE).stream().findFirst();
   }
 
   private void requireSchema(Connection connection) throws SQLException {

@@ -1,18 +1,11 @@
 package org.alphadelta.cluster;
 
-import java.sql.Array;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.inspect.read.RecordSource;
@@ -65,20 +58,9 @@ public final class SharedJournal implements RecordSource {
 
   @Override
   public List<String> streams() {
-    return seat.run(
-        session -> {
-          List<String> streams = new ArrayList<>();
-          try (Statement query = session.createStatement();
-              ResultSet row =
-                  query.executeQuery(
-                      "SELECT DISTINCT persistence_id COLLATE \"C\" FROM event_journal ORDER BY"
-                          + " 1")) {
-            while (row.next()) {
-              streams.add(row.getString(1));
-            }
-          }
-          return streams;
-        });
+    return seat.rows(
+        "SELECT DISTINCT persistence_id COLLATE \"C\" FROM event_journal ORDER BY 1",
+        row -> row.getString(1));
   }
 
   @Override
@@ -86,8 +68,7 @@ public final class SharedJournal implements RecordSource {
     long next = from;
     List<StoredEntry> page;
     do {
-      long first = next;
-      page = seat.run(session -> page(session, stream, first));
+      page = page(stream, next);
       for (StoredEntry entry : page) {
         if (!visitor.take(entry)) {
           return;
@@ -97,25 +78,15 @@ public final class SharedJournal implements RecordSource {
     } while (page.size() == PAGE);
   }
 
-  private static List<StoredEntry> page(Connection session, String stream, long from)
-      throws SQLException {
-    try (PreparedStatement query =
-        session.prepareStatement(
-            "SELECT sequence_number, event_ser_id, event_ser_manifest, event_payload"
-                + " FROM event_journal WHERE persistence_id = ? AND sequence_number >= ?"
-                + " ORDER BY sequence_number LIMIT "
-                + PAGE)) {
-      query.setString(1, stream);
-      query.setLong(2, from);
-      List<StoredEntry> entries = new ArrayList<>();
-      try (ResultSet row = query.executeQuery()) {
-        while (row.next()) {
-          entries.add(
-              entry(row.getLong(1), row.getInt(2), row.getString(3), Bytes.of(row.getBytes(4))));
-        }
-      }
-      return entries;
-    }
+  private List<StoredEntry> page(String stream, long from) {
+    return seat.rows(
+        "SELECT sequence_number, event_ser_id, event_ser_manifest, event_payload"
+            + " FROM event_journal WHERE persistence_id = ? AND sequence_number >= ?"
+            + " ORDER BY sequence_number LIMIT ?",
+        row -> entry(row.getLong(1), row.getInt(2), row.getString(3), Bytes.of(row.getBytes(4))),
+        stream,
+        from,
+        PAGE);
   }
 
   private static StoredEntry entry(long sequence, int serializer, String manifest, Bytes payload) {
@@ -155,37 +126,17 @@ public final class SharedJournal implements RecordSource {
   }
 
   private void insert(List<JournalRecord> page) {
-    seat.run(
-        session -> {
-          try (PreparedStatement insert =
-              session.prepareStatement(
-                  "INSERT INTO event_journal (persistence_id, sequence_number, writer,"
-                      + " write_timestamp, adapter_manifest, event_ser_id, event_ser_manifest,"
-                      + " event_payload) SELECT stream, sequence, 'migrated', millis, '', ?, ?,"
-                      + " payload FROM unnest(?, ?, ?, ?)"
-                      + " AS record (stream, sequence, millis, payload)")) {
-            insert.setInt(1, JournalFormat.SERIALIZER);
-            insert.setString(2, JournalFormat.MANIFEST);
-            insert.setArray(3, column(session, "text", page, JournalRecord::stream));
-            insert.setArray(4, column(session, "bigint", page, JournalRecord::sequence));
-            insert.setArray(5, column(session, "bigint", page, JournalRecord::timeMillis));
-            insert.setArray(
-                6,
-                session.createArrayOf(
-                    "bytea",
-                    page.stream().map(r -> r.canonical().toArray()).toArray(byte[][]::new)));
-            return insert.executeUpdate();
-          }
-        });
+    seat.execute(
+        "INSERT INTO event_journal (persistence_id, sequence_number, writer,"
+            + " write_timestamp, adapter_manifest, event_ser_id, event_ser_manifest, event_payload)"
+            + " SELECT stream, sequence, 'migrated', millis, '', ?, ?, payload"
+            + " FROM unnest(?, ?, ?, ?) AS record (stream, sequence, millis, payload)",
+        JournalFormat.SERIALIZER,
+        JournalFormat.MANIFEST,
+        page.stream().map(JournalRecord::stream).toArray(String[]::new),
+        page.stream().mapToLong(JournalRecord::sequence).toArray(),
+        page.stream().mapToLong(JournalRecord::timeMillis).toArray(),
+        page.stream().map(record -> record.canonical().toArray()).toArray(byte[][]::new));
     page.clear();
-  }
-
-  private static Array column(
-      Connection session,
-      String type,
-      List<JournalRecord> page,
-      Function<JournalRecord, Object> value)
-      throws SQLException {
-    return session.createArrayOf(type, page.stream().map(value).toArray());
   }
 }

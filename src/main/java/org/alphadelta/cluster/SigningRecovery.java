@@ -1,7 +1,6 @@
 package org.alphadelta.cluster;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -106,43 +105,15 @@ public record SigningRecovery(
   }
 
   /**
-   * Writes a machine's report for recovery from a database rollback: its last signatures, and the
-   * names of the validator's machines that it knows of. Returns false if another process is
-   * registered under the machine's name.
-   */
-  static boolean tell(
-      MachineSession session, long doubt, List<String> signed, List<String> machines)
-      throws SQLException {
-    name(session.open(), machines);
-    try (PreparedStatement told =
-        session
-            .open()
-            .prepareStatement(
-                "UPDATE machine SET signed = ?, doubted = ?, told_to = server_id()"
-                    + " WHERE name = ? AND (process = ? OR ? AND seen_at < clock_timestamp() - interval '3 s')")) {
-      told.setString(1, String.join("\n", signed));
-      told.setLong(2, doubt);
-      told.setString(3, session.name());
-      told.setString(4, session.process());
-      // A command reports for a machine whose process was killed.
-      told.setBoolean(5, session.process().isEmpty());
-      return told.executeUpdate() == 1;
-    }
-  }
-
-  /**
    * Adds machines to the database's machine table, so that recovery from a rollback waits for each
    * of them to report its last signatures. Returns how many names were new.
    */
   static int name(Connection open, List<String> machines) throws SQLException {
-    try (PreparedStatement known =
-        open.prepareStatement("INSERT INTO machine (name) VALUES (?) ON CONFLICT DO NOTHING")) {
-      int added = 0;
-      for (String name : machines) {
-        known.setString(1, name);
-        added += known.executeUpdate();
-      }
-      return added;
+    int added = 0;
+    for (String name : machines) {
+      added +=
+          Sql.execute(open, "INSERT INTO machine (name) VALUES (?) ON CONFLICT DO NOTHING", name);
     }
+    return added;
   }
 }

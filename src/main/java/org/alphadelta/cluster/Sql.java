@@ -1,0 +1,60 @@
+package org.alphadelta.cluster;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs single SQL statements. The {@code values} take the places of the question marks. */
+final class Sql {
+  /** Reads the current row of a result. */
+  interface Row<T> {
+    T of(ResultSet row) throws SQLException;
+  }
+
+  private Sql() {}
+
+  /** Runs a statement, and returns the number of rows that it has changed, or -1 for a query. */
+  static int execute(Connection session, String sql, Object... values) throws SQLException {
+    try (PreparedStatement statement = prepare(session, sql, values)) {
+      statement.execute();
+      return statement.getUpdateCount();
+    }
+  }
+
+  static <T> List<T> rows(Connection session, String sql, Row<T> read, Object... values)
+      throws SQLException {
+    try (PreparedStatement query = prepare(session, sql, values);
+        ResultSet row = query.executeQuery()) {
+      List<T> rows = new ArrayList<>();
+      while (row.next()) {
+        rows.add(read.of(row));
+      }
+      return rows;
+    }
+  }
+
+  /** Returns the first row of a query, and fails if there is none. */
+  static <T> T row(Connection session, String sql, Row<T> read, Object... values)
+      throws SQLException {
+    return rows(session, sql, read, values).stream()
+        .findFirst()
+        .orElseThrow(() -> new SQLException("a query has returned no row"));
+  }
+
+  /** Returns the first column of each row. */
+  static List<String> texts(Connection session, String sql, Object... values) throws SQLException {
+    return rows(session, sql, row -> row.getString(1), values);
+  }
+
+  static PreparedStatement prepare(Connection session, String sql, Object... values)
+      throws SQLException {
+    PreparedStatement statement = session.prepareStatement(sql);
+    for (int i = 0; i < values.length; i++) {
+      statement.setObject(i + 1, values[i]);
+    }
+    return statement;
+  }
+}
