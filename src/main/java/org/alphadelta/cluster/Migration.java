@@ -51,7 +51,7 @@ public final class Migration {
    * Fails if the home directory has no signing states (the files that prevent double signing). That
    * happens if they were already moved away, or if the node has no genesis yet.
    */
-  public void requireSignStates() {
+  private void requireSignStates() {
     if (new LocalCopies(disk, home).signStates().isEmpty()) {
       throw OperatorError.usage(
           home.signing()

@@ -91,7 +91,7 @@ class ClusterCommandsIT extends OnClusterHome {
   @Test
   void theOnlyMachineGetsEverythingBackAndNoOtherOneSignsAgain() throws IOException {
     init(home, "m1");
-    Outcome back = at(home, "cluster migrate --back --yes");
+    Outcome back = at(home, "cluster leave --yes");
     assertThat(back.exitCode()).as(back.err()).isEqualTo(ExitCode.DONE);
     assertThat(home.resolve("follower")).doesNotExist();
     assertThat(Files.readString(home.resolve("config").resolve("adn.conf")))
@@ -312,7 +312,7 @@ class ClusterCommandsIT extends OnClusterHome {
             "cluster seat release",
             "cluster seat move m2",
             "signer recover",
-            "cluster migrate --back --yes",
+            "cluster leave --yes",
             "journal streams",
             "signer status",
             "start")) {

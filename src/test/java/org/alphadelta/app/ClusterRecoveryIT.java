@@ -24,7 +24,7 @@ class ClusterRecoveryIT extends OnClusterHome {
     init(home, "m1");
     query("INSERT INTO adn.machine VALUES ('m2')");
     query("UPDATE adn.seat SET epoch = epoch + 1, doubt = 'restored'");
-    assertThat(at(home, "cluster migrate --back --yes").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(at(home, "cluster leave --yes").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(home.resolve("follower")).exists();
   }
 
@@ -79,9 +79,8 @@ class ClusterRecoveryIT extends OnClusterHome {
 
     assertThat(init(later, "m2").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(init(home, "m1").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(at(home, "cluster migrate").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    for (String command :
-        List.of("cluster recover", "signer recover", "cluster migrate --back --yes")) {
+
+    for (String command : List.of("cluster recover", "signer recover", "cluster leave --yes")) {
       isUsageError(at(home, command), "holds no validator");
     }
     assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo("0");
@@ -105,10 +104,9 @@ class ClusterRecoveryIT extends OnClusterHome {
     server().restoreDump();
 
     assertThat(at(later, "cluster recover").exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(at(later, "cluster migrate --back --yes").exitCode())
-        .isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(at(later, "cluster leave --yes").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(at(home, "cluster recover").exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(at(later, "cluster migrate --back --yes").exitCode()).isZero();
+    assertThat(at(later, "cluster leave --yes").exitCode()).isZero();
   }
 
   @Test
@@ -127,13 +125,12 @@ class ClusterRecoveryIT extends OnClusterHome {
     Directories.copy(home, backup);
     Path config = new HomeLayout(home).config();
     String clustered = Files.readString(config);
-    assertThat(at(home, "cluster migrate --back --yes").exitCode()).isZero();
+    assertThat(at(home, "cluster leave --yes").exitCode()).isZero();
 
-    assertThat(at(backup, "cluster migrate --back --yes").exitCode())
-        .isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(at(backup, "cluster leave --yes").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
 
     Files.writeString(config, clustered);
-    assertThat(at(home, "cluster migrate --back --yes").exitCode()).as("after a crash").isZero();
+    assertThat(at(home, "cluster leave --yes").exitCode()).as("after a crash").isZero();
     server().renew();
     assertThat(init(home, "m1").exitCode()).as("a new cluster").isZero();
   }

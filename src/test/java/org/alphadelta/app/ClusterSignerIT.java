@@ -100,7 +100,7 @@ class ClusterSignerIT extends OnPostgres {
   private void oneMachineGoesOnAlone() {
     server().kill();
     server().begin(); // no machine has watched this
-    run("cluster migrate --back --yes --home %s", home(1));
+    run("cluster leave --yes --home %s", home(1));
     try (SoleValidator alone = SoleValidator.of(home(1))) {
       alone.started(Adn.RunningNode.start(home(1), directory.resolve("alone.log")));
       alone.awaitAlphaBlocks(3);

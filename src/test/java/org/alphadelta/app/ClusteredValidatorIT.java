@@ -215,7 +215,7 @@ class ClusteredValidatorIT extends OnPostgres {
             .isPositive();
         isReady(sole, node, true);
       }
-      SoleValidator.command("cluster", "migrate", "--back", "--yes", "--home", home);
+      SoleValidator.command("cluster", "leave", "--yes", "--home", home);
       assertThat(Adn.run("journal", "show", "--home", home, "-o", "json").out())
           .contains("SeatTaken");
       signsOn(sole, sole.start());

@@ -202,7 +202,7 @@ class CommandHabitsTest {
             "adn journal retire",
             "adn journal anchor",
             "adn signer recover",
-            "adn cluster migrate",
+            "adn cluster leave",
             "adn testnet clean");
   }
 

@@ -23,7 +23,7 @@ public final class ClusterCommand extends CommandGroup {
         .addSubcommand(new AddCommand(context))
         .addSubcommand(new ClusterStatusCommand(context))
         .addSubcommand(SeatCommand.tree(context))
-        .addSubcommand(new MigrateCommand(context))
+        .addSubcommand(new LeaveCommand(context))
         .addSubcommand(new RecoverCommand(context));
   }
 }

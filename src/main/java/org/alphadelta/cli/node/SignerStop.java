@@ -120,7 +120,7 @@ final class SignerStop extends ContextCommand {
     HomeLayout layout = HomeFiles.layout(config.home());
     if (SharedRecords.isMachine(layout)) {
       throw OperatorError.usage(
-          "Other machines of this cluster could still sign. Stop them all, run 'adn cluster migrate --back' here, and repeat this command.");
+          "Other machines of this cluster could still sign. Stop them all, run 'adn cluster leave' here, and repeat this command.");
     }
     HomeLock lock = HomeFiles.lock(config.home());
     try (lock) {

@@ -203,7 +203,7 @@ public final class SignerInit extends ContextCommand {
     if (SharedRecords.isMachine(layout)) {
       throw OperatorError.usage(
           layout.home()
-              + " belongs to a clustered validator, whose signing state is in the database. Run 'adn cluster migrate --back' first.");
+              + " belongs to a clustered validator, whose signing state is in the database. Run 'adn cluster leave' first.");
     }
     if (HomeFiles.network(node) != network.id()) {
       throw OperatorError.usage(

@@ -205,7 +205,7 @@ final class Restart {
       NodeHome kept = run.homes().node(node);
       Terminal build = run.terminal().on(kept.build());
       if (crew.stage().isClustered(node)) {
-        build.adn("cluster migrate --back --home %s --yes", kept.path());
+        build.adn("cluster leave --home %s --yes", kept.path());
       }
       reports.add(kept.beside("stop"));
       note(

@@ -1,0 +1,52 @@
+package org.alphadelta.cli.cluster;
+
+import java.io.IOException;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cluster.ClusterSettings;
+import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.Migration;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.crypto.KeyFileException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code adn cluster leave}: turns a clustered validator back into a single machine. */
+@Command(
+    name = "leave",
+    description =
+        "Make this machine the validator's only one. Its signing state (the record that prevents double "
+            + "signing) and event journal move from the database into this home. Stop all machines first. "
+            + "The others can never sign again.",
+    footer = "  adn cluster leave --home node1")
+final class LeaveCommand extends ContextCommand {
+  @Mixin private final HomeOption home = new HomeOption();
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  LeaveCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, KeyFileException {
+    Home existing = home.existing();
+    NodeConfig config = HomeFiles.config(existing, context);
+    Database database = new Database(ClusterSettings.of(config));
+    ValidatorId validator = HomeFiles.validatorIdentity(config);
+    confirmation.require(
+        shell(),
+        "This machine will be the validator's only one. The other machines and this database can never sign for it again.");
+    new Migration(existing, database, validator).back();
+    record Report(ValidatorId validator) {}
+    print("validator " + validator.hex() + " is now stored in " + existing, new Report(validator));
+    return ExitCode.DONE;
+  }
+}
