@@ -5,12 +5,8 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +18,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.AtomicFile;
@@ -49,8 +46,6 @@ import org.alphadelta.store.signing.SigningOrigin;
  */
 public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, HomeCheck check) {
   private static final int ATTEMPTS = 8;
-  private static final FileAttribute<?> PRIVATE =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   /** Gives the node time to journal what the last copy has missed. */
   private static final Duration PAUSE = Duration.ofMillis(250);
@@ -96,7 +91,8 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
    * @throws OperatorError with exit code 3 if the home is damaged, or 12 if the volume is too full
    */
   public Made writeTo(Path directory, Path scratch) throws IOException {
-    Path unfinished = Files.createDirectory(scratch.resolve("unfinished"), PRIVATE);
+    Path unfinished =
+        Files.createDirectory(scratch.resolve("unfinished"), SyncedFiles.mode("rwx------"));
     HomeLayout copy = new HomeLayout(unfinished.resolve(StoredBackup.HOME));
     Optional<Path> earlier =
         FileReuse.earlierBackup(directory.resolveSibling("").normalize(), unfinished, origin);
@@ -160,9 +156,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     for (String name : new FileDisk().list(path)) {
       sync(path.resolve(name));
     }
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    SyncedFiles.sync(path);
   }
 
   private SigningOrigin signingOrigin() {

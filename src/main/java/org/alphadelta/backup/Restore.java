@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
+import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileTree;
@@ -255,10 +256,7 @@ public final class Restore {
   /** A repeated restore keeps a permanent file, so such a file must appear whole or not at all. */
   private void write(Checksums.Entry entry, Path path) throws IOException {
     if (isPermanent(entry.path())) {
-      Path beside = path.resolveSibling(path.getFileName() + ".new");
-      disk.delete(beside);
-      backup.extract(entry, disk, beside);
-      disk.rename(beside, path);
+      new AtomicFile(disk, path).replaceBy(file -> backup.read(entry, file::append));
     } else if (twin(entry).filter(first -> links(path, first)).isEmpty()) {
       backup.extract(entry, disk, path);
     }

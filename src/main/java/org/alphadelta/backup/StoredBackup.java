@@ -113,7 +113,7 @@ public final class StoredBackup {
   }
 
   /** Passes a file's content on in pieces, and verifies it at the end. */
-  private void read(Checksums.Entry entry, Checksums.Sink<Bytes> pieces) throws IOException {
+  void read(Checksums.Entry entry, Checksums.Sink<Bytes> pieces) throws IOException {
     if (!Checksums.of(file(entry), pieces).equals(entry.sha256())) {
       throw invalid(HOME + "/" + entry.path() + " does not match its hash");
     }

@@ -3,20 +3,13 @@ package org.alphadelta.cli;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigLoader;
@@ -35,10 +28,12 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.FormatFile;
@@ -48,7 +43,6 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
-import org.jspecify.annotations.Nullable;
 
 /** Reads and creates the files in a node's home directory. It never overwrites an existing file. */
 public final class HomeFiles {
@@ -219,7 +213,8 @@ public final class HomeFiles {
     return new ValidatorKeyFiles(config.home().validatorKey())
         .load(
             config.passphraseFile(),
-            config.clustered() ? Optional.empty() : Optional.of(new SecureRandom()));
+            config.clustered() ? Optional.empty() : Optional.of(new SecureRandom()),
+            (file, list) -> AtomicFile.ownerOnly(file).replace(list));
   }
 
   /**
@@ -267,51 +262,12 @@ public final class HomeFiles {
   }
 
   public static void write(Path file, byte[] content, boolean secret) throws IOException {
-    try (FileChannel channel =
-        FileChannel.open(
-            file,
-            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            permissions(file, secret ? "rw-------" : "rw-r--r--"))) {
-      ByteBuffer bytes = ByteBuffer.wrap(content);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
-    }
-    sync(file.toAbsolutePath().getParent());
-  }
-
-  /** Creates a directory that only its owner can access, and any missing parents. */
-  public static void privateDirectory(Path directory) throws IOException {
-    Path parent = directory.toAbsolutePath().getParent();
-    if (parent != null) {
-      Files.createDirectories(parent);
-    }
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectory(directory, permissions(directory, "rwx------"));
-    }
-    sync(parent);
+    SyncedFiles.create(file, content, secret);
   }
 
   /** Creates a directory with its parents. */
   public static void directory(Path directory) throws IOException {
     Files.createDirectories(directory);
-    sync(directory.toAbsolutePath().getParent());
-  }
-
-  private static void sync(@Nullable Path directory) throws IOException {
-    if (directory != null) {
-      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-        channel.force(true);
-      }
-    }
-  }
-
-  private static FileAttribute<?>[] permissions(Path path, String rights) {
-    if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      return new FileAttribute<?>[0];
-    }
-    Set<PosixFilePermission> set = PosixFilePermissions.fromString(rights);
-    return new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(set)};
+    SyncedFiles.syncName(directory);
   }
 }

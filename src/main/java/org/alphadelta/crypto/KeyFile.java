@@ -2,22 +2,17 @@ package org.alphadelta.crypto;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.Set;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
@@ -59,12 +54,12 @@ public final class KeyFile {
         directory.resolve("." + file.getFileName() + "." + HexFormat.of().formatHex(suffix));
     try {
       try {
-        writeSynced(temporary, text);
+        SyncedFiles.create(temporary, Bytes.utf8(text).toArray(), true);
         publish(temporary, file);
       } finally {
         Files.deleteIfExists(temporary);
       }
-      syncDirectory(directory);
+      SyncedFiles.sync(directory);
     } catch (FileAlreadyExistsException e) {
       throw new KeyFileException(KeyFileProblem.exists(file));
     } catch (IOException e) {
@@ -198,43 +193,18 @@ public final class KeyFile {
 
   /** Writes a key that is no secret into a new file, for {@link #readPlainOrEncrypted}. */
   public static void writePlain(Path file, KeyPair key) throws IOException {
-    writeSynced(
-        file,
+    String text =
         PUBLIC_KEY_LINE
             + key.publicKey().hex()
             + "\n"
-            + pem(PLAIN_PEM_TYPE, Pkcs8Encryption.plain(key)));
+            + pem(PLAIN_PEM_TYPE, Pkcs8Encryption.plain(key));
+    SyncedFiles.create(file, Bytes.utf8(text).toArray(), true);
   }
 
   private static String pem(String type, byte[] content) {
     StringBuilder text = new StringBuilder("-----BEGIN " + type + "-----\n");
     text.append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content));
     return text.append("\n-----END ").append(type).append("-----\n").toString();
-  }
-
-  static void writeSynced(Path file, String text) throws IOException {
-    boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-    FileAttribute<?>[] ownerOnly =
-        posix
-            ? new FileAttribute<?>[] {
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-            }
-            : new FileAttribute<?>[0];
-    try (FileChannel channel =
-        FileChannel.open(
-            file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnly)) {
-      ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
-    }
-  }
-
-  static void syncDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 
   /** Returns the operating system's reason for a failure, without the file's path. */

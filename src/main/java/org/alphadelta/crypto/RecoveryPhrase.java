@@ -16,7 +16,6 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -119,8 +118,7 @@ public final class RecoveryPhrase {
 
   /** Writes the words durably and unencrypted into a new file that only its owner can read. */
   public void write(Path file) throws IOException {
-    KeyFile.writeSynced(file, sentence + "\n");
-    KeyFile.syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    SyncedFiles.create(file, (sentence + "\n").getBytes(UTF_8), true);
   }
 
   private static String normalized(String text) {

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,9 +11,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -160,28 +160,35 @@ public record ValidatorKeyFiles(Path first) {
    *
    * @param random generates next keys; empty on a machine of a clustered validator, whose operator
    *     must put the same next key on every machine
+   * @param replace replaces a file atomically and durably, or throws an {@link
+   *     UncheckedIOException}
    * @throws KeyFileException if any of the files cannot be read
    */
-  public ValidatorKeys load(Path passphraseFile, Optional<SecureRandom> random)
+  public ValidatorKeys load(
+      Path passphraseFile, Optional<SecureRandom> random, BiConsumer<Path, Bytes> replace)
       throws KeyFileException {
     ValidatorKeys keys = new ValidatorKeys(read(Passphrase.read(passphraseFile)));
     try {
-      writeList(keys);
+      writeList(keys, replace);
     } catch (IOException e) {
       throw new KeyFileException(
           KeyFileProblem.unusable(listFile(), KeyFile.reason(e), "a file that can be written"));
     }
-    keys.rotateWith(() -> prepare(keys, passphraseFile, random));
+    keys.rotateWith(() -> prepare(keys, passphraseFile, random, replace));
     return keys;
   }
 
-  private Signer prepare(ValidatorKeys keys, Path passphraseFile, Optional<SecureRandom> random) {
+  private Signer prepare(
+      ValidatorKeys keys,
+      Path passphraseFile,
+      Optional<SecureRandom> random,
+      BiConsumer<Path, Bytes> replace) {
     synchronized (keys.rotation()) {
       try {
         if (keys.all().getLast().equals(keys.current())) {
           keys.add(next(keys, passphraseFile, random));
         }
-        writeList(keys);
+        writeList(keys, replace);
         return keys.all().getLast();
       } catch (KeyFileException | IOException | UncheckedIOException e) {
         throw new SignerRefused(
@@ -220,16 +227,15 @@ public record ValidatorKeyFiles(Path first) {
     return key;
   }
 
-  private void writeList(ValidatorKeys keys) throws IOException {
+  private void writeList(ValidatorKeys keys, BiConsumer<Path, Bytes> replace) throws IOException {
     List<PublicKey> all = withListed(keys.all().stream().map(Signer::publicKey).toList());
     if (all.size() > 1 && !all.equals(listed())) {
-      Path directory = writableDirectory();
-      Path file = directory.resolve(PublicKeyFile.of(first).getFileName());
-      Path next = directory.resolve("." + file.getFileName() + ".new");
-      Files.deleteIfExists(next);
-      KeyFile.writeSynced(next, PublicKeyFile.text(all));
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-      KeyFile.syncDirectory(directory);
+      Path file = writableDirectory().resolve(PublicKeyFile.of(first).getFileName());
+      try {
+        replace.accept(file, Bytes.utf8(PublicKeyFile.text(all)));
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
+      }
     }
   }
 
@@ -239,10 +245,7 @@ public record ValidatorKeyFiles(Path first) {
         && Files.getFileStore(directory()).equals(Files.getFileStore(home))) {
       return directory();
     }
-    Files.createDirectories(
-        spare(),
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    KeyFile.syncDirectory(home);
+    SyncedFiles.privateDirectory(spare());
     return spare();
   }
 

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.crypto.SyncedFiles;
 
 /** A home as text. Each paragraph has a file's path, and then its content in gzip and Base64. */
 final class PackedHome {
@@ -39,7 +40,7 @@ final class PackedHome {
     for (String paragraph : text.split("\n\n")) {
       String[] parts = paragraph.split("\n", 2);
       Path file = home.resolve(parts[0]);
-      HomeFiles.privateDirectory(file.getParent());
+      SyncedFiles.privateDirectory(file.getParent());
       byte[] packed = Base64.getMimeDecoder().decode(parts[1]);
       try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
         HomeFiles.write(file, in.readAllBytes(), true);

@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.store.disk.AtomicFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +41,8 @@ class ValidatorKeyFilesTest {
   private ValidatorKeys load(boolean generates) throws KeyFileException {
     return files.load(
         home.resolve("keys/passphrase"),
-        generates ? Optional.of(new SecureRandom()) : Optional.empty());
+        generates ? Optional.of(new SecureRandom()) : Optional.empty(),
+        (file, list) -> AtomicFile.ownerOnly(file).replace(list));
   }
 
   @Test

@@ -16,6 +16,7 @@ import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -98,7 +99,7 @@ public final class BackupCommand extends CommandGroup {
       HomeFiles.requireAccess(layout.home());
       RestoreTarget.requireHomeOrNew(layout);
       SharedRecords.requireNone(layout);
-      HomeFiles.privateDirectory(layout.home());
+      SyncedFiles.privateDirectory(layout.home());
       try (HomeLock lock = HomeLock.require(layout)) {
         record Report(String ticket) {}
         String ticket = MoveTicket.issue(layout, shell().random()).text();

@@ -21,6 +21,7 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -71,7 +72,7 @@ final class BackupRestore extends ContextCommand {
           shell(),
           "The chains and the journal that are there will move to " + layout.quarantine() + ".");
     }
-    HomeFiles.privateDirectory(layout.home());
+    SyncedFiles.privateDirectory(layout.home());
     try (HomeLock lock = HomeLock.require(layout)) {
       restore(backup, layout);
     }

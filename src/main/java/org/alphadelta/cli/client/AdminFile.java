@@ -7,16 +7,15 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.AtomicFile;
 
 /**
  * The content of {@code run/admin.json}, which tells commands how to reach a running node. The file
@@ -52,10 +51,7 @@ public record AdminFile(
             Optional.of(rest.toString()),
             certificate,
             Optional.of(homeOf(file)));
-    Path next = file.resolveSibling(file.getFileName() + ".new");
-    Files.deleteIfExists(next);
-    HomeFiles.write(next, Json.write(content).utf8() + "\n", true);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.ownerOnly(file).replace(Json.write(content), Bytes.utf8("\n"));
   }
 
   /**

@@ -35,6 +35,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
@@ -132,13 +133,13 @@ final class AddCommand extends ContextCommand {
     String text = EditedConfig.with(Files.readString(own.configFile()), chosen);
     NodeConfig added = ConfigLoader.check(created, text, context.settings());
 
-    HomeFiles.privateDirectory(created.root());
+    SyncedFiles.privateDirectory(created.root());
     new FormatFile(HomeFiles.layout(created)).write(new FileDisk());
     Migration migration = new Migration(created, database, validator);
     migration.mark();
     for (Path file : files.stream().filter(Files::exists).distinct().toList()) {
       Path copy = created.root().resolve(own.root().relativize(file));
-      HomeFiles.privateDirectory(copy.resolveSibling(".").normalize());
+      SyncedFiles.privateDirectory(copy.resolveSibling(".").normalize());
       HomeFiles.write(copy, Files.readAllBytes(file), true);
     }
     KeyFile.write(

@@ -38,6 +38,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
@@ -206,10 +207,10 @@ public final class InitCommand extends ContextCommand {
                   "note: this build (%s) cannot run %s. Start this home with a build that can.",
                   context.build().kind(), network.id()));
     }
-    HomeFiles.privateDirectory(created.root());
+    SyncedFiles.privateDirectory(created.root());
     new FormatFile(HomeFiles.layout(created)).write(new FileDisk());
-    HomeFiles.privateDirectory(created.keys());
-    HomeFiles.privateDirectory(created.configDirectory());
+    SyncedFiles.privateDirectory(created.keys());
+    SyncedFiles.privateDirectory(created.configDirectory());
     Passphrase passphrase = given.isPresent() ? given.get() : newPassphrase(created);
     PublicKey nodeKey = newKey(config.nodeKeyFile(), passphrase);
     Optional<PublicKey> validator =

@@ -30,6 +30,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;
@@ -113,8 +114,8 @@ public final class SignerInit extends ContextCommand {
   }
 
   private void create(SignerHome home) throws IOException, KeyFileException {
-    HomeFiles.privateDirectory(home.root());
-    HomeFiles.privateDirectory(home.root().resolve("keys"));
+    SyncedFiles.privateDirectory(home.root());
+    SyncedFiles.privateDirectory(home.root().resolve("keys"));
     Passphrase.Generated made = Passphrase.generate(shell().random());
     HomeFiles.write(home.root().resolve(SignerHome.PASSPHRASE), made.line(), true);
     KeyFile.write(

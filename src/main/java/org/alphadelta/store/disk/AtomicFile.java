@@ -3,6 +3,7 @@ package org.alphadelta.store.disk;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.crypto.SyncedFiles;
 
 /**
  * A small file that is replaced atomically: write a temporary file, sync it, rename it, sync the
@@ -10,6 +11,11 @@ import org.alphadelta.core.Bytes;
  */
 public record AtomicFile(Disk disk, Path path) {
   private static final String BESIDE = ".new";
+
+  /** Returns a file on the real disk that only its owner can read. */
+  public static AtomicFile ownerOnly(Path path) {
+    return new AtomicFile(new FileDisk(SyncedFiles.mode("rw-------")), path);
+  }
 
   /**
    * Returns the content, or empty if the file does not exist.
@@ -21,8 +27,8 @@ public record AtomicFile(Disk disk, Path path) {
   }
 
   /** Writes the new content to the temporary file. */
-  public interface Content {
-    void writeTo(DiskFile file);
+  public interface Content<E extends Exception> {
+    void writeTo(DiskFile file) throws E;
   }
 
   /**
@@ -39,7 +45,7 @@ public record AtomicFile(Disk disk, Path path) {
   }
 
   /** Like {@link #replace}, for content that is streamed instead of held in memory. */
-  public void replaceBy(Content content) {
+  public <E extends Exception> void replaceBy(Content<E> content) throws E {
     Path directory = directory(path);
     disk.mkdirs(directory);
     Path beside = beside();

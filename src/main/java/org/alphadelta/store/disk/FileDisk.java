@@ -15,6 +15,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +33,13 @@ public final class FileDisk implements Disk {
 
   /** Linux gives up on a path after following this many links. */
   private static final int MAX_LINKS = 40;
+
+  private final FileAttribute<?>[] mode;
+
+  /** Takes the attributes of new files. Without any, the umask decides their mode. */
+  public FileDisk(FileAttribute<?>... mode) {
+    this.mode = mode.clone();
+  }
 
   @Override
   public DiskFile open(Path file) {
@@ -172,9 +180,9 @@ public final class FileDisk implements Disk {
     }
   }
 
-  private static DiskFile channel(String operation, Path file, OpenOption... options) {
+  private DiskFile channel(String operation, Path file, OpenOption... options) {
     try {
-      return new ChannelFile(file, FileChannel.open(file, options));
+      return new ChannelFile(file, FileChannel.open(file, Set.of(options), mode));
     } catch (IOException e) {
       throw new DiskFailure(operation, file, e);
     }
