@@ -61,10 +61,9 @@ public final class KeyFile {
       }
       SyncedFiles.sync(directory);
     } catch (FileAlreadyExistsException e) {
-      throw new KeyFileException(KeyFileProblem.exists(file));
+      throw KeyFileException.exists(file);
     } catch (IOException e) {
-      throw new KeyFileException(
-          KeyFileProblem.unusable(file, reason(e), "a file that can be written and synced"));
+      throw KeyFileException.unusable(file, reason(e), "a file that can be written and synced");
     }
   }
 
@@ -75,12 +74,11 @@ public final class KeyFile {
    */
   public static Path requireFree(Path file) throws KeyFileException {
     if (Files.exists(file)) {
-      throw new KeyFileException(KeyFileProblem.exists(file));
+      throw KeyFileException.exists(file);
     }
     Path directory = file.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
-      throw new KeyFileException(
-          KeyFileProblem.unusable(file, "no directory " + directory, "an existing directory"));
+      throw KeyFileException.unusable(file, "no directory " + directory, "an existing directory");
     }
     return directory;
   }
@@ -111,7 +109,7 @@ public final class KeyFile {
     }
     byte[] content = content(file, text, PEM_TYPE);
     if (passphraseFile.isEmpty()) {
-      throw new KeyFileException(KeyFileProblem.noPassphrase(file));
+      throw KeyFileException.noPassphrase(file);
     }
     Passphrase passphrase = Passphrase.read(passphraseFile.get());
     return checked(file, text, Pkcs8Encryption.decrypt(file, content, passphrase));
@@ -120,7 +118,7 @@ public final class KeyFile {
   private static KeyPair checked(Path file, String text, KeyPair key) throws KeyFileException {
     Optional<String> named = named(text);
     if (named.isPresent() && !named.get().equals(key.publicKey().hex())) {
-      throw new KeyFileException(KeyFileProblem.otherKey(file, key.publicKey(), named.get()));
+      throw KeyFileException.otherKey(file, key.publicKey(), named.get());
     }
     return key;
   }
@@ -162,15 +160,14 @@ public final class KeyFile {
     try {
       long size = Files.size(file);
       if (size > MAX_FILE_BYTES) {
-        throw new KeyFileException(
-            KeyFileProblem.notEncryptedPem(file, "a file of " + size + " bytes"));
+        throw KeyFileException.notEncryptedPem(file, "a file of " + size + " bytes");
       }
       SecretFile.requirePrivate(file);
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (NoSuchFileException e) {
-      throw new KeyFileException(KeyFileProblem.missing(file, "an encrypted key file"));
+      throw KeyFileException.missing(file, "an encrypted key file");
     } catch (IOException e) {
-      throw new KeyFileException(KeyFileProblem.unusable(file, reason(e), "a readable key file"));
+      throw KeyFileException.unusable(file, reason(e), "a readable key file");
     }
   }
 
@@ -178,16 +175,15 @@ public final class KeyFile {
     try (PemReader reader = new PemReader(new StringReader(text))) {
       PemObject object = reader.readPemObject();
       if (object == null) {
-        throw new KeyFileException(KeyFileProblem.notEncryptedPem(file, "no PEM"));
+        throw KeyFileException.notEncryptedPem(file, "no PEM");
       }
       if (!object.getType().equals(type)) {
-        throw new KeyFileException(
-            KeyFileProblem.notEncryptedPem(file, "a PEM of type '" + object.getType() + "'"));
+        throw KeyFileException.notEncryptedPem(file, "a PEM of type '" + object.getType() + "'");
       }
       return object.getContent();
     } catch (IOException | IllegalArgumentException | IllegalStateException e) {
       // BouncyCastle's Base64 decoder throws unchecked exceptions on malformed text.
-      throw new KeyFileException(KeyFileProblem.notEncryptedPem(file, "a malformed PEM"));
+      throw KeyFileException.notEncryptedPem(file, "a malformed PEM");
     }
   }
 

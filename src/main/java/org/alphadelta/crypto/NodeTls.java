@@ -77,11 +77,7 @@ public final class NodeTls {
    * @throws IOException if the socket is not connected
    */
   public SSLSocket clientSocket(Socket connected) throws IOException {
-    SSLSocket socket =
-        (SSLSocket) context.getSocketFactory().createSocket(connected, null, -1, true);
-    socket.setUseClientMode(true);
-    socket.setSSLParameters(parameters(socket.getSSLParameters()));
-    return socket;
+    return socket(connected, true);
   }
 
   /**
@@ -90,13 +86,7 @@ public final class NodeTls {
    * @throws IOException if the socket is not connected
    */
   public SSLSocket serverSocket(Socket accepted) throws IOException {
-    SSLSocket socket =
-        (SSLSocket) context.getSocketFactory().createSocket(accepted, null, -1, true);
-    socket.setUseClientMode(false);
-    SSLParameters parameters = parameters(socket.getSSLParameters());
-    parameters.setNeedClientAuth(true);
-    socket.setSSLParameters(parameters);
-    return socket;
+    return socket(accepted, false);
   }
 
   /**
@@ -113,18 +103,22 @@ public final class NodeTls {
     throw new SSLPeerUnverifiedException("the peer's certificate is not X.509");
   }
 
+  private SSLSocket socket(Socket plain, boolean client) throws IOException {
+    SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, null, -1, true);
+    socket.setUseClientMode(client);
+    socket.setSSLParameters(parameters(socket.getSSLParameters(), client));
+    return socket;
+  }
+
   private SSLEngine engine(boolean client) {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(client);
-    SSLParameters parameters = parameters(engine.getSSLParameters());
-    if (!client) {
-      parameters.setNeedClientAuth(true);
-    }
-    engine.setSSLParameters(parameters);
+    engine.setSSLParameters(parameters(engine.getSSLParameters(), client));
     return engine;
   }
 
-  private static SSLParameters parameters(SSLParameters parameters) {
+  private static SSLParameters parameters(SSLParameters parameters, boolean client) {
+    parameters.setNeedClientAuth(!client);
     parameters.setProtocols(PROTOCOLS);
     parameters.setCipherSuites(CIPHER_SUITES);
     parameters.setUseCipherSuitesOrder(true);

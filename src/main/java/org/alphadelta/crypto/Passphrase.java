@@ -62,26 +62,23 @@ public final class Passphrase {
     String text;
     try {
       if (Files.size(file) > MAX_FILE_BYTES) {
-        throw new KeyFileException(
-            KeyFileProblem.badPassphrase(file, "a file of " + Files.size(file) + " bytes"));
+        throw KeyFileException.badPassphrase(file, "a file of " + Files.size(file) + " bytes");
       }
       SecretFile.requirePrivate(file);
       text = Files.readString(file, StandardCharsets.UTF_8);
     } catch (NoSuchFileException e) {
-      throw new KeyFileException(KeyFileProblem.missing(file, "a passphrase file"));
+      throw KeyFileException.missing(file, "a passphrase file");
     } catch (CharacterCodingException e) {
-      throw new KeyFileException(KeyFileProblem.badPassphrase(file, "bytes that are not UTF-8"));
+      throw KeyFileException.badPassphrase(file, "bytes that are not UTF-8");
     } catch (IOException e) {
-      throw new KeyFileException(
-          KeyFileProblem.unusable(file, KeyFile.reason(e), "a readable passphrase file"));
+      throw KeyFileException.unusable(file, KeyFile.reason(e), "a readable passphrase file");
     }
     // Skip the byte order mark that some editors add, since it is not part of the passphrase.
     String line =
         (text.startsWith("\uFEFF") ? text.substring(1) : text).lines().findFirst().orElse("");
     if (!isUsable(line)) {
-      throw new KeyFileException(
-          KeyFileProblem.badPassphrase(
-              file, line.isEmpty() ? "an empty first line" : line.length() + " characters"));
+      throw KeyFileException.badPassphrase(
+          file, line.isEmpty() ? "an empty first line" : line.length() + " characters");
     }
     return new Passphrase(line, true);
   }

@@ -101,7 +101,16 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
 
   /** Returns a client context that accepts only the certificate with this hash, for any host. */
   public static SSLContext pinned(Hash fingerprint) {
-    return client(new PinnedTrustManager(fingerprint));
+    return client(
+        new ChainTrustManager() {
+          @Override
+          void check(X509Certificate[] chain) throws CertificateException {
+            if (chain.length == 0 || !fingerprint(chain[0]).equals(fingerprint)) {
+              throw new CertificateException(
+                  "the certificate is not the one that the node has loaded");
+            }
+          }
+        });
   }
 
   private static SSLContext client(TrustManager... trust) {

@@ -102,16 +102,13 @@ final class Pkcs8Encryption {
   static KeyPair decrypt(Path file, byte[] content, Passphrase passphrase) throws KeyFileException {
     Scheme scheme =
         scheme(content)
-            .orElseThrow(
-                () ->
-                    new KeyFileException(
-                        KeyFileProblem.notEncryptedPem(file, "another encryption scheme")));
+            .orElseThrow(() -> KeyFileException.notEncryptedPem(file, "another encryption scheme"));
     byte[] plain = decrypted(file, scheme, passphrase);
     // About 1 in 256 wrong passphrases yields valid padding, so a parse error also means a wrong
     // passphrase.
     PrivateKeyInfo info =
         structure(() -> PrivateKeyInfo.getInstance(plain))
-            .orElseThrow(() -> new KeyFileException(KeyFileProblem.wrongPassphrase(file)));
+            .orElseThrow(() -> KeyFileException.wrongPassphrase(file));
     return key(file, info);
   }
 
@@ -120,8 +117,7 @@ final class Pkcs8Encryption {
     return key(
         file,
         structure(() -> PrivateKeyInfo.getInstance(plain))
-            .orElseThrow(
-                () -> new KeyFileException(KeyFileProblem.notEd25519(file, "damaged content"))));
+            .orElseThrow(() -> KeyFileException.notEd25519(file, "damaged content")));
   }
 
   private static byte[] decrypted(Path file, Scheme scheme, Passphrase passphrase)
@@ -135,7 +131,7 @@ final class Pkcs8Encryption {
               scheme.iv().toArray())
           .doFinal(scheme.encrypted().toArray());
     } catch (BadPaddingException | IllegalBlockSizeException e) {
-      throw new KeyFileException(KeyFileProblem.wrongPassphrase(file));
+      throw KeyFileException.wrongPassphrase(file);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this JDK does not support PBKDF2 or AES", e);
     }
@@ -144,8 +140,7 @@ final class Pkcs8Encryption {
   private static KeyPair key(Path file, PrivateKeyInfo info) throws KeyFileException {
     String algorithm = info.getPrivateKeyAlgorithm().getAlgorithm().getId();
     if (!algorithm.equals(EdECObjectIdentifiers.id_Ed25519.getId())) {
-      throw new KeyFileException(
-          KeyFileProblem.notEd25519(file, "a private key of algorithm " + algorithm));
+      throw KeyFileException.notEd25519(file, "a private key of algorithm " + algorithm);
     }
     // RFC 8410, 7: the key is an octet string within PKCS#8's octet string.
     return structure(
@@ -153,9 +148,7 @@ final class Pkcs8Encryption {
         .filter(seed -> seed.length == KeyPair.SEED_LENGTH)
         .map(seed -> KeyPair.ofSeed(Bytes.of(seed)))
         .orElseThrow(
-            () ->
-                new KeyFileException(
-                    KeyFileProblem.notEd25519(file, "an Ed25519 key that is not 32 bytes")));
+            () -> KeyFileException.notEd25519(file, "an Ed25519 key that is not 32 bytes"));
   }
 
   /**

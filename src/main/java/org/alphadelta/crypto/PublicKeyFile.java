@@ -54,18 +54,18 @@ public final class PublicKeyFile {
                   .toList();
       if (lines.isEmpty()
           || !lines.stream().allMatch(line -> line.startsWith(KeyFile.PUBLIC_KEY_LINE))) {
-        throw new KeyFileException(KeyFileProblem.unusable(file, "other text", EXPECTED));
+        throw KeyFileException.unusable(file, "other text", EXPECTED);
       }
       return lines.stream()
           .map(line -> PublicKey.ofHex(line.substring(KeyFile.PUBLIC_KEY_LINE.length()).strip()))
           .distinct()
           .toList();
     } catch (IllegalArgumentException e) {
-      throw new KeyFileException(KeyFileProblem.unusable(file, "a malformed key", EXPECTED));
+      throw KeyFileException.unusable(file, "a malformed key", EXPECTED);
     } catch (NoSuchFileException e) {
-      throw new KeyFileException(KeyFileProblem.missing(file, EXPECTED));
+      throw KeyFileException.missing(file, EXPECTED);
     } catch (IOException e) {
-      throw new KeyFileException(KeyFileProblem.unusable(file, KeyFile.reason(e), EXPECTED));
+      throw KeyFileException.unusable(file, KeyFile.reason(e), EXPECTED);
     }
   }
 }

@@ -35,11 +35,10 @@ public final class SecretFile {
       allowed.add(PosixFilePermission.GROUP_READ);
     }
     if (!allowed.containsAll(rights)) {
-      throw new KeyFileException(
-          KeyFileProblem.unusable(
-              file,
-              "permissions " + PosixFilePermissions.toString(rights),
-              "rw------- because the file holds a secret (run chmod 600)"));
+      throw KeyFileException.unusable(
+          file,
+          "permissions " + PosixFilePermissions.toString(rights),
+          "rw------- because the file holds a secret (run chmod 600)");
     }
   }
 }

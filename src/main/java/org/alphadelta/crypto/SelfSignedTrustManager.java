@@ -1,68 +1,20 @@
 package org.alphadelta.crypto;
 
-import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts a chain of exactly one currently valid, self-signed Ed25519 certificate. It does not
- * decide whether the key is trusted. It extends {@link X509ExtendedTrustManager} so that the JDK
- * adds no checks of its own.
+ * decide whether the key is trusted.
  */
-final class SelfSignedTrustManager extends X509ExtendedTrustManager {
+final class SelfSignedTrustManager extends ChainTrustManager {
   private static final String ED25519 = "1.3.101.112";
 
   @Override
-  public void checkClientTrusted(X509Certificate[] chain, String authType, @Nullable Socket socket)
-      throws CertificateException {
-    check(chain);
-  }
-
-  @Override
-  public void checkServerTrusted(X509Certificate[] chain, String authType, @Nullable Socket socket)
-      throws CertificateException {
-    check(chain);
-  }
-
-  @Override
-  public void checkClientTrusted(
-      X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
-      throws CertificateException {
-    check(chain);
-  }
-
-  @Override
-  public void checkServerTrusted(
-      X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
-      throws CertificateException {
-    check(chain);
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String authType)
-      throws CertificateException {
-    check(chain);
-  }
-
-  @Override
-  public void checkServerTrusted(X509Certificate[] chain, String authType)
-      throws CertificateException {
-    check(chain);
-  }
-
-  /** Returns no issuers, because every node signs its own certificate. */
-  @Override
-  public X509Certificate[] getAcceptedIssuers() {
-    return new X509Certificate[0];
-  }
-
-  private static void check(X509Certificate[] chain) throws CertificateException {
+  void check(X509Certificate[] chain) throws CertificateException {
     if (chain.length != 1) {
       throw new CertificateException(
           "found " + chain.length + " certificates, expected a single self-signed one");

@@ -131,14 +131,13 @@ public record ValidatorKeyFiles(Path first) {
       KeyPair key = KeyFile.read(first, passphrase);
       if (listed().indexOf(key.publicKey()) > 0) {
         // As a first key, it would name other signing states than those with which it has signed.
-        throw new KeyFileException(
-            KeyFileProblem.unusable(
-                first,
-                "a rotated key",
-                "the first key or no file; rename it back to "
-                    + prefix(new ValidatorId(listed().getFirst()))
-                    + listed().indexOf(key.publicKey())
-                    + ".key"));
+        throw KeyFileException.unusable(
+            first,
+            "a rotated key",
+            "the first key or no file; rename it back to "
+                + prefix(new ValidatorId(listed().getFirst()))
+                + listed().indexOf(key.publicKey())
+                + ".key");
       }
       found.put(key.publicKey(), key);
       later = rotated(new ValidatorId(key.publicKey()));
@@ -171,8 +170,7 @@ public record ValidatorKeyFiles(Path first) {
     try {
       writeList(keys, replace);
     } catch (IOException e) {
-      throw new KeyFileException(
-          KeyFileProblem.unusable(listFile(), KeyFile.reason(e), "a file that can be written"));
+      throw KeyFileException.unusable(listFile(), KeyFile.reason(e), "a file that can be written");
     }
     keys.rotateWith(() -> prepare(keys, passphraseFile, random, replace));
     return keys;

@@ -135,7 +135,7 @@ class KeyFileTest {
       try {
         assertThat(KeyFile.read(file, PASSPHRASE)).as("bit %d", bit).isEqualTo(PAIR);
       } catch (KeyFileException e) {
-        otherKeys += e.problem().code().equals("key-file-other-key") ? 1 : 0;
+        otherKeys += e.code().equals("key-file-other-key") ? 1 : 0;
       }
     }
     assertThat(otherKeys).as("damage that only the first line gives away").isGreaterThan(100);
@@ -153,7 +153,7 @@ class KeyFileTest {
         try {
           assertThat(KeyFile.read(file, PASSPHRASE)).as("%d %s", at, other).isEqualTo(PAIR);
         } catch (KeyFileException e) {
-          assertThat(e.problem().file()).isEqualTo(file);
+          assertThat(e).hasMessageStartingWith(file + ": ");
         }
       }
     }
@@ -298,7 +298,7 @@ class KeyFileTest {
   private static KeyFileException assertProblem(String code, ThrowingCallable action) {
     KeyFileException refused = catchThrowableOfType(KeyFileException.class, action);
     assertThat(refused).as("expected a refusal: " + code).isNotNull();
-    assertThat(refused.problem().code()).isEqualTo(code);
+    assertThat(refused.code()).isEqualTo(code);
     assertThat(refused).hasMessageContaining("found ").hasMessageContaining(", expected ");
     return refused;
   }
