@@ -13,6 +13,7 @@ import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.crypto.PemTls;
 import org.alphadelta.store.disk.DiskFailure;
@@ -43,7 +44,9 @@ record HttpPorts(
             .listen(binder, config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
     String token = token();
-    HttpPort admin = new AdminServer(node, validator, token).bind(binder, config.adminPort());
+    HttpPort admin =
+        new AdminServer(node, validator, token)
+            .bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));
     shutdown.closeFirst(system, admin);
     try {
       AdminFile.write(

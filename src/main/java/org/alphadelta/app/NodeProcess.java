@@ -66,7 +66,6 @@ import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.chain.ChainDirectory;
-import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
@@ -277,7 +276,7 @@ final class NodeProcess {
   private LevelEngine chooseEngine() {
     NativeLibrary.prefer(home.temporary());
     System.setProperty("java.io.tmpdir", home.temporary().toString());
-    if (!config.journalNative()) {
+    if (!config.settings().get(ConfigKeys.JOURNAL_NATIVE)) {
       System.setProperty(LevelEngine.PROPERTY, "off");
     } else if (LevelEngine.current() == LevelEngine.JAVA) {
       LogCode.STORAGE_JAVA_ENGINE.log(
@@ -440,17 +439,17 @@ final class NodeProcess {
     return new NodeSetup(
         environment,
         new FollowRule(
-            config.follow() == NodeConfig.Follow.SUCCESSION,
+            config.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             self,
             context::runs,
             storage.others().heights()::holderRuns,
             isArchive),
         peers,
         new ChainSettings(
-            settings.timeouts(),
-            config.mempoolMaxTransactions(),
-            config.mempoolLifetime(),
-            Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights())
+            config.timeouts(),
+            config.settings().get(ConfigKeys.MEMPOOL_MAX),
+            config.settings().get(ConfigKeys.MEMPOOL_LIFETIME),
+            StartSettings.retention(config.settings())
                 .withAccountIndex(indexesAccounts())
                 .withAllHistory(config.settings().get(ConfigKeys.ALL_HISTORY)),
             nodeKey.publicKey(),

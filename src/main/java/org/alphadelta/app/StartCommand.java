@@ -177,8 +177,7 @@ final class StartCommand extends AdnCommand {
       try (KeySource source = KeySource.open(config, nodeKey)) {
 
         HomeFiles.origin(config).ifPresent(SigningOrigin::require);
-        Retention retention =
-            Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights());
+        Retention retention = StartSettings.retention(config.settings());
         long now = wiring.clock().millis();
         Pins pins =
             handedOver

@@ -20,7 +20,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PeerAddress;
-import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.config.Settings;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -29,6 +29,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.serial.AdnSerialization;
+import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.wire.ListenAddress;
 
@@ -39,7 +40,9 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
 
   HeapShare heapShare() {
     return new HeapShare(
-        Runtime.getRuntime().maxMemory(), config.p2p().memory(), config.p2p().maxPeers());
+        Runtime.getRuntime().maxMemory(),
+        config.settings().get(ConfigKeys.P2P_MEMORY),
+        config.settings().get(ConfigKeys.P2P_MAX_PEERS));
   }
 
   PeerSettings peers(int port, NodeTls tls, KnownEndpoints endpoints, NodeWiring wiring) {
@@ -69,14 +72,11 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         wiring.peers());
   }
 
-  Timeouts timeouts() {
-    NodeConfig.Consensus c = config.consensus();
-    return new Timeouts(
-        c.propose().toMillis(),
-        c.prevote().toMillis(),
-        c.precommit().toMillis(),
-        c.repair().toMillis(),
-        c.growth().toMillis());
+  static Retention retention(Settings settings) {
+    return Retention.of(
+        settings.get(ConfigKeys.KEPT_STATES),
+        settings.get(ConfigKeys.KEPT_BLOCKS),
+        settings.get(ConfigKeys.SNAPSHOT_HEIGHTS));
   }
 
   /**

@@ -5,15 +5,17 @@ import org.alphadelta.wire.ListenAddress;
 
 /** The configuration keys of a clustered validator, which runs on several machines. */
 public final class ClusterKeys {
+  static final SettingList KEYS = new SettingList();
+
   public static final Setting<String> MACHINE =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.machine",
           "\"\"",
           ValueFormat.name(0),
           "Name of this machine in a clustered validator. Leave it empty if the "
               + "validator runs on one machine.");
   public static final Setting<Integer> MACHINES =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.machines",
           "3",
           ValueFormat.integer(2, 9),
@@ -21,20 +23,20 @@ public final class ClusterKeys {
               + "In a network partition, two machines decide by a lease in the database, and "
               + "three or more by majority.");
   public static final Setting<String> HOST =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.host",
           "127.0.0.1",
           ValueFormat.host(),
           "Address at which the other machines reach this one.");
   public static final Setting<Integer> PORT =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.port",
           "0",
           ValueFormat.port(),
           "TCP port for the other machines, protected by TLS with the cluster key. 0 "
               + "picks any free port. A validator on one machine does not open it.");
   public static final Setting<Integer> ADVERTISED_PORT =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.advertised-port",
           "0",
           ValueFormat.port(),
@@ -42,33 +44,33 @@ public final class ClusterKeys {
               + "means adn.cluster.port.");
 
   public static final Setting<List<ListenAddress>> DATABASE_SERVERS =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.database.servers",
           "[]",
           ValueFormat.addresses(),
           "The validator's PostgreSQL servers, as host:port. The node connects to the "
               + "primary.");
   public static final Setting<String> DATABASE_NAME =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.database.name",
           "adn",
           ValueFormat.name(1),
           "Name of the database. Each validator needs its own.");
   public static final Setting<String> DATABASE_USER =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.database.user",
           "adn",
           ValueFormat.name(1),
           "PostgreSQL role that the node logs in as.");
   public static final Setting<String> DATABASE_PASSWORD_FILE =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.database.password-file",
           "keys/database-password",
           ValueFormat.fileName(),
           "File whose first line is the database password. A relative path is resolved "
               + "against the home directory.");
   public static final Setting<Boolean> DATABASE_TLS =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.database.tls",
           "true",
           ValueFormat.bool(),
@@ -76,7 +78,7 @@ public final class ClusterKeys {
               + "config/database-ca.pem. Use false only for a server on this machine.");
 
   public static final Setting<Boolean> SYNCHRONOUS_FAILOVER =
-      Setting.of(
+      KEYS.add(
           "adn.cluster.database.synchronous-failover",
           "false",
           ValueFormat.bool(),

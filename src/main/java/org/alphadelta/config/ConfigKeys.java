@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.HeapShortage;
@@ -17,23 +19,26 @@ import org.alphadelta.log.LogFormat;
  * ConfigLoader}.
  */
 public final class ConfigKeys {
+  static final SettingList KEYS = new SettingList();
+
   private static final Duration STEP = Duration.ofMillis(1);
 
   public static final Setting<NetworkId> NETWORK =
-      Setting.required(
-          "adn.network",
-          labelled(NetworkId.values(), NetworkId::label),
-          "The network that this node joins. It has no default, so that a node never "
-              + "joins a network by accident.");
+      KEYS.add(
+          Setting.required(
+              "adn.network",
+              labelled(NetworkId.values(), NetworkId::label),
+              "The network that this node joins. It has no default, so that a node never "
+                  + "joins a network by accident."));
   public static final Setting<NodeConfig.NodeRole> ROLE =
-      Setting.of(
+      KEYS.add(
           "adn.role",
           "validator",
           labelled(NodeConfig.NodeRole.values(), NodeConfig.NodeRole::label),
           "A validator signs with keys/validator.key while it is in a committee. An "
               + "observer has no validator key and never signs.");
   public static final Setting<String> PASSPHRASE_FILE =
-      Setting.of(
+      KEYS.add(
           "adn.keys.passphrase-file",
           "keys/passphrase",
           ValueFormat.fileName(),
@@ -41,40 +46,40 @@ public final class ConfigKeys {
               + "resolved against the home directory.");
 
   public static final Setting<String> NODE_KEY_FILE =
-      Setting.of(
+      KEYS.add(
           "adn.keys.node-key-file",
           "keys/node.key",
           ValueFormat.fileName(),
           "File of the key that identifies the node to its peers. Set it if several machines share "
               + "one keys directory. A relative path is resolved against the home directory.");
   public static final Setting<String> P2P_HOST =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.host",
           "0.0.0.0",
           ValueFormat.host(),
           "Address on which the node listens for peers.");
   public static final Setting<Integer> P2P_PORT =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.port",
           "4130",
           ValueFormat.port(),
           "TCP port on which the node listens for peers. 0 picks any free port.");
   public static final Setting<Optional<String>> P2P_ADVERTISED_HOST =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.advertised-host",
           "\"\"",
           ValueFormat.optionalHost(),
           "Host that the node advertises to peers. If empty, adn.p2p.host is "
               + "advertised, unless it is a wildcard address.");
   public static final Setting<Integer> P2P_ADVERTISED_PORT =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.advertised-port",
           "0",
           ValueFormat.port(),
           "Port that the node advertises to peers, if it is forwarded to adn.p2p.port. 0 "
               + "means adn.p2p.port.");
   public static final Setting<List<PeerAddress>> P2P_PEERS =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.peers",
           "[]",
           ValueFormat.peers(),
@@ -82,7 +87,7 @@ public final class ConfigKeys {
               + PeerAddress.EXPECTED
               + ". If a node key is given, the peer at that address must have that key.");
   public static final Setting<List<PeerAddress>> P2P_SENTRIES =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.sentries",
           "[]",
           ValueFormat.sentries(),
@@ -90,7 +95,7 @@ public final class ConfigKeys {
               + "advertises no address of its own, and connects only to these and to adn.p2p.peers.");
 
   public static final Setting<List<PublicKey>> P2P_GUARDED_PEERS =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.guarded-peers",
           "[]",
           ValueFormat.nodeKeys(),
@@ -98,7 +103,7 @@ public final class ConfigKeys {
               + "connections to the committee.");
 
   public static final Setting<Integer> P2P_MAX_PEERS =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.max-peers",
           "64",
           ValueFormat.integer(1, 1024),
@@ -106,7 +111,7 @@ public final class ConfigKeys {
               + "adn.p2p.peers always get a slot. If they need more than three quarters of the "
               + "slots, the node exceeds this number, and keeps a quarter for other peers.");
   public static final Setting<Integer> P2P_MEMORY =
-      Setting.of(
+      KEYS.add(
           "adn.p2p.memory-percent",
           "40",
           ValueFormat.integer(10, HeapShortage.MAX_FOR_PEERS),
@@ -114,19 +119,19 @@ public final class ConfigKeys {
               + "if the largest messages do not fit in this share, or if the genesis does not "
               + "fit in the rest.");
   public static final Setting<String> REST_HOST =
-      Setting.of(
+      KEYS.add(
           "adn.rest.host",
           "127.0.0.1",
           ValueFormat.host(),
           "Address on which the public REST API listens.");
   public static final Setting<Integer> REST_PORT =
-      Setting.of(
+      KEYS.add(
           "adn.rest.port",
           "4180",
           ValueFormat.port(),
           "TCP port of the public REST API. 0 picks any free port.");
   public static final Setting<Integer> ADMIN_PORT =
-      Setting.of(
+      KEYS.add(
           "adn.admin.port",
           "0",
           ValueFormat.port(),
@@ -134,7 +139,7 @@ public final class ConfigKeys {
               + "port. The node writes the port to run/admin.json.");
 
   public static final Setting<NodeConfig.Follow> GENESIS_FOLLOW =
-      Setting.of(
+      KEYS.add(
           "adn.genesis.follow",
           "succession",
           labelled(NodeConfig.Follow.values(), NodeConfig.Follow::label),
@@ -169,26 +174,26 @@ public final class ConfigKeys {
           "500ms",
           "How much each consensus timeout grows with every further round.");
   public static final Setting<Integer> MEMPOOL_MAX =
-      Setting.of(
+      KEYS.add(
           "adn.mempool.max-transactions",
           "5000",
           ValueFormat.integer(1, 1_000_000),
           "Maximum number of pending transactions per chain. Remote clients may fill half. In a full mempool, a new transfer evicts from the peer with the largest share."
               + " Clients on the same machine have a separate quota of twice as many.");
   public static final Setting<Duration> MEMPOOL_LIFETIME =
-      Setting.of(
+      KEYS.add(
           "adn.mempool.expire-after",
           "30m",
           ValueFormat.longDuration(),
           "How long a transaction may wait for a block. It is then dropped, together with the later transactions of its sender.");
   public static final Setting<Integer> KEPT_STATES =
-      Setting.of(
+      KEYS.add(
           "adn.state.keep-heights",
           "1000",
           ValueFormat.integer(100, Integer.MAX_VALUE),
           "Number of recent heights at which a chain's state can be queried.");
   public static final Setting<Integer> KEPT_BLOCKS =
-      Setting.of(
+      KEYS.add(
           "adn.ledger.keep-blocks",
           "0",
           ValueFormat.integer(0, Integer.MAX_VALUE),
@@ -197,14 +202,14 @@ public final class ConfigKeys {
               + "blocks from this node. A joining node that prunes starts from a peer's "
               + "snapshot.");
   public static final Setting<Boolean> ALL_HISTORY =
-      Setting.of(
+      KEYS.add(
           "adn.ledger.all-history",
           "false",
           ValueFormat.bool(),
           "Whether a joining node executes every block since the genesis. Otherwise it starts from a peer's snapshot "
               + "if that skips at least 10,000 blocks, or if its peers have pruned the first blocks.");
   public static final Setting<Optional<Boolean>> ACCOUNT_INDEX =
-      Setting.of(
+      KEYS.add(
           "adn.ledger.account-index",
           "auto",
           ValueFormat.oneOf(
@@ -215,7 +220,7 @@ public final class ConfigKeys {
               + "only nodes that are not validators do. If it is switched on later, the node "
               + "indexes its stored blocks in the background.");
   public static final Setting<Integer> SNAPSHOT_HEIGHTS =
-      Setting.of(
+      KEYS.add(
           "adn.state.snapshot-heights",
           "10000",
           ValueFormat.integer(0, Integer.MAX_VALUE),
@@ -223,7 +228,7 @@ public final class ConfigKeys {
               + "nodes can download. 0 disables snapshots. If keep-blocks is too small to "
               + "cover two snapshots, they are written more often.");
   public static final Setting<Integer> DISK_WARN =
-      Setting.of(
+      KEYS.add(
           "adn.disk.warn-below-mib",
           "1024",
           ValueFormat.integer(32, 100_000_000),
@@ -231,7 +236,7 @@ public final class ConfigKeys {
               + "disk-low. The node stops below 32 MiB.");
   public static final int STANDARD_PROPOSAL_MIB = 256;
   public static final Setting<Integer> PROPOSAL_MIB =
-      Setting.of(
+      KEYS.add(
           "adn.governance.proposal-mib",
           Integer.toString(STANDARD_PROPOSAL_MIB),
           ValueFormat.integer(4, 100_000_000),
@@ -239,7 +244,7 @@ public final class ConfigKeys {
               + "counts as 128 bytes. The node does not download the accounts of a larger "
               + "proposal, and cannot vote Yes on it.");
   public static final Setting<Boolean> JOURNAL_NATIVE =
-      Setting.of(
+      KEYS.add(
           "adn.journal.native",
           "true",
           ValueFormat.bool(),
@@ -247,78 +252,26 @@ public final class ConfigKeys {
               + "if this is false, or if the library cannot be loaded.");
 
   public static final Setting<LogFormat> LOG_FORMAT =
-      Setting.of(
+      KEYS.add(
           "adn.log.format",
           "text",
           labelled(LogFormat.values(), LogFormat::label),
           "Form of the log on standard error: lines of text, or one JSON object per line.");
 
-  /** All keys, in the order of the reference configuration file. */
+  /** All keys, by section, in the order of the reference configuration file. */
   public static final List<Setting<?>> ALL =
-      List.of(
-          NETWORK,
-          ROLE,
-          PASSPHRASE_FILE,
-          NODE_KEY_FILE,
-          P2P_HOST,
-          P2P_PORT,
-          P2P_ADVERTISED_HOST,
-          P2P_ADVERTISED_PORT,
-          P2P_PEERS,
-          P2P_SENTRIES,
-          P2P_GUARDED_PEERS,
-          P2P_MAX_PEERS,
-          P2P_MEMORY,
-          REST_HOST,
-          REST_PORT,
-          RestKeys.TRUSTED_PROXIES,
-          RestKeys.CLIENT_HEADER,
-          RestKeys.MAX_CONNECTIONS,
-          RestKeys.MAX_REQUESTS_PER_CLIENT,
-          RestKeys.TIME_PERCENT,
-          RestKeys.CORS_ORIGINS,
-          RestKeys.CONSOLE,
-          RestKeys.TLS_CERTIFICATE_FILE,
-          RestKeys.TLS_KEY_FILE,
-          ADMIN_PORT,
-          RemoteSignerKeys.LINK_KEY,
-          RemoteSignerKeys.HOST,
-          RemoteSignerKeys.PORT,
-          ClusterKeys.MACHINE,
-          ClusterKeys.MACHINES,
-          ClusterKeys.HOST,
-          ClusterKeys.PORT,
-          ClusterKeys.ADVERTISED_PORT,
-          ClusterKeys.DATABASE_SERVERS,
-          ClusterKeys.DATABASE_NAME,
-          ClusterKeys.DATABASE_USER,
-          ClusterKeys.DATABASE_PASSWORD_FILE,
-          ClusterKeys.DATABASE_TLS,
-          ClusterKeys.SYNCHRONOUS_FAILOVER,
-          GENESIS_FOLLOW,
-          PROPOSE_TIMEOUT,
-          PREVOTE_TIMEOUT,
-          PRECOMMIT_TIMEOUT,
-          REPAIR_TIMEOUT,
-          TIMEOUT_GROWTH,
-          MEMPOOL_MAX,
-          MEMPOOL_LIFETIME,
-          KEPT_STATES,
-          KEPT_BLOCKS,
-          ALL_HISTORY,
-          ACCOUNT_INDEX,
-          SNAPSHOT_HEIGHTS,
-          DISK_WARN,
-          PROPOSAL_MIB,
-          IpfsKeys.GATEWAYS,
-          IpfsKeys.TIMEOUT,
-          JOURNAL_NATIVE,
-          LOG_FORMAT);
+      Stream.of(KEYS, RestKeys.KEYS, IpfsKeys.KEYS, RemoteSignerKeys.KEYS, ClusterKeys.KEYS)
+          .flatMap(keys -> keys.all().stream())
+          .collect(Collectors.groupingBy(Setting::section, LinkedHashMap::new, Collectors.toList()))
+          .values()
+          .stream()
+          .flatMap(List::stream)
+          .toList();
 
   private ConfigKeys() {}
 
   private static Setting<Duration> time(String name, String standard, String meaning) {
-    return Setting.of(
+    return KEYS.add(
         "adn.consensus." + name,
         standard,
         ValueFormat.duration(STEP),

@@ -84,14 +84,9 @@ public final class ConfigLoader {
    * @throws java.util.NoSuchElementException if the setting has no default
    */
   public static <T> T peek(Home home, Map<String, String> environment, Setting<T> setting) {
-    return peek(Optional.of(home), environment, setting);
-  }
-
-  private static <T> T peek(
-      Optional<Home> home, Map<String, String> environment, Setting<T> setting) {
     ConfigLoader loader = new ConfigLoader(List.of());
     Map<String, Raw> raw = new TreeMap<>();
-    home.ifPresent(one -> loader.fromFile(one.configFile(), raw));
+    loader.fromFile(home.configFile(), raw);
     loader.fromEnvironment(environment, raw);
     return Optional.ofNullable(raw.get(setting.key()))
         .flatMap(given -> setting.format().read(given.value()))
@@ -120,33 +115,28 @@ public final class ConfigLoader {
     Settings settings = new Settings(entries);
     if (problems.isEmpty()) {
       portsDiffer(settings);
-      sentryIsPublic(NodeConfig.of(home, settings));
+      sentryIsPublic(new NodeConfig(home, settings));
       historyIsKept(settings);
     }
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
     }
-    return NodeConfig.of(home, settings);
+    return new NodeConfig(home, settings);
   }
 
   private void fromFile(Path file, Map<String, Raw> raw) {
     if (!Files.isReadable(file)) {
-      problems.add(
-          new ConfigProblem(
-              file.toString(),
-              "no readable file",
-              "the configuration that 'adn init' writes",
-              "home"));
+      problem(
+          file.toString(), "no readable file", "the configuration that 'adn init' writes", "home");
       unreadable = true;
       return;
     }
     if (file.toFile().length() > MAX_BYTES) {
-      problems.add(
-          new ConfigProblem(
-              file.toString(),
-              "more than " + MAX_BYTES + " bytes",
-              "a smaller configuration file",
-              "home"));
+      problem(
+          file.toString(),
+          "more than " + MAX_BYTES + " bytes",
+          "a smaller configuration file",
+          "home");
       unreadable = true;
       return;
     }
@@ -162,12 +152,8 @@ public final class ConfigLoader {
     } catch (com.typesafe.config.ConfigException e) {
       unreadable = true;
       String where = e.origin() == null ? source : origin(e.origin());
-      problems.add(
-          new ConfigProblem(
-              "syntax",
-              "'" + firstLine(String.valueOf(e.getMessage())) + "'",
-              "a HOCON file",
-              where));
+      problem(
+          "syntax", "'" + firstLine(String.valueOf(e.getMessage())) + "'", "a HOCON file", where);
     }
   }
 
@@ -184,7 +170,7 @@ public final class ConfigLoader {
           walk(key + ".", section, raw);
         } else {
           String shown = value.render(ConfigRenderOptions.concise());
-          problems.add(new ConfigProblem(key, shown, "a section with " + keysBelow(key), origin));
+          problem(key, shown, "a section with " + keysBelow(key), origin);
         }
       } else if (value instanceof ConfigObject section && !section.isEmpty()) {
         walk(key + ".", section, raw); // an unknown section: report the keys in it
@@ -208,14 +194,13 @@ public final class ConfigLoader {
             key,
             new Raw(variable.getValue(), "'" + variable.getValue() + "'", "environment " + name));
       } else if (name.startsWith("ADN_") && !FOREIGN_VARIABLES.contains(name)) {
-        problems.add(
-            new ConfigProblem(
-                name,
-                "an unknown variable",
-                NearestKey.of(name, keys.keySet())
-                    .map(n -> "a known variable such as " + n)
-                    .orElse("none"),
-                "environment"));
+        problem(
+            name,
+            "an unknown variable",
+            NearestKey.of(name, keys.keySet())
+                .map(n -> "a known variable such as " + n)
+                .orElse("none"),
+            "environment");
       }
     }
   }
@@ -235,17 +220,14 @@ public final class ConfigLoader {
   private Optional<Settings.Entry> read(Setting<?> setting, Path file, Optional<Raw> given) {
     Optional<Raw> raw = given.or(() -> setting.standard().map(ConfigLoader::standard));
     if (raw.isEmpty()) {
-      problems.add(
-          new ConfigProblem(
-              setting.key(), "nothing", setting.format().expected(), file.toString()));
+      problem(setting.key(), "nothing", setting.format().expected(), file.toString());
       return Optional.empty();
     }
     Raw found = raw.get();
     String shown = setting.format().censor().apply(found.value()).orElse(found.shown());
     Optional<?> value = setting.format().read(found.value());
     if (value.isEmpty()) {
-      problems.add(
-          new ConfigProblem(setting.key(), shown, setting.format().expected(), found.origin()));
+      problem(setting.key(), shown, setting.format().expected(), found.origin());
     }
     return value.map(v -> new Settings.Entry(setting.key(), v, shown, found.origin()));
   }
@@ -258,31 +240,28 @@ public final class ConfigLoader {
     }
     String origin = settings.entry(ConfigKeys.P2P_GUARDED_PEERS).origin();
     if (!settings.get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
-      problems.add(
-          new ConfigProblem(
-              ConfigKeys.P2P_GUARDED_PEERS.key(),
-              "private peers on a node that has sentries",
-              "this key only on the sentries",
-              origin));
+      problem(
+          ConfigKeys.P2P_GUARDED_PEERS.key(),
+          "private peers on a node that has sentries",
+          "this key only on the sentries",
+          origin);
     } else if (config.p2p().dialableHost().isEmpty()) {
-      problems.add(
-          new ConfigProblem(
-              ConfigKeys.P2P_ADVERTISED_HOST.key(),
-              "nothing",
-              "the public host of this sentry, because it has private peers",
-              origin));
+      problem(
+          ConfigKeys.P2P_ADVERTISED_HOST.key(),
+          "nothing",
+          "the public host of this sentry, because it has private peers",
+          origin);
     }
   }
 
   private void historyIsKept(Settings settings) {
     int kept = settings.get(ConfigKeys.KEPT_BLOCKS);
     if (kept > 0 && settings.get(ConfigKeys.ALL_HISTORY)) {
-      problems.add(
-          new ConfigProblem(
-              ConfigKeys.KEPT_BLOCKS.key(),
-              String.valueOf(kept),
-              "0, because " + ConfigKeys.ALL_HISTORY.key() + " is true",
-              settings.entry(ConfigKeys.KEPT_BLOCKS).origin()));
+      problem(
+          ConfigKeys.KEPT_BLOCKS.key(),
+          String.valueOf(kept),
+          "0, because " + ConfigKeys.ALL_HISTORY.key() + " is true",
+          settings.entry(ConfigKeys.KEPT_BLOCKS).origin());
     }
   }
 
@@ -300,12 +279,11 @@ public final class ConfigLoader {
       int port = settings.get(setting);
       Setting<Integer> other = port == 0 ? null : taken.put(port, setting);
       if (other != null) {
-        problems.add(
-            new ConfigProblem(
-                setting.key(),
-                String.valueOf(port),
-                "a different port from " + other.key(),
-                settings.entry(setting).origin()));
+        problem(
+            setting.key(),
+            String.valueOf(port),
+            "a different port from " + other.key(),
+            settings.entry(setting).origin());
       }
     }
   }
@@ -329,8 +307,11 @@ public final class ConfigLoader {
   private void unknown(String key, String origin) {
     List<String> names = known.stream().map(Setting::key).toList();
     String nearest = NearestKey.of(key, names).orElse("none");
-    problems.add(
-        new ConfigProblem(key, "an unknown key", "a known key such as " + nearest, origin));
+    problem(key, "an unknown key", "a known key such as " + nearest, origin);
+  }
+
+  private void problem(String key, String found, String expected, String origin) {
+    problems.add(new ConfigProblem(key, found, expected, origin));
   }
 
   private boolean isKnown(String key) {

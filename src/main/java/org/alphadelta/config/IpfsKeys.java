@@ -8,10 +8,12 @@ import org.alphadelta.ipfs.IpfsUrl;
 
 /** The configuration keys for fetching parameter files from IPFS. */
 public final class IpfsKeys {
+  static final SettingList KEYS = new SettingList();
+
   public static final Duration STANDARD_TIMEOUT = Duration.ofSeconds(20);
 
   public static final Setting<List<IpfsUrl>> GATEWAYS =
-      Setting.of(
+      KEYS.add(
           "adn.ipfs.gateways",
           "[]",
           ValueFormat.urls(),
@@ -19,7 +21,7 @@ public final class IpfsKeys {
               + "do not supply them. They are asked in order, and need not be trusted. A user and "
               + "password in a URL are sent as basic authentication.");
   public static final Setting<Duration> TIMEOUT =
-      Setting.of(
+      KEYS.add(
           "adn.ipfs.timeout",
           STANDARD_TIMEOUT.toSeconds() + "s",
           ValueFormat.duration(Duration.ofMillis(100)),

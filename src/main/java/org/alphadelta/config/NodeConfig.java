@@ -2,33 +2,54 @@ package org.alphadelta.config;
 
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.wire.ListenAddress;
 
 /** The configuration of one node, validated and typed. */
-public record NodeConfig(
-    Home home,
-    NetworkId network,
-    NodeRole role,
-    Path passphraseFile,
-    P2p p2p,
-    Rest rest,
-    int adminPort,
-    int clusterPort,
-    Follow follow,
-    Consensus consensus,
-    int mempoolMaxTransactions,
-    Duration mempoolLifetime,
-    int keptStates,
-    int keptBlocks,
-    int snapshotHeights,
-    boolean journalNative,
-    Settings settings) {
+public record NodeConfig(Home home, Settings settings) {
+  public NetworkId network() {
+    return settings.get(ConfigKeys.NETWORK);
+  }
+
+  public NodeRole role() {
+    return settings.get(ConfigKeys.ROLE);
+  }
+
+  public Path passphraseFile() {
+    return home.root().resolve(settings.get(ConfigKeys.PASSPHRASE_FILE));
+  }
+
+  public P2p p2p() {
+    return new P2p(
+        settings.get(ConfigKeys.P2P_HOST),
+        settings.get(ConfigKeys.P2P_PORT),
+        settings.get(ConfigKeys.P2P_ADVERTISED_HOST),
+        settings.get(ConfigKeys.P2P_ADVERTISED_PORT),
+        settings.get(ConfigKeys.P2P_PEERS));
+  }
+
+  public Rest rest() {
+    String tlsFiles =
+        settings.get(RestKeys.TLS_CERTIFICATE_FILE) + settings.get(RestKeys.TLS_KEY_FILE);
+    return new Rest(
+        settings.get(ConfigKeys.REST_HOST),
+        settings.get(ConfigKeys.REST_PORT),
+        !tlsFiles.isEmpty());
+  }
+
+  public Timeouts timeouts() {
+    return new Timeouts(
+        settings.get(ConfigKeys.PROPOSE_TIMEOUT).toMillis(),
+        settings.get(ConfigKeys.PREVOTE_TIMEOUT).toMillis(),
+        settings.get(ConfigKeys.PRECOMMIT_TIMEOUT).toMillis(),
+        settings.get(ConfigKeys.REPAIR_TIMEOUT).toMillis(),
+        settings.get(ConfigKeys.TIMEOUT_GROWTH).toMillis());
+  }
 
   /** Returns whether this node is one machine of a clustered validator. */
   public boolean clustered() {
@@ -37,7 +58,7 @@ public record NodeConfig(
 
   /** Returns whether this node is a validator whose key is at a remote signer. */
   public boolean hasRemoteSigner() {
-    return role == NodeRole.VALIDATOR && settings.get(RemoteSignerKeys.LINK_KEY).isPresent();
+    return role() == NodeRole.VALIDATOR && settings.get(RemoteSignerKeys.LINK_KEY).isPresent();
   }
 
   /** Returns the validator's key file or, with a remote signer, the file of its public keys. */
@@ -72,9 +93,7 @@ public record NodeConfig(
       int port,
       Optional<String> advertisedHost,
       int advertisedPort,
-      List<PeerAddress> peers,
-      int maxPeers,
-      int memory) {
+      List<PeerAddress> peers) {
     public P2p {
       peers = List.copyOf(peers);
     }
@@ -108,47 +127,7 @@ public record NodeConfig(
   }
 
   /** Returns whether the host stands for all local addresses, and so cannot be dialed. */
-  private static boolean isWildcard(String host) {
+  public static boolean isWildcard(String host) {
     return host.equals("0.0.0.0") || host.equals("::");
-  }
-
-  /** The consensus timeouts of round 0, and their increase per round. */
-  public record Consensus(
-      Duration propose, Duration prevote, Duration precommit, Duration repair, Duration growth) {}
-
-  static NodeConfig of(Home home, Settings s) {
-    return new NodeConfig(
-        home,
-        s.get(ConfigKeys.NETWORK),
-        s.get(ConfigKeys.ROLE),
-        home.root().resolve(s.get(ConfigKeys.PASSPHRASE_FILE)),
-        new P2p(
-            s.get(ConfigKeys.P2P_HOST),
-            s.get(ConfigKeys.P2P_PORT),
-            s.get(ConfigKeys.P2P_ADVERTISED_HOST),
-            s.get(ConfigKeys.P2P_ADVERTISED_PORT),
-            s.get(ConfigKeys.P2P_PEERS),
-            s.get(ConfigKeys.P2P_MAX_PEERS),
-            s.get(ConfigKeys.P2P_MEMORY)),
-        new Rest(
-            s.get(ConfigKeys.REST_HOST),
-            s.get(ConfigKeys.REST_PORT),
-            !(s.get(RestKeys.TLS_CERTIFICATE_FILE) + s.get(RestKeys.TLS_KEY_FILE)).isEmpty()),
-        s.get(ConfigKeys.ADMIN_PORT),
-        s.get(ClusterKeys.PORT),
-        s.get(ConfigKeys.GENESIS_FOLLOW),
-        new Consensus(
-            s.get(ConfigKeys.PROPOSE_TIMEOUT),
-            s.get(ConfigKeys.PREVOTE_TIMEOUT),
-            s.get(ConfigKeys.PRECOMMIT_TIMEOUT),
-            s.get(ConfigKeys.REPAIR_TIMEOUT),
-            s.get(ConfigKeys.TIMEOUT_GROWTH)),
-        s.get(ConfigKeys.MEMPOOL_MAX),
-        s.get(ConfigKeys.MEMPOOL_LIFETIME),
-        s.get(ConfigKeys.KEPT_STATES),
-        s.get(ConfigKeys.KEPT_BLOCKS),
-        s.get(ConfigKeys.SNAPSHOT_HEIGHTS),
-        s.get(ConfigKeys.JOURNAL_NATIVE),
-        s);
   }
 }

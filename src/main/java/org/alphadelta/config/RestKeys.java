@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 
 /** The configuration keys for serving the public HTTP port to other hosts. */
 public final class RestKeys {
+  static final SettingList KEYS = new SettingList();
+
   private static final Pattern ORIGIN =
       Pattern.compile("\\*|[a-z][a-z0-9+.-]*://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?");
 
@@ -20,7 +22,7 @@ public final class RestKeys {
   }
 
   public static final Setting<List<AddressBlock>> TRUSTED_PROXIES =
-      Setting.of(
+      KEYS.add(
           "adn.rest.trusted-proxies",
           "[]",
           ValueFormat.list("IP addresses or CIDR blocks, such as 10.0.0.0/8", AddressBlock::parse),
@@ -28,7 +30,7 @@ public final class RestKeys {
               + "client instead of the proxy. Each proxy must add the client's address to "
               + "X-Forwarded-For or Forwarded.");
   public static final Setting<ClientHeader> CLIENT_HEADER =
-      Setting.of(
+      KEYS.add(
           "adn.rest.client-header",
           "either",
           ValueFormat.oneOf(
@@ -41,7 +43,7 @@ public final class RestKeys {
           "Header in which the trusted proxies name the client. With either, a request whose "
               + "two headers disagree counts as the proxy's own. With none, all requests do.");
   public static final Setting<Integer> MAX_CONNECTIONS =
-      Setting.of(
+      KEYS.add(
           "adn.rest.max-connections",
           "512",
           ValueFormat.integer(8, 16_384),
@@ -49,14 +51,14 @@ public final class RestKeys {
               + "request or an event stream in progress. The node never uses more than an eighth "
               + "of its open file limit for them.");
   public static final Setting<Integer> MAX_REQUESTS_PER_CLIENT =
-      Setting.of(
+      KEYS.add(
           "adn.rest.max-requests-per-client",
           "64",
           ValueFormat.integer(1, 8_192),
           "Maximum number of requests and event streams that a remote client may have in "
               + "progress. Further requests get status 429.");
   public static final Setting<Integer> TIME_PERCENT =
-      Setting.of(
+      KEYS.add(
           "adn.rest.time-percent",
           "25",
           ValueFormat.integer(1, 100),
@@ -64,7 +66,7 @@ public final class RestKeys {
               + "percent also lets it read 40 requests or kilobytes per second. Raise it only on "
               + "a node that does not sign.");
   public static final Setting<List<String>> CORS_ORIGINS =
-      Setting.of(
+      KEYS.add(
           "adn.rest.cors-origins",
           "[]",
           ValueFormat.list(
@@ -72,13 +74,13 @@ public final class RestKeys {
               RestKeys::origin),
           "Origins whose web pages may call the public REST API. \"*\" allows all.");
   public static final Setting<Boolean> CONSOLE =
-      Setting.of(
+      KEYS.add(
           "adn.rest.console",
           "true",
           ValueFormat.bool(),
           "Whether the public port serves the read-only web console at /.");
   public static final Setting<String> TLS_CERTIFICATE_FILE =
-      Setting.of(
+      KEYS.add(
           "adn.rest.tls.certificate-file",
           "\"\"",
           ValueFormat.optionalFileName(),
@@ -86,7 +88,7 @@ public final class RestKeys {
               + "certificates. If it is set, the port serves only HTTPS. A relative path is "
               + "resolved against the home directory.");
   public static final Setting<String> TLS_KEY_FILE =
-      Setting.of(
+      KEYS.add(
           "adn.rest.tls.key-file",
           "\"\"",
           ValueFormat.optionalFileName(),

@@ -1,5 +1,6 @@
 package org.alphadelta.config;
 
+import com.google.common.base.Splitter;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -27,5 +28,10 @@ public record Setting<T>(
    */
   public String variable() {
     return key.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
+  }
+
+  /** Returns the key's second word, such as {@code rest} for {@code adn.rest.port}. */
+  String section() {
+    return Splitter.on('.').splitToList(key).get(1);
   }
 }

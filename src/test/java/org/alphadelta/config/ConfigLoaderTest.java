@@ -41,8 +41,9 @@ class ConfigLoaderTest {
     assertThat(config.rest()).isEqualTo(new NodeConfig.Rest("127.0.0.1", 4180, false));
     assertThat(config.p2p().peers()).isEmpty();
     assertThat(config.p2p().dialableHost()).isEmpty();
-    assertThat(config.follow()).isEqualTo(NodeConfig.Follow.SUCCESSION);
-    assertThat(config.consensus().growth()).isEqualTo(Duration.ofMillis(500));
+    assertThat(config.settings().get(ConfigKeys.GENESIS_FOLLOW))
+        .isEqualTo(NodeConfig.Follow.SUCCESSION);
+    assertThat(config.settings().get(ConfigKeys.TIMEOUT_GROWTH)).isEqualTo(Duration.ofMillis(500));
   }
 
   @Test
@@ -64,7 +65,8 @@ class ConfigLoaderTest {
     assertThat(config.p2p().peers().get(0).nodeKey().orElseThrow().hex()).isEqualTo(HEX);
     assertThat(config.p2p().peers().get(1)).hasToString("peer.example:4131");
     assertThat(config.p2p().advertised(5000)).map(String::valueOf).contains("me:443");
-    assertThat(config.consensus().propose()).isEqualTo(Duration.ofMillis(1500));
+    assertThat(config.settings().get(ConfigKeys.PROPOSE_TIMEOUT))
+        .isEqualTo(Duration.ofMillis(1500));
     assertThat(config.rest().port()).isZero();
   }
 
@@ -80,7 +82,7 @@ class ConfigLoaderTest {
 
     assertThat(config.rest().port()).isEqualTo(3001);
     assertThat(config.p2p().port()).isEqualTo(2002);
-    assertThat(config.adminPort()).isEqualTo(1003);
+    assertThat(config.settings().get(ConfigKeys.ADMIN_PORT)).isEqualTo(1003);
     assertThat(config.p2p().peers())
         .extracting(PeerAddress::toString)
         .containsExactly("a:1", "b:2");

@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
             + "Move it to the new machine and start it there.",
     footer = "  adn cluster add m2 --home node1 --listen 10.0.0.2:4133")
 final class AddCommand extends ContextCommand {
-  static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
+
   private static final Set<String> LOOPBACKS = Set.of("127.0.0.1", "::1", "localhost");
 
   @Mixin private final HomeOption home = new HomeOption();
@@ -197,7 +197,7 @@ final class AddCommand extends ContextCommand {
               + port
               + "=PORT.");
     }
-    return WILDCARDS.contains(own.get(RemoteSignerKeys.HOST))
+    return NodeConfig.isWildcard(own.get(RemoteSignerKeys.HOST))
         ? Map.of()
         : Map.of(RemoteSignerKeys.HOST.key(), host);
   }
@@ -214,7 +214,7 @@ final class AddCommand extends ContextCommand {
     chosen.put(ConfigKeys.P2P_ADVERTISED_HOST.key(), "");
     chosen.put(ConfigKeys.P2P_ADVERTISED_PORT.key(), "0");
     for (Setting<String> host : List.of(ConfigKeys.P2P_HOST, ConfigKeys.REST_HOST)) {
-      if (!WILDCARDS.contains(own.get(host)) && !LOOPBACKS.contains(own.get(host))) {
+      if (!NodeConfig.isWildcard(own.get(host)) && !LOOPBACKS.contains(own.get(host))) {
         chosen.put(host.key(), at.host());
       }
     }
@@ -223,7 +223,7 @@ final class AddCommand extends ContextCommand {
       String host = own.get(ConfigKeys.P2P_HOST);
       peers.add(
           new ListenAddress(
-                  WILDCARDS.contains(host) ? own.get(ClusterKeys.HOST) : host,
+                  NodeConfig.isWildcard(host) ? own.get(ClusterKeys.HOST) : host,
                   own.get(ConfigKeys.P2P_PORT))
               .toString());
     }

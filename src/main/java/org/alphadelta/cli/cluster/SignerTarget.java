@@ -18,7 +18,7 @@ final class SignerTarget {
     String host = settings.get(RemoteSignerKeys.HOST);
     ListenAddress address =
         new ListenAddress(
-            AddCommand.WILDCARDS.contains(host) ? settings.get(ClusterKeys.HOST) : host,
+            NodeConfig.isWildcard(host) ? settings.get(ClusterKeys.HOST) : host,
             settings.get(RemoteSignerKeys.PORT));
     return KeyFile.publicKey(config.nodeKeyFile())
         .filter(any -> config.hasRemoteSigner())

@@ -204,14 +204,7 @@ final class NodeHost implements ProcessHost {
 
   @Override
   public Timeouts timeouts(ChainName chain) {
-    NodeConfig.Consensus set = identity.config().consensus();
-    Timeouts configured =
-        new Timeouts(
-            set.propose().toMillis(),
-            set.prevote().toMillis(),
-            set.precommit().toMillis(),
-            set.repair().toMillis(),
-            set.growth().toMillis());
+    Timeouts configured = identity.config().timeouts();
     return genesis(chain.pair())
         .map(pair -> pair.of(chain.kind()).parameters().chain())
         .map(parameters -> ChainSettings.timeouts(configured, chain.kind(), parameters))
