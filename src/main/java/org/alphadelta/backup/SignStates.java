@@ -20,14 +20,9 @@ public final class SignStates {
    */
   public static Map<Path, SignRecord> of(HomeLayout home) {
     Map<Path, SignRecord> states = new TreeMap<>();
-    for (SigningFolder.Entry entry : new SigningFolder(home).entries()) {
-      switch (entry) {
-        case SigningFolder.State(Path path, SignRecord record) ->
-            states.put(home.home().relativize(path), record);
-        case SigningFolder.Attested attested -> {}
-        case SigningFolder.Damaged damaged -> throw damaged.damage();
-      }
-    }
+    new SigningFolder(home)
+        .states()
+        .forEach(state -> states.put(home.home().relativize(state.path()), state.record()));
     return states;
   }
 

@@ -2,11 +2,8 @@ package org.alphadelta.signer.serve;
 
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -81,16 +78,9 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
    * damaged.
    */
   public ChainList chains() {
-    List<ChainId> chains = new ArrayList<>();
-    for (SigningFolder.Entry entry : new SigningFolder(layout()).entries()) {
-      if (entry instanceof SigningFolder.Damaged damaged) {
-        throw damaged.damage();
-      }
-      if (entry instanceof SigningFolder.State state) {
-        chains.add(state.record().chain());
-      }
-    }
-    return new ChainList(chains);
+    return new ChainList(
+        new SigningFolder(layout())
+            .states().stream().map(state -> state.record().chain()).toList());
   }
 
   public KeyPair linkKey() throws KeyFileException {

@@ -70,20 +70,12 @@ public final class ChainDirectory {
    * @throws StoreDamage if the file is damaged
    */
   public Optional<GenesisPair> genesis() {
-    return switch (file().read()) {
-      case CheckedFile.Absent absent -> Optional.empty();
-      case CheckedFile.Damaged damaged -> throw new StoreDamage(path(), 0, damaged.reason());
-      case CheckedFile.Content content ->
-          switch (GenesisPair.CODEC.decode(content.bytes())) {
-            case Decoded.Ok<GenesisPair> ok when ok.value().id().equals(pair) ->
-                Optional.of(ok.value());
-            case Decoded.Ok<GenesisPair> other ->
-                throw new StoreDamage(
-                    path(), 0, "found the genesis of " + other.value().id() + ", expected " + pair);
-            case Decoded.Malformed<GenesisPair> malformed ->
-                throw new StoreDamage(path(), 0, malformed.rejection().sentence());
-          };
-    };
+    Optional<GenesisPair> stored = file().intact(GenesisPair.CODEC);
+    if (stored.isPresent() && !stored.get().id().equals(pair)) {
+      throw new StoreDamage(
+          path(), 0, "found the genesis of " + stored.get().id() + ", expected " + pair);
+    }
+    return stored;
   }
 
   /**

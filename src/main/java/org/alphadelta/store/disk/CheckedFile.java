@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.Codec;
 
 /**
  * An atomically replaced file that holds one value after an 8-byte header: a magic number and a
@@ -57,6 +58,25 @@ public record CheckedFile(Disk disk, Path path, int limit) {
       }
       throw failure;
     }
+  }
+
+  /**
+   * Returns the content of a file that cannot be restored, or empty if the file does not exist.
+   *
+   * @throws StoreDamage if it is damaged
+   */
+  public Optional<Bytes> intact() {
+    return switch (read()) {
+      case Absent() -> Optional.empty();
+      case Damaged(String reason) -> throw new StoreDamage(path, 0, reason);
+      case Content(Bytes bytes) -> Optional.of(bytes);
+    };
+  }
+
+  /** Like {@link #intact()}, and decodes the content. A malformed value is damage too. */
+  public <T> Optional<T> intact(Codec<T> codec) {
+    return intact()
+        .map(bytes -> codec.decode(bytes).orThrow(why -> new StoreDamage(path, 0, why.sentence())));
   }
 
   /** Verifies the size and checksum without loading the whole file. Returns the problem, if any. */

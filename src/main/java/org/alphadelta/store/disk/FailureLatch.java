@@ -2,10 +2,12 @@ package org.alphadelta.store.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * Refuses all access to a file after its first failure, because the content on disk is then
- * unknown.
+ * unknown. It reports a {@link DiskFailure} or {@link StoreDamage} as the {@link IOException} that
+ * the consensus storage interfaces declare.
  */
 public final class FailureLatch {
   private final Path path;
@@ -15,16 +17,27 @@ public final class FailureLatch {
     this.path = path;
   }
 
-  public <T> T guarded(DiskCall.Body<T> body) throws IOException {
+  public <T> T guarded(Supplier<T> access) throws IOException {
     if (failed) {
       throw new IOException(
           path
-              + " cannot be used after an earlier I/O failure; check the disk and restart the "
-              + "node");
+              + " cannot be used after an earlier I/O failure; check the disk and restart the node");
     }
     failed = true;
-    T value = DiskCall.run(body);
-    failed = false;
-    return value;
+    try {
+      T value = access.get();
+      failed = false;
+      return value;
+    } catch (DiskFailure | StoreDamage e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  public void run(Runnable access) throws IOException {
+    guarded(
+        () -> {
+          access.run();
+          return true;
+        });
   }
 }

@@ -47,20 +47,12 @@ public record ListFile(Disk disk, Path path) {
    */
   public <T> Optional<T> read(Function<List<Bytes>, T> decoder) {
     try {
-      return values().map(decoder);
+      return checked().intact().map(ListFile::split).map(decoder);
     } catch (IllegalArgumentException e) {
       throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
     } catch (DiskFailure failure) {
       throw StoreDamage.of(failure);
     }
-  }
-
-  private Optional<List<Bytes>> values() {
-    return switch (checked().read()) {
-      case CheckedFile.Absent() -> Optional.empty();
-      case CheckedFile.Damaged(String reason) -> throw new StoreDamage(path, 0, reason);
-      case CheckedFile.Content(Bytes content) -> Optional.of(split(content));
-    };
   }
 
   private static List<Bytes> split(Bytes content) {

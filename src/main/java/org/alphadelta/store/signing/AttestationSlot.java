@@ -6,7 +6,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.RemoteAttester;
@@ -24,7 +23,7 @@ import org.alphadelta.store.disk.StoreDamage;
  * genesis is correct.
  */
 public final class AttestationSlot {
-  private final Path path;
+
   private final CheckedFile file;
 
   /** The result of {@link #attest} and {@link #record}. */
@@ -51,7 +50,7 @@ public final class AttestationSlot {
 
   public AttestationSlot(
       Disk disk, HomeLayout home, NetworkId network, int generation, PublicKey key) {
-    this.path = home.attestation(network.number(), generation, key);
+    Path path = home.attestation(network.number(), generation, key);
     this.file = new CheckedFile(disk, path, Attestation.MAX_BYTES);
   }
 
@@ -61,16 +60,7 @@ public final class AttestationSlot {
    * @throws StoreDamage if the file is damaged
    */
   public Optional<SignedAttestation> read() {
-    return switch (file.read()) {
-      case CheckedFile.Absent absent -> Optional.empty();
-      case CheckedFile.Damaged damaged -> throw new StoreDamage(path, 0, damaged.reason());
-      case CheckedFile.Content content ->
-          switch (SignedAttestation.CODEC.decode(content.bytes())) {
-            case Decoded.Ok<SignedAttestation> ok -> Optional.of(ok.value());
-            case Decoded.Malformed<SignedAttestation> malformed ->
-                throw new StoreDamage(path, 0, malformed.rejection().sentence());
-          };
-    };
+    return file.intact(SignedAttestation.CODEC);
   }
 
   /**

@@ -12,7 +12,6 @@ import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskCall;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FailureLatch;
 import org.alphadelta.store.disk.StoreDamage;
@@ -107,7 +106,7 @@ public final class FileConsensusLog implements ConsensusLog {
 
   /** Opens the log, or creates an empty one. */
   public static FileConsensusLog open(Disk disk, Path path) throws IOException {
-    return DiskCall.run(() -> opened(disk, path));
+    return new FailureLatch(path).guarded(() -> opened(disk, path));
   }
 
   /**
@@ -166,7 +165,7 @@ public final class FileConsensusLog implements ConsensusLog {
 
   @Override
   public void startHeight(long next) throws IOException {
-    use.guarded(
+    use.run(
         () -> {
           if (end >= COMPACT_BYTES || !records.isSalted()) {
             startNewFile(next, List.of());
@@ -175,37 +174,27 @@ public final class FileConsensusLog implements ConsensusLog {
           }
           height = next;
           heightStart = end;
-          return true;
         });
   }
 
   @Override
   public void replace(List<LogEntry> entries) throws IOException {
-    use.guarded(
-        () -> {
-          startNewFile(height, entries);
-          return true;
-        });
+    use.run(() -> startNewFile(height, entries));
   }
 
   @Override
   public void append(LogEntry entry) throws IOException {
-    use.guarded(
-        () -> {
-          write(ENTRY, entry.canonical());
-          return true;
-        });
+    use.run(() -> write(ENTRY, entry.canonical()));
   }
 
   @Override
   public void sync() throws IOException {
-    use.guarded(
+    use.run(
         () -> {
           if (synced < end) {
             file.sync();
             synced = end;
           }
-          return true;
         });
   }
 

@@ -29,15 +29,7 @@ public final class FollowedCommittee {
    * @throws StoreDamage if the file is damaged
    */
   public Optional<CommitteeChange> read() {
-    return switch (file.read()) {
-      case CheckedFile.Absent absent -> Optional.empty();
-      case CheckedFile.Damaged damaged -> throw new StoreDamage(file.path(), 0, damaged.reason());
-      case CheckedFile.Content content ->
-          Optional.of(
-              CommitteeChange.CODEC
-                  .decode(content.bytes())
-                  .orThrow(why -> new StoreDamage(file.path(), 0, why.sentence())));
-    };
+    return file.intact(CommitteeChange.CODEC);
   }
 
   /** Stores a change that the caller has verified, atomically and durably. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -85,6 +84,23 @@ public final class SigningFolder {
   }
 
   /**
+   * Returns the signing states.
+   *
+   * @throws StoreDamage if a signing state or an attestation is damaged
+   */
+  public List<State> states() {
+    List<State> states = new ArrayList<>();
+    for (Entry entry : entries()) {
+      switch (entry) {
+        case State state -> states.add(state);
+        case Attested attested -> {}
+        case Damaged damaged -> throw damaged.damage();
+      }
+    }
+    return states;
+  }
+
+  /**
    * Reports missing signing states, as after a disk was lost or restored. Returns one {@link
    * Damaged} entry for each current chain that has no signing state. A home without a validator key
    * needs none, so its list is empty.
@@ -151,42 +167,33 @@ public final class SigningFolder {
   }
 
   private Entry state(Path path) {
-    SlotFile file =
-        FileSignState.open(disk, path)
-            .orElseThrow(() -> new StoreDamage(path, 0, "the file was deleted during the check"));
-    SignRecord record = decoded(path, () -> SignRecord.CODEC.decode(file.current()).orThrow());
-    file.close();
-    Path expected = home.signState(record.chain(), record.validator());
-    return expected.equals(path) ? new State(path, record) : misplaced(path, expected);
+    try (SlotFile file = FileSignState.open(disk, path).orElseThrow(() -> deleted(path))) {
+      SignRecord record =
+          SignRecord.CODEC
+              .decode(file.current())
+              .orThrow(why -> new StoreDamage(path, 0, why.sentence()));
+      Path expected = home.signState(record.chain(), record.validator());
+      return expected.equals(path) ? new State(path, record) : misplaced(path, expected);
+    }
   }
 
   private Entry slot(Path path) {
-    return switch (new CheckedFile(disk, path, Attestation.MAX_BYTES).read()) {
-      case CheckedFile.Absent absent ->
-          new Damaged(path, 0, "the file was deleted during the check");
-      case CheckedFile.Damaged damaged -> throw new StoreDamage(path, 0, damaged.reason());
-      case CheckedFile.Content content -> {
-        SignedAttestation signed =
-            decoded(path, () -> SignedAttestation.CODEC.decode(content.bytes()).orThrow());
-        Attestation said = signed.attestation();
-        PublicKey governor = said.governor();
-        Path expected =
-            home.attestation(said.pair().network().number(), said.pair().generation(), governor);
-        yield expected.equals(path) ? new Attested(path, signed) : misplaced(path, expected);
-      }
-    };
+    SignedAttestation signed =
+        new CheckedFile(disk, path, Attestation.MAX_BYTES)
+            .intact(SignedAttestation.CODEC)
+            .orElseThrow(() -> deleted(path));
+    GenesisPairId pair = signed.attestation().pair();
+    Path expected =
+        home.attestation(
+            pair.network().number(), pair.generation(), signed.attestation().governor());
+    return expected.equals(path) ? new Attested(path, signed) : misplaced(path, expected);
   }
 
   private static Entry misplaced(Path path, Path expected) {
     return new Damaged(path, 0, "the file's content belongs in " + expected.getFileName());
   }
 
-  /** Converts a decoding error to {@link StoreDamage}. */
-  private static <T> T decoded(Path path, Supplier<T> value) {
-    try {
-      return value.get();
-    } catch (IllegalArgumentException e) {
-      throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
-    }
+  private static StoreDamage deleted(Path path) {
+    return new StoreDamage(path, 0, "the file was deleted during the check");
   }
 }

@@ -326,12 +326,12 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   static List<String> read(Disk disk, HomeLayout home) {
-    return switch (new CheckedFile(disk, home.signingOrigin(), MAX_BYTES).read()) {
-      case CheckedFile.Absent absent -> List.of();
-      case CheckedFile.Damaged damaged ->
-          throw new StoreDamage(home.signingOrigin(), 0, damaged.reason());
-      case CheckedFile.Content content -> content.bytes().utf8().lines().toList();
-    };
+    return new CheckedFile(disk, home.signingOrigin(), MAX_BYTES)
+        .intact()
+        .orElse(Bytes.EMPTY)
+        .utf8()
+        .lines()
+        .toList();
   }
 
   private void write(Collection<String> lines) {
