@@ -206,8 +206,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
       cut.update();
       return check.findings(cut.to(), origin);
     } catch (StoreDamage damage) {
-      return List.of(
-          Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), damage.what()));
+      return List.of(Finding.of(damage));
     }
   }
 }

@@ -14,10 +14,10 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.VerificationReport;
-import org.alphadelta.inspect.verify.HomeFindings;
+import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.RecordAudit;
-import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -36,21 +36,15 @@ public record HomeCheck(JournalVerifier verifier) {
     try {
       start(new FileDisk(), copy, origin);
       found.addAll(origin.clustered() ? ofMachine(copy.follower()) : ofWhole(copy));
-      checkArchive(copy.archive());
+      // A mainnet node never writes to its archive, so nothing else would notice damage there.
+      new HomeView(copy.archive())
+          .stores()
+          .forEach(store -> store.check(RecordAudit::check).requireUndamaged());
     } catch (StoreDamage damage) {
-      found.add(Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), damage.what()));
+      found.add(Finding.of(damage));
     }
     found.sort(Comparator.comparing(HomeCheck::isDoubt));
     return found;
-  }
-
-  /** A mainnet node never writes to its archive, so nothing else would notice damage there. */
-  private static void checkArchive(HomeLayout archive) {
-    for (String pair : archive.pairNamesWithBlocks(new FileDisk())) {
-      for (ChainKind kind : ChainKind.values()) {
-        new StoreFiles(archive.blocks(pair, kind)).check(RecordAudit::check).requireUndamaged();
-      }
-    }
   }
 
   /** Returns whether a finding says only that something could not be checked. */
@@ -84,7 +78,7 @@ public record HomeCheck(JournalVerifier verifier) {
 
   /** The journal of a machine's follower need not mention the chains that it ran as the holder. */
   private static List<Finding> ofMachine(HomeLayout follower) {
-    List<Finding> found = new ArrayList<>(HomeFindings.ofStopped(follower));
+    List<Finding> found = new ArrayList<>(FileCheck.ofStopped(follower));
     if (StoppedJournal.read(follower) instanceof StoppedJournal.Read(StoppedJournal journal)) {
       found.addAll(journal.findings(follower));
     }
@@ -92,7 +86,7 @@ public record HomeCheck(JournalVerifier verifier) {
   }
 
   private List<Finding> ofWhole(HomeLayout home) {
-    List<Finding> found = new ArrayList<>(HomeFindings.ofStopped(home));
+    List<Finding> found = new ArrayList<>(FileCheck.ofStopped(home));
     if (!(StoppedJournal.read(home) instanceof StoppedJournal.Read(StoppedJournal journal))) {
       return found;
     }

@@ -32,7 +32,7 @@ import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -152,8 +152,8 @@ public final class HomeFiles {
    */
   public static NetworkId network(NodeConfig config) {
     try {
-      return new ChainPointer(new FileDisk(), layout(config.home()))
-          .read()
+      return new HomeView(layout(config.home()))
+          .current()
           .map(GenesisPairId::network)
           .orElse(config.network());
     } catch (StoreDamage damage) {

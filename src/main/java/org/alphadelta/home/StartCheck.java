@@ -4,13 +4,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.ledger.SharedBlocks;
-import org.alphadelta.store.chain.StoreFiles;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileTree;
@@ -67,7 +65,7 @@ public final class StartCheck {
     for (String pair : home.pairNames(disk)) {
       new FileTree(disk, home.chains().resolve(pair)).finishMove();
     }
-    List<Path> databases = new ArrayList<>(blockStores(disk, home));
+    List<Path> databases = new ArrayList<>(new HomeView(home).databases());
     databases.add(home.journal());
     databases.forEach(OtherPrograms::requireClosed);
     FileCheck files = checked(disk, home, journal, shared);
@@ -92,13 +90,6 @@ public final class StartCheck {
       }
     }
     return List.copyOf(lines);
-  }
-
-  private static List<Path> blockStores(Disk disk, HomeLayout home) {
-    return home.pairNamesWithBlocks(disk).stream()
-        .flatMap(pair -> Stream.of(ChainKind.values()).map(kind -> home.blocks(pair, kind)))
-        .flatMap(store -> new StoreFiles(store).databases().stream())
-        .toList();
   }
 
   private static FileCheck checked(

@@ -18,7 +18,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.home.LeftChains.Stored;
-import org.alphadelta.inspect.verify.HomeFindings;
+import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
@@ -140,7 +140,7 @@ class LeftChainsTest {
       HomeLayout crashed = copy("crash" + ++step);
       hasCrashed = dropUntil(step, crashed);
 
-      assertThat(HomeFindings.ofStopped(crashed)).as("step %s", step).isEmpty();
+      assertThat(FileCheck.ofStopped(crashed)).as("step %s", step).isEmpty();
       if (new ChainDirectory(DISK, crashed, SOURCE.id()).isDropped()) {
         StartCheck.run(DISK, crashed);
         assertThat(files(crashed)).as("step %s", step).isEqualTo(files(whole));

@@ -19,15 +19,12 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.store.chain.ChainDirectory;
-import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.Retention;
-import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.leveldb.LevelCopy;
 
 /**
  * Lets a mainnet node read the chains that the handover has moved to the archive, so that an
@@ -40,7 +37,7 @@ public final class ArchivedChains implements AutoCloseable {
   public static final Duration RELEASE_EVERY = Duration.ofSeconds(10);
 
   private final Disk disk;
-  private final HomeLayout archive;
+  private final HomeView archive;
   private final Supplier<List<GenesisPair>> pairs;
   private final Map<ChainId, LedgerView> views = new HashMap<>();
   private final List<LevelBlockStore> stores = new ArrayList<>();
@@ -49,17 +46,17 @@ public final class ArchivedChains implements AutoCloseable {
   /** Reads nothing yet. Unless {@code isOn}, the archive appears empty. */
   public ArchivedChains(Disk disk, HomeLayout home, boolean isOn) {
     this.disk = disk;
-    this.archive = home.archive();
-    this.pairs = Suppliers.memoize(() -> isOn ? line(disk, home.archive()) : List.of());
+    this.archive = new HomeView(home.archive());
+    this.pairs = Suppliers.memoize(() -> isOn ? line(archive) : List.of());
   }
 
-  private static List<GenesisPair> line(Disk disk, HomeLayout archive) {
-    List<GenesisPair> all = ChainDirectory.all(disk, archive);
-    Optional<GenesisPairId> last = new ChainPointer(disk, archive).read();
+  private static List<GenesisPair> line(HomeView archive) {
+    List<GenesisPair> all = archive.pairs();
+    Optional<GenesisPairId> last = archive.current();
     return all.stream()
         .filter(pair -> last.equals(Optional.of(pair.id())))
         .flatMap(pair -> Stream.concat(Stream.of(pair), StartGate.predecessors(pair, all).stream()))
-        .filter(pair -> !disk.exists(archive.dropped(pair.id())))
+        .filter(pair -> !archive.isDropped(pair.id()))
         .toList();
   }
 
@@ -78,11 +75,8 @@ public final class ArchivedChains implements AutoCloseable {
 
   private synchronized Optional<LedgerView> opened(GenesisPair pair, ChainKind kind) {
     ChainId chain = pair.id().chain(kind);
-    if (!isClosed
-        && !views.containsKey(chain)
-        && LevelCopy.isDatabase(archive.blocks(pair.id(), kind))) {
-      LevelBlockStore store =
-          LevelBlockStore.open(copy(pair.id(), kind), Retention.STANDARD.withAccountIndex(true));
+    if (!isClosed && !views.containsKey(chain) && archive.hasStore(pair.id(), kind)) {
+      LevelBlockStore store = openCopy(pair.id(), kind);
       try {
         ChainHead head = ChainHead.restore(store.begun(pair.of(kind)).orElseThrow(), store);
         views.put(chain, new ChainLedger.View(pair.of(kind), head, store, 0));
@@ -96,15 +90,14 @@ public final class ArchivedChains implements AutoCloseable {
     return Optional.ofNullable(views.get(chain));
   }
 
-  private Path copy(GenesisPairId pair, ChainKind kind) {
-    Path copy = archive.readerCopy(pair, kind);
+  private LevelBlockStore openCopy(GenesisPairId pair, ChainKind kind) {
+    Path copy = archive.home().readerCopy(pair, kind);
     new FileTree(disk, copy).delete();
     try {
-      new StoreFiles(archive.blocks(pair, kind)).linkTo(copy);
+      return archive.openCopy(pair, kind, copy, Retention.STANDARD.withAccountIndex(true));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot copy the archived blocks to " + copy, e);
     }
-    return copy;
   }
 
   /** Frees the files and memory of each store that has not been read since the last call. */

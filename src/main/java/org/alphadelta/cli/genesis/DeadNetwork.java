@@ -29,13 +29,11 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.StopReport;
 import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.chain.StoreFiles;
+import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.ReadOnlyDisk;
-import org.alphadelta.store.leveldb.LevelCopy;
 
 /**
  * A founder's copy of both chains of a network that has lost its quorum (ADR 167). It works on
@@ -59,13 +57,14 @@ record DeadNetwork(List<GenesisPair> pairs, DeadChain alpha, DeadChain delta) {
    */
   static DeadNetwork open(HomeLayout home, NetworkId network, Path out, Closer closer)
       throws IOException {
-    List<GenesisPair> pairs = ChainDirectory.all(new ReadOnlyDisk(), home);
+    HomeView old = new HomeView(home);
+    List<GenesisPair> pairs = old.pairs();
     GenesisPair pair =
         pairs.stream()
-            .filter(one -> isStore(home.blocks(one.id(), ChainKind.ALPHA)))
+            .filter(one -> old.hasStore(one.id(), ChainKind.ALPHA))
             .filter(one -> StoredBlocks.height(home.blocks(one.id(), ChainKind.ALPHA)) > 0)
             .max(Comparator.comparing(GenesisPair::id, GenesisPairId.BY_SUCCESSION))
-            .filter(one -> isStore(home.blocks(one.id(), ChainKind.DELTA)))
+            .filter(one -> old.hasStore(one.id(), ChainKind.DELTA))
             .orElseThrow(DeadNetwork::incomplete);
     if (pair.id().network() != network) {
       throw OperatorError.usage(
@@ -78,17 +77,12 @@ record DeadNetwork(List<GenesisPair> pairs, DeadChain alpha, DeadChain delta) {
     List<DeadChain> chains = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {
       Path copy = Files.createDirectory(scratch.path().resolve(kind.label()));
-      new StoreFiles(home.blocks(pair.id(), kind)).linkTo(copy);
-      LevelBlockStore store = LevelBlockStore.open(copy);
+      LevelBlockStore store = old.openCopy(pair.id(), kind, copy, Retention.STANDARD);
       closer.register(store::close);
       chains.add(
           new DeadChain(store.begun(pair.of(kind)).orElseThrow(DeadNetwork::incomplete), store));
     }
     return new DeadNetwork(pairs, chains.getFirst(), chains.getLast());
-  }
-
-  private static boolean isStore(Path blocks) {
-    return LevelCopy.isDatabase(blocks) && !new StoreFiles(blocks).isUnfinished();
   }
 
   private static OperatorError incomplete() {

@@ -21,7 +21,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.VerificationReport;
-import org.alphadelta.inspect.verify.HomeFindings;
+import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.store.disk.HomeLayout;
@@ -130,10 +130,10 @@ final class JournalVerify extends ContextCommand {
   private static List<Finding> ofMachine(Home machine) {
     HomeLayout own = HomeFiles.layout(machine).follower();
     return switch (StoppedJournal.read(own)) {
-      case StoppedJournal.InUse running -> HomeFindings.ofRunning(own);
-      case StoppedJournal.Missing none -> HomeFindings.ofStopped(own);
+      case StoppedJournal.InUse running -> FileCheck.ofRunning(own);
+      case StoppedJournal.Missing none -> FileCheck.ofStopped(own);
       case StoppedJournal.Read(StoppedJournal followed) ->
-          Stream.concat(followed.findings(own).stream(), HomeFindings.ofStopped(own).stream())
+          Stream.concat(followed.findings(own).stream(), FileCheck.ofStopped(own).stream())
               .toList();
     };
   }
@@ -165,8 +165,7 @@ final class JournalVerify extends ContextCommand {
     Home home = journal.home().get();
     HomeLayout layout = HomeFiles.layout(home);
     List<Finding> findings = new ArrayList<>(known);
-    findings.addAll(
-        journal.running() ? HomeFindings.ofRunning(layout) : HomeFindings.ofStopped(layout));
+    findings.addAll(journal.running() ? FileCheck.ofRunning(layout) : FileCheck.ofStopped(layout));
     Optional<Pins> pins = Optional.empty();
     if (Files.exists(home.pinFile())) {
       try {

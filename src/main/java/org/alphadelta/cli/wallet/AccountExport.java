@@ -3,8 +3,6 @@ package org.alphadelta.cli.wallet;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
@@ -27,13 +25,9 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.ChainState;
-import org.alphadelta.store.chain.ChainDirectory;
-import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.store.chain.StoreFiles;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.leveldb.LevelCopy;
+import org.alphadelta.store.chain.Retention;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -94,35 +88,31 @@ final class AccountExport extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    HomeLayout layout = HomeFiles.layout(home.existing());
-    GenesisPair pair = pair(layout);
-    Path blocks = layout.blocks(pair.id(), chain);
-    if (Files.exists(layout.dropped(pair.id()))) {
+    HomeView view = new HomeView(HomeFiles.layout(home.existing()));
+    GenesisPair pair = pair(view);
+    if (view.isDropped(pair.id())) {
       throw OperatorError.no(
           "This node has dropped the chains of " + pair.id() + ". Use a node that keeps them.");
     }
-    if (!LevelCopy.isDatabase(blocks)) {
+    if (!view.hasStore(pair.id(), chain)) {
       throw notStarted();
     }
     progress().busy("Reading the block store");
-    try (ScratchFolder scratch = ScratchFolder.preferably(layout.temporary())) {
-      Path copy = scratch.path().resolve("blocks");
-      new StoreFiles(blocks).linkTo(copy);
-      try (LevelBlockStore store = LevelBlockStore.open(copy)) {
-        long at = height.orElse(store.height());
-        ChainState state = state(store, pair.of(chain), at);
-        progress().erase();
-        write(pair.id().chain(chain), at, state);
-      }
+    try (ScratchFolder scratch = ScratchFolder.preferably(view.home().temporary());
+        LevelBlockStore store =
+            view.openCopy(pair.id(), chain, scratch.path().resolve("blocks"), Retention.STANDARD)) {
+      long at = height.orElse(store.height());
+      ChainState state = state(store, pair.of(chain), at);
+      progress().erase();
+      write(pair.id().chain(chain), at, state);
     }
     return ExitCode.DONE;
   }
 
-  private GenesisPair pair(HomeLayout layout) {
-    GenesisPairId current =
-        new ChainPointer(new FileDisk(), layout).read().orElseThrow(this::notStarted);
+  private GenesisPair pair(HomeView view) {
+    GenesisPairId current = view.current().orElseThrow(this::notStarted);
     int wanted = generation.orElse(current.generation());
-    return ChainDirectory.all(new FileDisk(), layout).stream()
+    return view.pairs().stream()
         .filter(pair -> pair.id().generation() == wanted && !pair.id().isLaterThan(current))
         .max(Comparator.comparing(GenesisPair::id, GenesisPairId.BY_SUCCESSION))
         .orElseThrow(

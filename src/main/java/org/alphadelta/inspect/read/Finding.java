@@ -3,6 +3,7 @@ package org.alphadelta.inspect.read;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
@@ -73,6 +74,10 @@ public record Finding(
 
   static Finding of(Kind kind, LevelFiles.Damage damage) {
     return of(kind, damage.file(), damage.offset(), damage.what());
+  }
+
+  public static Finding of(StoreDamage damage) {
+    return of(Kind.DAMAGED, damage.file(), damage.offset(), damage.what());
   }
 
   /** Returns a {@link Finding} that reports a LevelDB that another program may be changing. */

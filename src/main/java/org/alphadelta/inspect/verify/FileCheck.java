@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.inspect.read.AnchorFindings;
+import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.JournalScan;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.store.chain.HomeView;
+import org.alphadelta.store.chain.RecordAudit;
 import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -20,17 +23,22 @@ import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.AttestationFile;
 import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.leveldb.OtherPrograms;
 import org.alphadelta.store.signing.SigningCheck;
 
 /**
- * Checks that the files of a stopped node are intact and consistent with each other. It changes no
- * file.
+ * Checks that the files of a home are intact and consistent with each other. It changes no file. A
+ * start, a backup and {@code adn journal verify} all use it.
  */
 public final class FileCheck {
   private final Disk disk = new ReadOnlyDisk();
   private final HomeLayout home;
+  private final HomeView view;
   private final Consumer<StoreDamage> found;
   private final List<LevelFiles.Torn> torn = new ArrayList<>();
   private final GenesisFiles genesis;
@@ -42,8 +50,46 @@ public final class FileCheck {
    */
   public FileCheck(HomeLayout home, Consumer<StoreDamage> found) {
     this.home = home;
+    this.view = new HomeView(home);
     this.found = found;
     this.genesis = GenesisFiles.read(disk, home);
+  }
+
+  /** Checks a stopped node's files other than its journal, with every byte of its block stores. */
+  public static List<Finding> ofStopped(HomeLayout home) {
+    List<Finding> findings = new ArrayList<>();
+    FileCheck files = new FileCheck(home, damage -> findings.add(Finding.of(damage)));
+    files.view.databases().stream()
+        .filter(OtherPrograms::haveOpen)
+        .map(Finding::ofOpenDatabase)
+        .forEach(findings::add);
+    files.chains(RecordAudit::check, SharedBlocks.NONE);
+    files.torn.forEach(torn -> findings.add(Finding.of(torn)));
+    files.restorable();
+    return findings;
+  }
+
+  /** Checks only the files that can be read safely while the node is running. */
+  public static List<Finding> ofRunning(HomeLayout home) {
+    List<Finding> findings = new ArrayList<>();
+    FileCheck files = new FileCheck(home, damage -> findings.add(Finding.of(damage)));
+    SigningCheck.runBesideNode(home, files.genesis, files.found);
+    files.view.databases().stream()
+        .forEach(store -> LevelFiles.checkTables(store).damages().forEach(files::damaged));
+    files.restorable();
+    return findings;
+  }
+
+  /** Checks the files that a node restores or fetches again by itself. */
+  private void restorable() {
+    genesis.faults().forEach(fault -> found.accept(new StoreDamage(fault.file(), 0, fault.what())));
+    ParameterStore.damages(disk, home).forEach(found);
+    for (GenesisSummary pair : genesis.pairs()) {
+      new AttestationFile(disk, home, pair.pair())
+          .damage(Ed25519.verifier())
+          .ifPresent(
+              what -> found.accept(new StoreDamage(home.attestations(pair.pair()), 0, what)));
+    }
   }
 
   /**
@@ -95,12 +141,10 @@ public final class FileCheck {
    * the certificates.
    */
   public void chains(Function<Path, LevelFiles.Report> look, SharedBlocks shared) {
-    for (String pair : home.pairNamesWithBlocks(disk)) {
-      for (ChainKind kind : ChainKind.values()) {
-        LevelFiles.Report files = new StoreFiles(home.blocks(pair, kind)).check(look);
-        files.damages().forEach(this::damaged);
-        torn.addAll(files.torn());
-      }
+    for (StoreFiles store : view.stores()) {
+      LevelFiles.Report files = store.check(look);
+      files.damages().forEach(this::damaged);
+      torn.addAll(files.torn());
     }
     torn.addAll(SigningCheck.run(home, genesis, shared, found));
   }

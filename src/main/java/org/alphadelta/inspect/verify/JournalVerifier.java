@@ -151,7 +151,7 @@ public final class JournalVerifier {
                                 + ", but the journal says that this home runs one of "
                                 + running)));
       } catch (StoreDamage | DiskFailure damage) {
-        // HomeFindings reports this damage.
+        // FileCheck reports this damage.
       }
     }
 

@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
@@ -48,7 +49,10 @@ class SignerMoveTest {
     ValidatorKeyFiles files = new ValidatorKeyFiles(node.validatorKey());
     Signer next =
         files
-            .load(node.validatorKey().resolveSibling("passphrase"), Optional.of(new SecureRandom()))
+            .load(
+                node.validatorKey().resolveSibling("passphrase"),
+                Optional.of(new SecureRandom()),
+                (file, list) -> AtomicFile.ownerOnly(file).replace(list))
             .rotation()
             .prepare();
     List<PublicKey> keys = files.publicKeys();

@@ -18,8 +18,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.store.chain.AccountEstimate;
-import org.alphadelta.store.chain.ChainDirectory;
-import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.chain.StoreFiles;
@@ -28,7 +27,6 @@ import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.Volumes;
-import org.alphadelta.store.leveldb.LevelCopy;
 
 /**
  * The newest state of both chains in a home, whose node may be running. Opening LevelDB writes, so
@@ -68,14 +66,10 @@ public final class HomeState implements AutoCloseable {
 
   /** Returns the genesis of the chains that a home runs. Fails with exit code 4 if it has none. */
   public static GenesisPair running(Path home) {
-    HomeLayout layout = new HomeLayout(home);
-    return new ChainPointer(new ReadOnlyDisk(), layout)
-        .read()
-        .filter(
-            id ->
-                Stream.of(ChainKind.values())
-                    .allMatch(kind -> LevelCopy.isDatabase(layout.blocks(id, kind))))
-        .flatMap(id -> new ChainDirectory(new ReadOnlyDisk(), layout, id).genesis())
+    HomeView view = new HomeView(new HomeLayout(home));
+    return view.current()
+        .filter(id -> Stream.of(ChainKind.values()).allMatch(kind -> view.hasStore(id, kind)))
+        .flatMap(view::genesis)
         .orElseThrow(HomeState::notStarted);
   }
 
@@ -107,6 +101,7 @@ public final class HomeState implements AutoCloseable {
       room.requireDisk(new FileTree(new ReadOnlyDisk(), blocks).bytes());
     }
     new StoreFiles(blocks).linkTo(copy);
+    // The estimate reads the files, which the open store may compact.
     estimatedAccounts += AccountEstimate.of(copy);
     stores.put(kind, LevelBlockStore.open(copy));
   }

@@ -1,0 +1,74 @@
+package org.alphadelta.store.chain;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.leveldb.LevelCopy;
+
+/**
+ * Reads the chains of a home, and changes nothing there. Its node may be running. Every method
+ * blocks, and throws {@code StoreDamage} for a damaged file.
+ *
+ * <p>Opening LevelDB writes, so this class opens copies of the stores. {@link StoredBlocks} reads
+ * single records without a copy.
+ */
+public record HomeView(HomeLayout home) {
+  private static final Disk DISK = new ReadOnlyDisk();
+
+  /** Returns the id of the chains that the home runs, or empty if it has no genesis yet. */
+  public Optional<GenesisPairId> current() {
+    return new ChainPointer(DISK, home).read();
+  }
+
+  /** Returns the genesis of every chain pair. */
+  public List<GenesisPair> pairs() {
+    return ChainDirectory.all(DISK, home);
+  }
+
+  public Optional<GenesisPair> genesis(GenesisPairId pair) {
+    return new ChainDirectory(DISK, home, pair).genesis();
+  }
+
+  public boolean isDropped(GenesisPairId pair) {
+    return DISK.exists(home.dropped(pair));
+  }
+
+  /** Returns whether a chain has a block store that is neither dropped nor still being built. */
+  public boolean hasStore(GenesisPairId pair, ChainKind kind) {
+    Path blocks = home.blocks(pair, kind);
+    return !isDropped(pair)
+        && LevelCopy.isDatabase(blocks)
+        && !new StoreFiles(blocks).isUnfinished();
+  }
+
+  /** Returns the block stores of all chains that are not dropped, whether or not they exist. */
+  public List<StoreFiles> stores() {
+    return home.pairNamesWithBlocks(DISK).stream()
+        .flatMap(pair -> Stream.of(ChainKind.values()).map(kind -> home.blocks(pair, kind)))
+        .map(StoreFiles::new)
+        .toList();
+  }
+
+  /** Returns the LevelDB directories of the {@link #stores}. */
+  public List<Path> databases() {
+    return stores().stream().flatMap(store -> store.databases().stream()).toList();
+  }
+
+  /**
+   * Opens a copy of a chain's store, made of hard links where possible. The caller closes the
+   * store, and deletes the directory {@code copy}.
+   */
+  public LevelBlockStore openCopy(
+      GenesisPairId pair, ChainKind kind, Path copy, Retention retention) throws IOException {
+    new StoreFiles(home.blocks(pair, kind)).linkTo(copy);
+    return LevelBlockStore.open(copy, retention);
+  }
+}
