@@ -145,7 +145,7 @@ class MessageSerializerTest {
 
   @Test
   void aMarkedMessageWithoutACodecIsRefused() {
-    assertThatThrownBy(() -> serialization.serialize(new Unregistered()).get())
+    assertThatThrownBy(() -> there(new Unregistered()))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("Unregistered");
   }
